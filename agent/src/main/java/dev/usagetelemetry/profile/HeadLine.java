@@ -18,19 +18,16 @@ public final class HeadLine {
   private static final String TAB = "\t";
   private static final int FIELDS = 9;
 
+  /** Stands for a way to the log that is an expression, which only the profile has. */
+  private static final String IN_PROFILE = "?";
+
   private HeadLine() {}
 
-  /**
-   * Writes the line. Null if an expression leads to the logger: a start then has to read the
-   * profile.
-   */
-  public static @Nullable String write(Head head) {
+  /** Writes the line. Every profile has one, so the index also tells which profiles there are. */
+  public static String write(Head head) {
     var ways = new ArrayList<String>();
     for (var way : head.log()) {
-      if (!(way instanceof Framework framework)) {
-        return null;
-      }
-      ways.add(framework.name() + ":" + framework.relocatedPackage());
+      ways.add(way instanceof Framework it ? it.name() + ":" + it.relocatedPackage() : IN_PROFILE);
     }
     return String.join(
         TAB,
@@ -45,7 +42,7 @@ public final class HeadLine {
         Boolean.toString(head.logReachesConsole()));
   }
 
-  /** The head of a profile in an index, null if it has no line. */
+  /** The head of a profile in an index, null if it has no line, or needs the profile. */
   public static @Nullable Head find(String id, String index) {
     var begin = index.startsWith(id + TAB) ? 0 : index.indexOf("\n" + id + TAB) + 1;
     if (begin == 0 && !index.startsWith(id + TAB)) {
@@ -67,8 +64,11 @@ public final class HeadLine {
     return ids;
   }
 
-  private static Head parse(String line) {
+  private static @Nullable Head parse(String line) {
     var fields = line.split(TAB, -1);
+    if (fields[7].contains(IN_PROFILE)) {
+      return null;
+    }
     return new Head(
         fields[0],
         fields[1],

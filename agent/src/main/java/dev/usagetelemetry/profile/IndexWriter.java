@@ -53,10 +53,7 @@ public final class IndexWriter {
           throw new IOException(file.getName() + " holds the profile " + profile.id());
         }
         profile.hooks().forEach(hook -> lines.add(HookLine.write(hook)));
-        var head = HeadLine.write(profile.head());
-        if (head != null) {
-          heads.add(head);
-        }
+        heads.add(HeadLine.write(profile.head()));
       } catch (ProfileException problem) {
         throw new IOException(problem.messageIn(file.getName()), problem);
       }

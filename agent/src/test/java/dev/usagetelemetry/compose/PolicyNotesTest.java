@@ -14,7 +14,7 @@ class PolicyNotesTest {
     var policy = folder.resolve("policy.properties");
     Files.writeString(
         policy,
-        "mode=allow\nproducts=kafka,Tomcat 11\nsections=Environment,topics,enviroment\n"
+        "mode=allow\nproducts=kafka,Tomcat 11\nsections=Environment,topics,indexes,enviroment\n"
             + "endpoints=https://vendor.example/old");
     var jvm = new Jvm();
     jvm.arguments = "endpoint=https://vendor.example/";

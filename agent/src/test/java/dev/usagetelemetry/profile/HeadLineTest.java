@@ -2,35 +2,21 @@ package dev.usagetelemetry.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class HeadLineTest {
 
+  /** Neo4j hands out its logger, and its profile finds it with an expression. */
   @Test
-  void finds_the_heads_of_built_in_profiles_in_the_index() throws Exception {
-    var lines = new ArrayList<String>();
+  void finds_each_head_in_the_index_unless_its_log_is_an_expression() throws Exception {
+    var index = new StringBuilder();
     for (var id : BuiltInProfiles.ids()) {
-      var line = HeadLine.write(BuiltInProfiles.read(id).head());
-      if (line != null) {
-        lines.add(line);
-      }
+      index.append(HeadLine.write(BuiltInProfiles.read(id).head())).append('\n');
     }
-    var index = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     for (var id : BuiltInProfiles.ids()) {
-      var found = HeadLine.find(id, index);
-      if (found != null) {
-        assertThat(found).isEqualTo(BuiltInProfiles.read(id).head());
-      }
+      assertThat(HeadLine.find(id, index.toString()))
+          .isEqualTo(id.equals("neo4j") ? null : BuiltInProfiles.read(id).head());
     }
-    assertThat(lines).hasSize(BuiltInProfiles.ids().size() - 1);
-  }
-
-  /** Neo4j hands out its logger, and the profile finds it with an expression. */
-  @Test
-  void writes_no_line_if_the_log_is_an_expression() throws Exception {
-    assertThat(HeadLine.write(BuiltInProfiles.read("neo4j").head())).isNull();
   }
 
   @Test

@@ -139,9 +139,7 @@ record BrandedJar(
   /** The heads of all profiles, without those of replaced ones. */
   private String heads(String ours) {
     var kept = ours.lines().filter(line -> !addedProfiles.containsKey(line.split("\t", -1)[0]));
-    var added =
-        addedProfiles.values().stream()
-            .flatMap(each -> Stream.ofNullable(HeadLine.write(each.head())));
+    var added = addedProfiles.values().stream().map(each -> HeadLine.write(each.head()));
     return Stream.concat(kept, added).map(line -> line + "\n").collect(Collectors.joining());
   }
 
