@@ -28,7 +28,7 @@
     <!-- Libraries that the tests load as a server would, each in its own class loader. Not
          dependencies: on the test class path they would see each other. -->
     <logback.version>1.5.18</logback.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <log4j.version>2.25.2</log4j.version>
     <jboss-logging.version>3.6.1.Final</jboss-logging.version>
     <reload4j.version>1.2.26</reload4j.version>

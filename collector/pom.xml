@@ -11,7 +11,7 @@
   <name>Usage Telemetry Agent: the receiving side</name>
 
   <properties>
-    <vertx.version>5.2.4</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
     <micrometer.version>1.18.0</micrometer.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
@@ -20,8 +20,8 @@
     <kafka-clients.version>4.4.0</kafka-clients.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jackson2.version>2.23.1</jackson2.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <agent.classes>${project.basedir}/../agent/target/classes</agent.classes>
   </properties>
 
