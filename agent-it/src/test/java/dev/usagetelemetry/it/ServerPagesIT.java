@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,13 +22,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("any-jdk")
 class ServerPagesIT {
 
-  /** A heading, and the table below it. */
-  private static final Pattern TABLE =
-      Pattern.compile("(?m)^## What components add\\n\\n(\\|.*\\n)*");
+  /** The rows that the agent adds for every server, and the table of the components. */
+  private static final Pattern SHARED =
+      Pattern.compile("(?ms)^\\| uptime \\|.*?(?=^## Where it is hooked)");
+
+  private static final String SHARED_HEAD =
+      "## What every server adds\n\n| field | value | example | meaning |\n|---|---|---|---|\n";
 
   private static final String ELSEWHERE =
-      "Connection pools, caches and cluster channels inside the server [add sections of their own]"
-          + "(README.md#what-components-add).\n";
+      "\nA message also has [the uptime and facts about the machine]"
+          + "(README.md#what-every-server-adds), and [counts of the pools, caches and channels]"
+          + "(README.md#what-components-add) inside the server.\n\n";
+
+  private static String shared;
+
+  @BeforeAll
+  static void findWhatAllPagesShare() throws IOException {
+    shared = SHARED.matcher(dictionary("tomcat")).results().findFirst().orElseThrow().group();
+  }
 
   static List<String> servers() throws IOException {
     return Built.profileIds().stream().filter(TestedVersions::hasVersions).toList();
@@ -45,14 +56,11 @@ class ServerPagesIT {
     assertThat(Files.readString(page)).isEqualTo(page(id));
   }
 
-  /** This table is the same for all servers, so it is in one place. */
   @Test
-  void the_table_of_components_is_up_to_date() throws Exception {
+  void the_list_of_servers_ends_with_the_fields_that_all_have() throws Exception {
     var page = pages().resolve("README.md");
-    var table = TABLE.matcher(dictionary("tomcat"));
-    assertThat(table.find()).isTrue();
     var old = Files.readString(page);
-    var fresh = TABLE.matcher(old).replaceFirst(Matcher.quoteReplacement(table.group()));
+    var fresh = old.substring(0, old.indexOf(SHARED_HEAD)) + SHARED_HEAD + shared.strip() + "\n";
     if (Boolean.getBoolean("it.write-pages")) {
       Files.writeString(page, fresh);
     }
@@ -82,7 +90,7 @@ class ServerPagesIT {
 
         """
             .formatted(product, id, String.join(", ", TestedVersions.of(id)))
-        + TABLE.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
+        + dictionary(id).replace(shared, ELSEWHERE)
         + "\n"
         + differences(id)
         + Files.readString(Built.handwrittenPage(id));
