@@ -104,7 +104,8 @@ public record AgentContext(
         said,
         settings,
         reporting.id(),
-        Consent.isAsked(said, settings) ? Asked.question(optIn, this, reporting.id()) : null);
+        Consent.isAsked(said, settings) ? Asked.question(optIn, this, reporting.id()) : null,
+        System.currentTimeMillis());
   }
 
   /**

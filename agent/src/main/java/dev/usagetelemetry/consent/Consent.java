@@ -11,11 +11,11 @@ import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
 import dev.usagetelemetry.settings.Statement.Speaker;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,9 +208,14 @@ public sealed interface Consent {
    *     replace a missing yes, but never overrules a "no"
    * @param profile id of the profile that reports
    * @param question needed if {@link #isAsked}; else null
+   * @param now in milliseconds since 1970; a collection ends at midnight UTC
    */
   static Consent decide(
-      Collection<Statement> said, Settings settings, String profile, @Nullable OptIn question) {
+      Collection<Statement> said,
+      Settings settings,
+      String profile,
+      @Nullable OptIn question,
+      long now) {
     var policy = settings.policy().orElse(null);
     var isAsked = isAsked(said, settings);
     // An operator who declines need not know that nobody asks, or that two copies do.
@@ -235,7 +240,7 @@ public sealed interface Consent {
       return new Forbidden();
     }
     var until = settings.until();
-    if (until.isPresent() && !LocalDate.now(ZoneOffset.UTC).isBefore(until.get())) {
+    if (until.isPresent() && TimeUnit.MILLISECONDS.toDays(now) >= until.get().toEpochDay()) {
       return new Over(until.get());
     }
     var answer = isAsked ? requireNonNull(question).answer(said, policy) : null;

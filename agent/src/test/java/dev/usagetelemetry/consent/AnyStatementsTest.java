@@ -257,7 +257,7 @@ class AnyStatementsTest {
       var variables = new ProductVariables(Set.of(Decisions.VARIABLE), "KAFKA_TELEMETRY_OPTIN");
       var said = settings.said().hear(variables.in(process));
       var question = new OptIn(variables.optIn(), () -> "");
-      return Consent.decide(said, settings, "kafka", question) instanceof Consent.Granted;
+      return Consent.decide(said, settings, "kafka", question, 0) instanceof Consent.Granted;
     } catch (BadSetting off) {
       return false;
     }

@@ -10,6 +10,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,7 +102,7 @@ class ConsentTest {
     process.properties.put("usage.telemetry.optout", "true");
     settings.said().now(process, List.of());
     process.properties.clear();
-    assertThat(Consent.decide(settings.said().now(process, List.of()), settings, "kafka", null))
+    assertThat(Consent.decide(settings.said().now(process, List.of()), settings, "kafka", null, 0))
         .isEqualTo(optedOut("optout in the system properties"));
   }
 
@@ -118,6 +119,16 @@ class ConsentTest {
     assertThat(Decisions.under("mode=log-only", Map.of())).isEqualTo(new Consent.Forbidden());
     assertThat(Decisions.under(redirect, Map.of(VARIABLE, "true")))
         .isInstanceOf(Consent.OptedOut.class);
+  }
+
+  @Test
+  void a_collection_ends_when_its_end_date_begins_in_utc() throws Exception {
+    var settings = SettingsReader.read(ENDPOINT + ",until=2027-06-30", new FakeProcess(), Map.of());
+    var end = Instant.parse("2027-06-30T00:00:00Z").toEpochMilli();
+    assertThat(Consent.decide(List.of(), settings, "kafka", null, end - 1))
+        .isInstanceOf(Consent.Granted.class);
+    assertThat(Consent.decide(List.of(), settings, "kafka", null, end).describe())
+        .isEqualTo("the collection ended on 2027-06-30");
   }
 
   private static Consent.OptedOut optedOut(String source) {

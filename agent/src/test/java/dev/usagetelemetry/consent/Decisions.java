@@ -35,7 +35,7 @@ public final class Decisions {
       settings.said().now(process, List.of());
       var variables = new ProductVariables(Set.of(VARIABLE), "KAFKA_TELEMETRY_OPTIN");
       var said = settings.said().hear(variables.in(process));
-      return Consent.decide(said, settings, "kafka", new OptIn(variables.optIn(), () -> ""));
+      return Consent.decide(said, settings, "kafka", new OptIn(variables.optIn(), () -> ""), 0);
     } catch (BadSetting unusable) {
       throw new AssertionError(unusable);
     }

@@ -139,7 +139,8 @@ public record Processing(
     var profile = dictionary.profile();
     var question = new OptIn(optInVariable(), fields::name);
     var said = settings.said().all(Key.CONSENT);
-    var undecided = Consent.decide(said, settings, profile.id(), question);
+    var undecided =
+        Consent.decide(said, settings, profile.id(), question, System.currentTimeMillis());
     return Disclosure.text(identity, undecided).strip();
   }
 }

@@ -184,7 +184,8 @@ final class LedgerSending {
     ProductVariables.addConfigured(said, variables);
     var optIn = ProductVariables.optInOf(variables.iterator().next(), kept.profile());
     said.addAll(new ProductVariables(variables, optIn).in(process));
-    return Consent.decide(said, settings, kept.profile(), new OptIn(optIn, kept::fields));
+    var question = new OptIn(optIn, kept::fields);
+    return Consent.decide(said, settings, kept.profile(), question, System.currentTimeMillis());
   }
 
   int sent() {
