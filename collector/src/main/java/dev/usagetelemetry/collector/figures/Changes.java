@@ -63,18 +63,18 @@ final class Changes {
     var inNow = now.in(Measure.INSTALLATIONS, division, group);
     var share = (inBefore + inNow) / (allBefore + allNow);
     var deviation = Math.sqrt(share * (1 - share) * (1 / allBefore + 1 / allNow));
-    var size = Math.abs(inNow / allNow - inBefore / allBefore);
-    if (!(size >= Math.max(SMALLEST, CHANCE * deviation))) {
+    var growth = inNow / allNow - inBefore / allBefore;
+    var size = Math.abs(growth);
+    var from = percent(before, division, group);
+    var to = percent(now, division, group);
+    // The sentence counts nodes, and a few large clusters can move them the other way.
+    if (!(size >= Math.max(SMALLEST, CHANCE * deviation)) || (to - from) * growth <= 0) {
       return Optional.empty();
     }
     var words =
         "%s %s: %d%% of the nodes, %s from %d%%"
             .formatted(
-                division.title(),
-                group.cell().label(),
-                percent(now, division, group),
-                inNow / allNow > inBefore / allBefore ? "up" : "down",
-                percent(before, division, group));
+                division.title(), group.cell().label(), to, growth > 0 ? "up" : "down", from);
     return Optional.of(new Change(words, size));
   }
 

@@ -140,7 +140,7 @@ final class VersionCharts {
     return new Chart(
         "version",
         "Versions",
-        "The newest first. %,d nodes on %s.".formatted(nodes, day),
+        "The newest first. %,d nodes on %s, tests included.".formatted(nodes, day),
         Kind.BARS,
         List.of("value", "nodes", "percent", "released", "support ends"),
         rows,

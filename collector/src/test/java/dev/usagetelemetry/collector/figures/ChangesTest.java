@@ -7,7 +7,6 @@ import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
@@ -39,8 +38,17 @@ class ChangesTest {
     assertThat(changes(400, 440)).isEmpty();
   }
 
-  /** Compares two days of a thousand nodes. */
+  @Test
+  void a_share_is_never_down_from_a_smaller_one() throws Exception {
+    assertThat(changes(200, 400, "CASE WHEN flag THEN 0.01 ELSE 1 END")).isEmpty();
+  }
+
   private List<String> changes(int before, int now) throws SQLException {
+    return changes(before, now, "1");
+  }
+
+  /** Compares two days of a thousand nodes. Each was alone, and now is this part of a cluster. */
+  private List<String> changes(int before, int now, String part) throws SQLException {
     try (var connection = DuckDb.inMemory(folder);
         var statement = connection.createStatement()) {
       statement.execute(
@@ -49,14 +57,10 @@ class ChangesTest {
           "CREATE VIEW now AS SELECT i < %d AS flag FROM range(1000) t(i)".formatted(now));
       return new Changes(
               new PublicationPolicy(20, null),
-              count(connection, "before"),
-              count(connection, "now"))
+              Overlaps.ofSingles(connection, "before", List.of(FLAG), "1"),
+              Overlaps.ofSingles(connection, "now", List.of(FLAG), part))
           .words(List.of(FLAG));
     }
-  }
-
-  private static Overlaps count(Connection connection, String view) throws SQLException {
-    return Overlaps.ofSingles(connection, view, List.of(FLAG), "1");
   }
 
   @Test
