@@ -456,6 +456,53 @@
 
   <profiles>
     <profile>
+      <!-- mvn -pl agent -Pmutation test-compile: changes the gate and consent in many small ways,
+           and lists the changes that no unit test notices. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetClasses>
+                <param>dev.usagetelemetry.report.Gate</param>
+                <param>dev.usagetelemetry.consent.Consent*</param>
+                <param>dev.usagetelemetry.consent.OptIn*</param>
+                <param>dev.usagetelemetry.consent.ProductVariables</param>
+                <param>dev.usagetelemetry.settings.Statements</param>
+              </targetClasses>
+              <targetTests>
+                <param>dev.usagetelemetry.report.GateTest</param>
+                <param>dev.usagetelemetry.compose.*Test</param>
+                <param>dev.usagetelemetry.consent.*Test</param>
+                <param>dev.usagetelemetry.settings.*Test</param>
+              </targetTests>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <argLine>${quick-jvm}</argLine>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The files that Maven Central requires, signed with your key; see docs/releasing.md. -->
       <id>release</id>
       <properties>

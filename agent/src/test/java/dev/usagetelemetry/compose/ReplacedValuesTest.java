@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What another value replaces, or a question finds, decides nothing but a "no". */
 class ReplacedValuesTest {
@@ -25,6 +27,36 @@ class ReplacedValuesTest {
     assertThat(consentFor("kafka")).isNotInstanceOf(Consent.Granted.class);
     Files.writeString(first, "company=Other Ltd\n");
     assertThat(consentFor("kafka")).isInstanceOf(Consent.Granted.class);
+  }
+
+  @Test
+  void a_file_that_another_one_overrules_gives_no_value() throws Exception {
+    var overruled = Files.writeString(folder.resolve("a.properties"), ENDPOINT);
+    jvm.variable("USAGE_TELEMETRY_CONFIG", overruled.toString());
+    assertThat(consentFor("kafka")).isInstanceOf(Consent.Granted.class);
+    jvm.arguments = "config=" + Files.writeString(folder.resolve("b.properties"), "company=B");
+    assertThat(consentFor("kafka")).isInstanceOf(Consent.NoEndpoint.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"config=no-such.properties", "opt out"})
+  void another_copy_that_cannot_be_understood_has_said_no(String arguments) throws Exception {
+    jvm.others.add(arguments);
+    assertThat(consentFor("kafka")).isInstanceOf(Consent.OptedOut.class);
+  }
+
+  @Test
+  void an_option_without_a_value_opts_out_although_a_later_one_says_false() throws Exception {
+    jvm.process.options.add("-Dusage.telemetry.optout");
+    jvm.process.properties.put("usage.telemetry.optout", "false");
+    assertThat(consentFor("kafka")).isInstanceOf(Consent.OptedOut.class);
+  }
+
+  @Test
+  void the_usual_name_of_a_renamed_product_still_opts_out() throws Exception {
+    jvm.arguments = "product=Acme Streams";
+    jvm.variable("APACHE_KAFKA_TELEMETRY_OPTOUT", "true");
+    assertThat(consentFor("kafka")).isInstanceOf(Consent.OptedOut.class);
   }
 
   @Test

@@ -22,6 +22,7 @@ class ProductVariablesTest {
     "my-server.2, MY_SERVER_2_TELEMETRY_OPTOUT",
     "'--odd!! ', ODD_TELEMETRY_OPTOUT",
     "3scale, _3SCALE_TELEMETRY_OPTOUT",
+    "90z, _90Z_TELEMETRY_OPTOUT",
     "--, ''"
   })
   void the_opt_out_variable_is_the_product_in_upper_snake_case(String product, String variable) {
