@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Modules and Equinox let {@code java.lang} through and nothing else.
  *
  * <p>A woven method calls {@link #signal} at the place of its hook. That hands the values to the
- * agent, which {@code DispatcherDoor} in the isolated loader has set here once. The two know only
+ * agent, which {@code DispatcherBridge} in the isolated loader has set here once. The two know only
  * the interfaces of the JDK. Nothing that goes wrong behind the call reaches the host.
  *
  * <p>That this class exists is also the mark that an agent is attached.

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes through a logger that the server itself provides, and that an expression in its profile
- * finds: any object with a method {@code info(String)}. Unless a known framework is behind it, only
- * a file that contains the text proves that a person can read it.
+ * finds: any object with a method {@code info(String)}. Unless a known framework is behind it, the
+ * text also goes to standard error.
  */
 record ProfilesLogger(Reporting reporting, Expr path) implements LogRoute {
 

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  * a pipe: {@code java.io} cannot open without waiting. But they could also write anything into the
  * file.
  *
- * <p>It uses {@code java.io} and few classes, because premain runs it in every JVM.
+ * <p>It uses {@code java.io} and few classes, because it may run in premain.
  */
 public final class NamedFile {
 

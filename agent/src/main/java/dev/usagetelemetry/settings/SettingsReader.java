@@ -19,9 +19,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes settings of what everybody has said ({@link Statements}), in premain. So this package uses
- * no lambda, stream or regular expression unless something is set. Until the server has started, it
- * uses nothing that the server may want to configure first ({@code java.nio.file}, logging, JMX).
+ * Makes settings of what everybody has said ({@link Statements}) while the server waits. So this
+ * package uses no lambda, stream or regular expression unless something is set. Until the server
+ * has started, it uses nothing that the server may want to configure first ({@code java.nio.file},
+ * logging, JMX).
  */
 public record SettingsReader(Statements all) {
 
