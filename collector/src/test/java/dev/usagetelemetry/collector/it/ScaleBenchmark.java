@@ -9,29 +9,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Measures the disk space of a million nodes, and the time and memory for the page of three million
- * messages. It takes some minutes, so it runs only by name; {@link LoadIT} measures the intake.
+ * Measures the disk space of a fleet, and the time and memory for its page, at three sizes. It
+ * takes some minutes, so it runs only by name; {@link LoadIT} measures the intake.
  */
 class ScaleBenchmark {
 
-  private static final int NODES = Integer.getInteger("collector.nodes", 1_000_000);
-  private static final int DAYS = 3;
-
   @TempDir Path temporary;
 
-  @Test
-  void a_million_messages_take_80_MB_and_the_page_of_three_million_30_s_and_1_GB()
-      throws Exception {
+  @ParameterizedTest
+  @CsvSource({"100000, 3, 30", "1000000, 3, 30", "1000000, 30, 300"})
+  void a_message_takes_80_bytes_and_a_page_1_GB_and_no_more_time_than_its_size_explains(
+      int nodes, int days, int mostSeconds) throws Exception {
     var data = temporary.resolve("data");
-    RunningCollector.command("fleet", "--nodes", String.valueOf(NODES), "--to", data.toString());
+    RunningCollector.command("fleet", "--nodes", String.valueOf(nodes), "--to", data.toString());
     var bytes = size(data);
-    System.out.printf("storage: %,d messages take %.1f MB%n", NODES, bytes / 1e6);
+    System.out.printf("storage: %,d messages take %.1f MB%n", nodes, bytes / 1e6);
 
-    repeatTheDay(data);
+    repeatTheDay(data, days);
     var log = temporary.resolve("publish.log");
     var begin = System.nanoTime();
     var process =
@@ -58,22 +57,22 @@ class ScaleBenchmark {
     assertThat(process.waitFor()).as(Files.readString(log)).isZero();
     System.out.printf(
         "page: %,d messages in %.1f s, %.1f s of processor time, %,d MB%n",
-        (long) NODES * DAYS, seconds, processor.toMillis() / 1000.0, memory / 1000);
+        (long) nodes * days, seconds, processor.toMillis() / 1000.0, memory / 1000);
 
-    assertThat(bytes).isLessThanOrEqualTo(80L * NODES);
+    assertThat(bytes).isLessThanOrEqualTo(80L * nodes);
     assertThat(memory).isLessThanOrEqualTo(1_000_000);
-    assertThat(seconds).isLessThanOrEqualTo(30);
+    assertThat(seconds).isLessThanOrEqualTo(mostSeconds);
   }
 
   /** Adds days before the only one, with the same messages. */
-  private static void repeatTheDay(Path data) throws Exception {
+  private static void repeatTheDay(Path data, int days) throws Exception {
     try (var connection = DuckDb.inMemory(data.resolve(".scratch"));
         var statement = connection.createStatement();
         var files = Files.newDirectoryStream(data, "[a-z]*")) {
       for (var product : files) {
         var packed = only(product);
         var day = LocalDate.parse(packed.getFileName().toString().replace(".parquet", ""));
-        for (var before = 1; before < DAYS; before++) {
+        for (var before = 1; before < days; before++) {
           var date = day.minusDays(before);
           statement.execute(
               "COPY (SELECT * REPLACE (DATE '%s' AS day) FROM read_parquet(%s)) TO %s (FORMAT parquet)"
