@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** All chunks by number, in an array that is larger than their count. */
+/** Numbers the chunks, and knows the one that is being written. */
 final class ChunkManager {
 
   /**
@@ -15,14 +15,11 @@ final class ChunkManager {
    */
   record Chunk(int number, Path file) {}
 
-  private final @Nullable Chunk[] chunks = new @Nullable Chunk[1024];
   private final AtomicInteger count = new AtomicInteger();
   private volatile @Nullable Chunk active;
 
   synchronized void add(Path file) {
-    var chunk = new Chunk(count.get(), file);
-    chunks[count.getAndIncrement()] = chunk;
-    active = chunk;
+    active = new Chunk(count.getAndIncrement(), file);
   }
 
   @Nullable Chunk active() {

@@ -1,8 +1,6 @@
 package com.example.eventstore;
 
-import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /** A part of the node that starts and stops with it. */
 abstract class Component {
@@ -16,7 +14,6 @@ abstract class Component {
 
   private final String name;
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CREATED);
-  private volatile @Nullable Instant startedAt;
 
   Component(String name) {
     this.name = name;
@@ -25,7 +22,6 @@ abstract class Component {
   /** Starts it once; a second call does nothing. */
   void start() {
     if (phase.compareAndSet(Phase.CREATED, Phase.RUNNING)) {
-      startedAt = Instant.now();
       onStart();
     }
   }
@@ -42,13 +38,4 @@ abstract class Component {
 
   /** Stops a component of this kind. */
   protected void onStop() {}
-
-  final boolean isRunning() {
-    return phase.get() == Phase.RUNNING;
-  }
-
-  @Override
-  public String toString() {
-    return name + " (" + phase.get() + " since " + startedAt + ")";
-  }
 }

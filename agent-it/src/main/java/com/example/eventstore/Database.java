@@ -9,25 +9,19 @@ import java.util.UUID;
 /** The log: chunks hold the events, and an epoch begins when a node becomes the leader. */
 final class Database extends Component {
 
-  /**
-   * The files on disk before the node starts.
-   *
-   * @param pastEpochs how many times a node has become the leader
-   * @param firstEpochId the id of the log's first record
-   * @param fullChunks how many chunks were completed
-   */
-  record Contents(int pastEpochs, String firstEpochId, int fullChunks) {}
+  // What is on disk before the node starts, so that it sends the reference message.
+  private static final int PAST_EPOCHS = 28;
+  private static final String FIRST_EPOCH_ID = "b02f1ba6-98a3-473f-ade7-dcd1476b2149";
+  private static final int FULL_CHUNKS = 2;
 
   private final Path directory;
-  private final Contents contents;
   private final EpochManager epochs = new EpochManager();
   private final ChunkManager chunks = new ChunkManager();
   private final Scavenger scavenger = new Scavenger();
 
-  Database(Path directory, Contents contents) {
+  Database(Path directory) {
     super("Database");
     this.directory = directory;
-    this.contents = contents;
   }
 
   @Override
@@ -37,11 +31,11 @@ final class Database extends Component {
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }
-    for (var i = 0; i <= contents.fullChunks(); i++) {
+    for (var i = 0; i <= FULL_CHUNKS; i++) {
       chunks.add(directory.resolve("chunk-%06d.000000".formatted(i)));
     }
-    for (var i = 0; i < contents.pastEpochs(); i++) {
-      epochs.begin(i == 0 ? UUID.fromString(contents.firstEpochId()) : UUID.randomUUID());
+    for (var i = 0; i < PAST_EPOCHS; i++) {
+      epochs.begin(i == 0 ? UUID.fromString(FIRST_EPOCH_ID) : UUID.randomUUID());
     }
   }
 

@@ -1,11 +1,9 @@
 package com.example.eventstore;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Remembers the first epoch and the last few. */
+/** Remembers the first epoch and the number of the last. */
 final class EpochManager {
 
   /**
@@ -16,10 +14,6 @@ final class EpochManager {
    */
   record Epoch(int number, UUID id) {}
 
-  private static final int CACHED = 10;
-
-  private final Deque<Epoch> latest = new ArrayDeque<>();
-
   /** Completed when the log is read, which can be long after the node was constructed. */
   private final CompletableFuture<Epoch> first = new CompletableFuture<>();
 
@@ -28,10 +22,6 @@ final class EpochManager {
   synchronized void begin(UUID id) {
     var epoch = new Epoch(lastEpochNumber + 1, id);
     first.complete(epoch);
-    latest.addLast(epoch);
-    if (latest.size() > CACHED) {
-      latest.removeFirst();
-    }
     lastEpochNumber = epoch.number();
   }
 

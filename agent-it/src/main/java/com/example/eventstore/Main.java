@@ -21,15 +21,11 @@ public final class Main {
 
   private Main() {}
 
-  /** The options are {@code --name=value}. */
+  /** The only option is {@code --db=FOLDER}. */
   public static void main(String[] args) throws Exception {
-    if (args.length == 1 && args[0].equals("--version")) {
-      System.out.println("Example Event Store " + Version.number());
-      return;
-    }
-    var parser = new OptionsParser(args);
-    var node = new Node(parser.options(), parser.contents());
-    logTo(node.options().application().dataDirectory().resolveSibling("log"));
+    var directory = Path.of(args.length == 0 ? "data" : args[0].substring("--db=".length()));
+    var node = new Node(Options.of(directory));
+    logTo(directory.resolveSibling("log"));
     Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "shutdown"));
     node.start();
     System.out.println("started");
@@ -74,6 +70,6 @@ public final class Main {
       root.removeHandler(handler);
     }
     root.addHandler(file);
-    Logger.getLogger(Main.class.getName()).info("Example Event Store " + Version.number());
+    Logger.getLogger(Main.class.getName()).info("Example Event Store");
   }
 }

@@ -26,10 +26,10 @@ final class Node extends Component {
   private final ProjectionManager projections = new ProjectionManager();
   private final PersistentSubscriptionService subscriptions = new PersistentSubscriptionService();
 
-  Node(Options options, Database.Contents contents) {
+  Node(Options options) {
     super(options.cluster().nodeName());
     this.options = options;
-    this.database = new Database(options.application().dataDirectory(), contents);
+    this.database = new Database(options.application().dataDirectory());
   }
 
   @Override
@@ -48,7 +48,7 @@ final class Node extends Component {
     database.stop();
   }
 
-  void becomeLeader() {
+  private void becomeLeader() {
     database.epochs().begin(UUID.randomUUID());
     leaderId = Optional.of(instanceId);
     become(State.LEADER);
@@ -70,13 +70,5 @@ final class Node extends Component {
 
   PersistentSubscriptionService subscriptions() {
     return subscriptions;
-  }
-
-  GossipTable gossip() {
-    return gossip;
-  }
-
-  Options options() {
-    return options;
   }
 }

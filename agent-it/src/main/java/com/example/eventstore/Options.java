@@ -3,12 +3,19 @@ package com.example.eventstore;
 import java.nio.file.Path;
 
 /**
- * The configuration of the node, as parsed from the command line.
+ * The configuration of the node.
  *
  * @param cluster how it joins others
  * @param application everything else
  */
 record Options(Cluster cluster, Application application) {
+
+  /** The configuration that the reference message shows. */
+  static Options of(Path dataDirectory) {
+    return new Options(
+        new Cluster(1, "node-1"),
+        new Application(dataDirectory, true, true, false, ProjectionType.NONE));
+  }
 
   /**
    * @param clusterSize how many nodes the cluster is meant to have

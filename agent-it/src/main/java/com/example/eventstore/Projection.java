@@ -6,8 +6,7 @@ final class Projection {
   /** State of a projection. */
   enum State {
     STOPPED,
-    RUNNING,
-    FAULTED
+    RUNNING
   }
 
   private final String name;

@@ -23,14 +23,10 @@ final class ProjectionManager extends Component {
 
   @Override
   protected void onStart() {
-    STANDARD.forEach(name -> run(name, Projection.State.RUNNING));
+    STANDARD.forEach(this::run);
   }
 
-  void run(String name, Projection.State state) {
-    projections.computeIfAbsent(name, Projection::new).become(state);
-  }
-
-  void delete(String name) {
-    projections.remove(name);
+  void run(String name) {
+    projections.computeIfAbsent(name, Projection::new).become(Projection.State.RUNNING);
   }
 }

@@ -26,16 +26,13 @@ final class EventStore {
   }
 
   /** Starts it; returns when it says that it has started. */
-  JavaProcess start(JavaCommand command, String... options) throws IOException {
-    var process = launch(command, options);
+  JavaProcess start(JavaCommand command) throws IOException {
+    var process =
+        command
+            .jar(Built.jar("event-store.jar"), "--db=" + directory.resolve("PLANTED-db"))
+            .start();
     process.awaitOnConsole("started");
     return process;
-  }
-
-  JavaProcess launch(JavaCommand command, String... options) throws IOException {
-    var arguments = new java.util.ArrayList<>(java.util.List.of(options));
-    arguments.add("--db=" + directory.resolve("PLANTED-db"));
-    return command.jar(Built.jar("event-store.jar"), arguments.toArray(String[]::new)).start();
   }
 
   JavaCommand command(String agentSettings) {
