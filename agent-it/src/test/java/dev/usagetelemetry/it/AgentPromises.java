@@ -25,7 +25,7 @@ public final class AgentPromises {
     for (var body : sent) {
       var uptime = "\"uptime\": \"" + Receiver.parse(body).at("/uptime").asString() + "\"";
       // Some servers write their log asynchronously.
-      Wait.until("a message in the log", () -> log(server, process).contains(uptime));
+      Wait.until("a message in the log", () -> server.log(process).contains(uptime));
     }
     var log = server.log(process);
     assertThat(OurLines.disclosures(log)).as("disclosures in the log").isEqualTo(1);
@@ -77,13 +77,5 @@ public final class AgentPromises {
   public static void assertEndsCleanly(JavaProcess process) {
     assertThat(process.terminate()).isLessThan(Duration.ofSeconds(30));
     assertThat(OurLines.disclosures(process.console())).as("on the console").isEqualTo(1);
-  }
-
-  private static String log(RealServer server, JavaProcess process) {
-    try {
-      return server.log(process);
-    } catch (IOException notYet) {
-      return "";
-    }
   }
 }

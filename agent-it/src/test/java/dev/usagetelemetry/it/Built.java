@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,13 +91,7 @@ public final class Built {
 
   /** Feature release of {@link #jdk}. */
   public static int jdkFeatureRelease() {
-    try {
-      var release = Files.readString(jdk().resolve("release"));
-      var version = release.split("JAVA_VERSION=\"", 2)[1].split("[\".]", 2)[0];
-      return Integer.parseInt(version);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Integer.parseInt(Jdk.version(jdk()).split("\\.", 2)[0]);
   }
 
   private static Path path(String property) {

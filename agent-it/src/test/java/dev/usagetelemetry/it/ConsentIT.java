@@ -2,9 +2,9 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,17 +208,13 @@ class ConsentIT {
     }
   }
 
-  /** Makes a command that starts a server with an opt-out. */
-  private interface OptedOut {
-    JavaCommand command(EmbeddedServer server) throws IOException;
-  }
-
   /** Checks that the ledger shows two cycles and that nothing was sent. */
-  private void assertSendsNothing(OptedOut how, String... setWhileItStarts) throws Exception {
+  private void assertSendsNothing(
+      Function<EmbeddedServer, JavaCommand> how, String... setWhileItStarts) throws Exception {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver()) {
       var command =
-          how.command(server)
+          how.apply(server)
               .variable("USAGE_TELEMETRY_ENDPOINT", receiver.url())
               .variable("USAGE_TELEMETRY_FIRST_REPORT", "PT1S")
               .variable("USAGE_TELEMETRY_INTERVAL", "PT1S");

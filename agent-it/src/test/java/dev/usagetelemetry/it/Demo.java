@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -14,13 +15,9 @@ public final class Demo {
   private static final Pattern ENTRY = Pattern.compile("(?m)^(?=\\[\\d{4}-)");
 
   private final Path directory;
-  private final Path received;
-  private final int port;
 
-  private Demo(Path directory) throws IOException {
+  private Demo(Path directory) {
     this.directory = directory;
-    this.received = directory.resolve("received.jsonl");
-    this.port = Ports.free(1).get(0);
   }
 
   /** Runs the demo. */
@@ -33,53 +30,49 @@ public final class Demo {
     say("Fetching Apache Kafka " + version + " (once)");
     Kafka.classPath(version);
 
-    say("Starting a receiver: java -jar usage-telemetry-agent.jar receive --port " + port);
-    try (var receiver = receive()) {
-      receiver.awaitOnConsole(Integer.toString(port));
-      demonstrateSending(version);
-      demonstrateOptOut(version);
+    try (var receiver = Receiver.ofTheAgent(new JavaCommand(directory), directory)) {
+      var port = URI.create(receiver.url()).getPort();
+      say("Started a receiver: java -jar usage-telemetry-agent.jar receive --port " + port);
+      demonstrateSending(version, receiver);
+      demonstrateOptOut(version, receiver);
     }
     var page = publishPage(version);
     say("All stopped. Kafka itself is unchanged; its logs are in " + directory);
     say("The page that a vendor would see, for one broker: " + page.toUri());
   }
 
-  private void demonstrateSending(String version) throws Exception {
+  private void demonstrateSending(String version, Receiver receiver) throws Exception {
     var kafka = broker(version, "sending");
     say(
         "Starting the broker with -javaagent in JAVA_TOOL_OPTIONS; first report after 3 s, not 1"
             + " h");
-    try (var process = kafka.start(settings())) {
+    try (var process = kafka.start(settings(receiver))) {
       awaitLog(kafka, "Sending usage telemetry");
       say("What the operator sees in Kafka's server.log");
       System.out.println(ownLines(kafka));
-      awaitReceived(1);
+      var first = receiver.awaitAny();
       say("What arrived at the receiver");
-      System.out.println(Files.readString(received));
+      System.out.println(first);
 
       say("A user creates a topic; the next message counts it but does not name it");
       try (var clients = new KafkaClients(kafka.bootstrap())) {
         clients.createTopic("a-name-that-nobody-needs-to-know");
       }
-      var before = lines();
-      awaitReceived(before + 2);
-      System.out.println(
-          Files.readAllLines(received)
-              .get(before + 1)
-              .replaceAll(".*(\"topics\":.*)}", "  ... $1"));
+      var next = receiver.awaitNext("{topics: {count: 1}}");
+      System.out.println(next.toString().replaceAll(".*(\"topics\":.*)}", "  ... $1"));
       say("Stopping the broker");
       process.terminate();
     }
   }
 
-  private void demonstrateOptOut(String version) throws Exception {
+  private void demonstrateOptOut(String version, Receiver receiver) throws Exception {
     var kafka = broker(version, "opted-out").variable("KAFKA_TELEMETRY_OPTOUT", "true");
     say("Starting a broker whose operator has set KAFKA_TELEMETRY_OPTOUT=true");
-    var before = lines();
-    try (var process = kafka.start(settings())) {
+    var before = receiver.bodies().size();
+    try (var process = kafka.start(settings(receiver))) {
       awaitLog(kafka, "Usage telemetry, not sent");
       System.out.println(ownLines(kafka));
-      say("Messages that arrived meanwhile: " + (lines() - before));
+      say("Messages that arrived meanwhile: " + (receiver.bodies().size() - before));
       process.terminate();
     }
   }
@@ -102,32 +95,12 @@ public final class Demo {
         .variable("USAGE_TELEMETRY_MORE_INFORMATION", "https://example.com/telemetry");
   }
 
-  private String settings() {
-    return "first-report=PT3S,interval=PT3S,endpoint=http://127.0.0.1:" + port + "/telemetry";
-  }
-
-  private JavaProcess receive() throws IOException {
-    return new JavaCommand(directory)
-        .jar(
-            Built.agent(),
-            "receive",
-            "--port",
-            Integer.toString(port),
-            "--file",
-            received.toString())
-        .start();
+  private static String settings(Receiver receiver) {
+    return "first-report=PT3S,interval=PT3S,endpoint=" + receiver.url();
   }
 
   private static void awaitLog(Kafka kafka, String text) {
     Wait.until(() -> kafka.serverLog().contains(text));
-  }
-
-  private void awaitReceived(int messages) {
-    Wait.until(() -> lines() >= messages);
-  }
-
-  private int lines() throws IOException {
-    return Files.exists(received) ? Files.readAllLines(received).size() : 0;
   }
 
   /** The agent's records in Kafka's log. */

@@ -1,10 +1,8 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /** The stand-in event store of this module, with its profile: a server that starts in a second. */
 final class EventStore {
@@ -45,12 +43,6 @@ final class EventStore {
   }
 
   static Path profile() {
-    try {
-      return Path.of(
-          Objects.requireNonNull(EventStore.class.getResource("/profiles/event-store.json"))
-              .toURI());
-    } catch (URISyntaxException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Resource.file("/profiles/event-store.json");
   }
 }

@@ -34,7 +34,9 @@ public final class ExpectedMessage {
    */
   public static ExpectedMessage of(RealServer server, String role) throws IOException {
     return new ExpectedMessage(
-        Json.resource("/servers/" + server.id() + "/" + role + ".json"), server.version(), true);
+        Json.file(Resource.file("/servers/" + server.id() + "/" + role + ".json")),
+        server.version(),
+        true);
   }
 
   /**

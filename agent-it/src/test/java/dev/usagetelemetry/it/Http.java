@@ -3,7 +3,6 @@ package dev.usagetelemetry.it;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 
@@ -85,10 +84,7 @@ public final class Http {
 
   /** Reads up to the empty line. */
   public static String readHead(Socket connection) throws IOException {
-    return readHead(connection.getInputStream());
-  }
-
-  private static String readHead(InputStream in) throws IOException {
+    var in = connection.getInputStream();
     var head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
       var next = in.read();

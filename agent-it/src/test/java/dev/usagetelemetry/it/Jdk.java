@@ -1,11 +1,13 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Finds other JDKs on this machine. */
+/** Finds the JDKs on this machine, and their versions. */
 public final class Jdk {
 
   private Jdk() {}
@@ -23,5 +25,15 @@ public final class Jdk {
             .out()
             .strip();
     return found.isEmpty() ? Optional.empty() : Optional.of(Path.of(found));
+  }
+
+  /** The version of the JDK in this folder, such as {@code 17.0.9}. */
+  public static String version(Path home) {
+    try {
+      var release = Files.readString(home.resolve("release"));
+      return release.split("JAVA_VERSION=\"", 2)[1].split("\"", 2)[0];
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 }

@@ -1,10 +1,8 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,12 +30,5 @@ public final class Json {
   /** Reads JSON as one writes it in Java: without quotation marks, or with single ones. */
   static JsonNode unquoted(String text) {
     return UNQUOTED.readTree(text);
-  }
-
-  static JsonNode resource(String name) throws IOException {
-    try (InputStream in =
-        Objects.requireNonNull(Json.class.getResourceAsStream(name), "no resource " + name)) {
-      return WITH_COMMENTS.readTree(in);
-    }
   }
 }

@@ -22,7 +22,6 @@ public final class Kafka implements RealServer {
   private final Map<String, String> properties = new LinkedHashMap<>();
   private final List<String> jvmOptions = new ArrayList<>();
   private final Map<String, String> environment = new LinkedHashMap<>();
-  private final List<String> prefix = new ArrayList<>();
   private final int port;
   private boolean standalone;
   private boolean warningsOnly;
@@ -124,11 +123,6 @@ public final class Kafka implements RealServer {
     return this;
   }
 
-  public Kafka under(String... command) {
-    prefix.addAll(List.of(command));
-    return this;
-  }
-
   /** Sets {@code rootLogger.level} in its Log4j configuration to warn. */
   Kafka loggingWarningsOnly() {
     warningsOnly = true;
@@ -175,7 +169,6 @@ public final class Kafka implements RealServer {
     }
     var command =
         new JavaCommand(directory)
-            .under(prefix.toArray(String[]::new))
             .option("-Xmx300m", "-Dkafka.logs.dir=" + directory.resolve("logs"))
             .option("-Dlog4j2.configurationFile=" + logging())
             .option(jvmOptions.toArray(String[]::new))

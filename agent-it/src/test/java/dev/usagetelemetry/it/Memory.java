@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
  */
 record Memory(long live, Map<String, Long> natively) {
 
-  private static final Duration SHORT = Duration.ofSeconds(30);
   private static final Pattern TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
   private static final Pattern CATEGORY =
       Pattern.compile("- +([A-Z][A-Za-z ]+) \\(reserved=\\d+KB, committed=(\\d+)KB\\)");

@@ -2,23 +2,17 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 
 /**
  * Tests opt-in consent on a real server: no answer, a yes, a no, and a yes that was taken back.
  * Each is a separate start, and the kernel shows whom the server has contacted.
  */
 public final class OptInTrial {
-
-  /** Makes the command that starts the server, without an agent. */
-  public interface Server {
-    /** Called for each start. */
-    JavaCommand command() throws IOException;
-  }
 
   private enum Answer {
     NONE("not sent: not opted in", "Nothing is sent unless you opt in"),
@@ -41,16 +35,17 @@ public final class OptInTrial {
    * Tries all four answers.
    *
    * @param product prefix of its variables, such as {@code KAFKA}
+   * @param server makes the command for each start, without an agent
    */
-  public static void assertConsentIsObeyed(String product, Path directory, Server server)
-      throws Exception {
+  public static void assertConsentIsObeyed(
+      String product, Path directory, Callable<JavaCommand> server) throws Exception {
     for (var answer : Answer.values()) {
       try (var receiver = new Receiver()) {
         var folder = Files.createDirectories(directory.resolve(answer.name()));
         var ledger = folder.resolve("ledger.json");
         var command =
             server
-                .command()
+                .call()
                 .agent(
                     "consent=opt-in,first-report=PT1S,interval=PT1S,endpoint=%s,ledger=%s"
                         .formatted(receiver.url(), ledger));

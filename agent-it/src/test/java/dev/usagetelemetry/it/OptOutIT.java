@@ -29,7 +29,6 @@ class OptOutIT {
   })
   void contacts_nobody_and_looks_up_no_names(
       String state, String variable, String value, boolean withEndpoint) throws Exception {
-    assertThat(SystemCalls.isStraceAvailable()).as("this promise needs strace").isTrue();
     var store = new EventStore(directory);
     var endpoint = withEndpoint ? ",endpoint=https://telemetry.example.com/" : "";
     var command = store.command(EventStore.settings(endpoint)).variable(variable, value);
@@ -53,7 +52,6 @@ class OptOutIT {
   @Test
   @Tag("full")
   void the_trace_would_show_a_connection() throws Exception {
-    assertThat(SystemCalls.isStraceAvailable()).as("this promise needs strace").isTrue();
     var store = new EventStore(directory);
     try (var receiver = new Receiver()) {
       var command = store.command(EventStore.settings(",endpoint=" + receiver.url()));
@@ -70,28 +68,20 @@ class OptOutIT {
   @Test
   @Tag("full")
   void an_opted_out_broker_contacts_its_own_ports_only() throws Exception {
-    assertThat(SystemCalls.isStraceAvailable()).as("this promise needs strace").isTrue();
-    var trace = directory.resolve("strace.txt");
     var kafka =
         Kafka.alone(TestedVersions.newest("kafka"), directory)
-            .variable("KAFKA_TELEMETRY_OPTOUT", "true")
-            .under(
-                "strace",
-                "-f",
-                "--seccomp-bpf",
-                "-qq",
-                "-e",
-                "trace=network",
-                "-o",
-                trace.toString());
+            .variable("KAFKA_TELEMETRY_OPTOUT", "true");
     try (var receiver = new Receiver()) {
-      try (var process =
-          kafka.start("first-report=PT1S,interval=PT2S,endpoint=" + receiver.url())) {
+      var command =
+          kafka.commandWithAgent("first-report=PT1S,interval=PT2S,endpoint=" + receiver.url());
+      var calls = SystemCalls.traceCommand(command, directory);
+      try (var process = command.start()) {
+        kafka.awaitUp(process);
         Wait.until(() -> count(kafka.serverLog(), "Usage telemetry, not sent") >= 2);
         assertThat(process.isAlive()).isTrue();
       }
       assertThat(receiver.bodies()).isEmpty();
-      assertThat(SystemCalls.readFrom(trace).portsContacted())
+      assertThat(calls.portsContacted())
           .isNotEmpty()
           .doesNotContain(53, java.net.URI.create(receiver.url()).getPort());
     }

@@ -14,8 +14,10 @@ final class PrintedSchema {
 
   private final Schema schema;
 
-  private PrintedSchema(Schema schema) {
-    this.schema = schema;
+  PrintedSchema(String printed) {
+    schema =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+            .getSchema(printed, InputFormat.JSON);
   }
 
   /**
@@ -27,9 +29,7 @@ final class PrintedSchema {
     var printed =
         AgentTool.in(Built.target().resolve("dictionary"))
             .succeed("dictionary %s --format json-schema", profile);
-    return new PrintedSchema(
-        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(printed, InputFormat.JSON));
+    return new PrintedSchema(printed);
   }
 
   /** Checks that every message is valid. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,15 +109,12 @@ class RealPeersIT {
     }
   }
 
-  private interface Addition {
-    JavaCommand to(JavaCommand command);
-  }
-
-  private JavaProcess send(String endpoint, Addition addition) throws IOException {
+  private JavaProcess send(String endpoint, UnaryOperator<JavaCommand> addition)
+      throws IOException {
     var server = new EmbeddedServer(directory.resolve("server"));
     var command = server.command("first-report=PT2S,interval=PT2S,endpoint=" + endpoint);
     return server.start(
-        addition.to(
+        addition.apply(
             command.option(
                 "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.p12"),
                 "-Djavax.net.ssl.trustStorePassword=" + PASSWORD)));

@@ -18,18 +18,12 @@ import org.awaitility.core.ConditionTimeoutException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An endpoint on loopback that keeps the messages it gets, and answers as a test says. */
+/** An endpoint on loopback that keeps the messages it gets. */
 public final class Receiver implements AutoCloseable {
-
-  /** Answers a request whose body has been read and kept. */
-  public interface Answer {
-    void to(HttpExchange exchange) throws IOException;
-  }
 
   private final String url;
   private final Supplier<List<String>> bodies;
   private final AutoCloseable server;
-  private volatile Answer answer = exchange -> exchange.sendResponseHeaders(204, -1);
 
   /** Starts an endpoint in this JVM. */
   public Receiver() throws IOException {
@@ -50,11 +44,15 @@ public final class Receiver implements AutoCloseable {
 
   /** Starts the receiver that comes with the agent in a separate network. */
   public static Receiver within(Network network, Path directory) throws IOException {
+    return ofTheAgent(network.join(new JavaCommand(directory)), directory);
+  }
+
+  /** Makes a command start the receiver that comes with the agent. */
+  static Receiver ofTheAgent(JavaCommand command, Path directory) throws IOException {
     var port = Ports.free(1).get(0);
     var file = Files.createTempFile(Files.createDirectories(directory), "messages", ".json");
     var process =
-        network
-            .join(new JavaCommand(directory))
+        command
             .jar(Built.agent(), "receive", "--port", port.toString(), "--file", file.toString())
             .start();
     process.awaitOnConsole("Receiving at");
@@ -64,11 +62,6 @@ public final class Receiver implements AutoCloseable {
   /** The endpoint's address. */
   public String url() {
     return url;
-  }
-
-  /** Sets the answer to further requests. */
-  public void answer(Answer next) {
-    answer = next;
   }
 
   /** All messages so far, in the order of their arrival. */
@@ -132,10 +125,10 @@ public final class Receiver implements AutoCloseable {
     }
   }
 
-  private void take(HttpExchange exchange, List<String> received) throws IOException {
+  private static void take(HttpExchange exchange, List<String> received) throws IOException {
     try (exchange) {
       received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-      answer.to(exchange);
+      exchange.sendResponseHeaders(204, -1);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,20 +28,16 @@ final class SystemCalls {
     this.trace = trace;
   }
 
-  static boolean isStraceAvailable() {
-    return Files.isExecutable(Path.of("/usr/bin/strace"));
+  static void assertStraceIsAvailable() {
+    assertThat(Path.of("/usr/bin/strace")).as("this promise needs strace").isExecutable();
   }
 
   /** Traces a command and all its threads. */
   static SystemCalls traceCommand(JavaCommand command, Path directory) {
+    assertStraceIsAvailable();
     var trace = directory.resolve("strace.txt");
     command.under(
         "strace", "-f", "--seccomp-bpf", "-qq", "-e", "trace=network", "-o", trace.toString());
-    return new SystemCalls(trace);
-  }
-
-  /** Reads the trace of a command that a test runs under strace itself. */
-  static SystemCalls readFrom(Path trace) {
     return new SystemCalls(trace);
   }
 

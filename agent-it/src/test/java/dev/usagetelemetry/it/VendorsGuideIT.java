@@ -2,11 +2,9 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.networknt.schema.InputFormat;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,10 +38,8 @@ class VendorsGuideIT {
     var message = Files.readString(directory.resolve("message.json"));
     assertThat(Receiver.parse(message).at("/version").asString()).isEqualTo("2.7.4");
     assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
-    var schema =
-        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(Files.readString(directory.resolve("schema.json")), InputFormat.JSON);
-    assertThat(schema.validate(message, InputFormat.JSON)).isEmpty();
+    var schema = new PrintedSchema(Files.readString(directory.resolve("schema.json")));
+    schema.assertValid(List.of(message));
     assertThat(directory.resolve("what-we-collect.html"))
         .content()
         .contains("What HyperSQL collects", "databases.count", "HSQLDB_TELEMETRY_OPTOUT");

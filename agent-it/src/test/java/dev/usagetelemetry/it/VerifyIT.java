@@ -23,7 +23,7 @@ class VerifyIT {
 
   @Test
   void compares_a_server_with_and_without_the_agent() throws Exception {
-    assertThat(SystemCalls.isStraceAvailable()).as("this promise needs strace").isTrue();
+    SystemCalls.assertStraceIsAvailable();
     var result = eventStore(Built.agent(), "verify", "--seconds=6").run(AT_MOST);
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     assertThat(result.out())

@@ -65,14 +65,4 @@ public final class WebArchive {
     }
     return Files.move(beside, file);
   }
-
-  /** Writes the files into a folder, for an application that is deployed unpacked. */
-  public Path unpack(Path folder) throws IOException {
-    for (var entry : files.entrySet()) {
-      var file = folder.resolve(entry.getKey());
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, entry.getValue());
-    }
-    return folder;
-  }
 }

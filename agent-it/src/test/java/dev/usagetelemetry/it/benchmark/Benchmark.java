@@ -77,7 +77,7 @@ public final class Benchmark {
   private void measureIdleJvms(Place place, List<Program> programs) throws IOException {
     for (var program : programs) {
       progress.say("Measuring idle JVMs: " + program.title() + ", JDK " + place.feature());
-      var result = Results.empty(program.title(), version(place.jdk()));
+      var result = Results.empty(program.title(), Jdk.version(place.jdk()));
       result.atRest().putAll(atRest(place, program));
       turns.add(new Turns(place, program, result));
     }
@@ -143,11 +143,5 @@ public final class Benchmark {
     return turns.stream()
         .filter(each -> progress.hasTimeFor(each.lastRoundTime()))
         .min(Comparator.comparing(Turns::totalTime));
-  }
-
-  private static String version(Path jdk) throws IOException {
-    return Files.readString(jdk.resolve("release"))
-        .split("JAVA_VERSION=\"", 2)[1]
-        .split("\"", 2)[0];
   }
 }

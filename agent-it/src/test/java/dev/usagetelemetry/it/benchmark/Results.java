@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -36,17 +37,13 @@ record Results(
     return pairs(ComparedAgent.EMPTY, (its, empty) -> figure.applyAsDouble(its));
   }
 
-  private interface Pair {
-    double compare(StartCost its, StartCost empty);
-  }
-
-  private Spread pairs(ComparedAgent attached, Pair pair) {
+  private Spread pairs(ComparedAgent attached, ToDoubleBiFunction<StartCost, StartCost> pair) {
     var figures = new ArrayList<Double>();
     for (var round : rounds) {
       var its = round.get(attached);
       var empty = round.get(ComparedAgent.EMPTY);
       if (its != null && empty != null) {
-        figures.add(pair.compare(its, empty));
+        figures.add(pair.applyAsDouble(its, empty));
       }
     }
     return Spread.of(figures);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** A real server, with one instance for each agent. */
 record ServerProgram(String id, String title, String saysWhenUp, Map<ComparedAgent, Server> servers)
@@ -45,10 +46,6 @@ record ServerProgram(String id, String title, String saysWhenUp, Map<ComparedAge
 
   @Override
   public JavaCommand command(ComparedAgent attached) throws IOException {
-    var server = servers.get(attached);
-    if (server == null) {
-      throw new IllegalArgumentException("no server for " + attached);
-    }
-    return server.command();
+    return Objects.requireNonNull(servers.get(attached)).command();
   }
 }
