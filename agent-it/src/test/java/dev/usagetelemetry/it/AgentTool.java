@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,9 +35,7 @@ public record AgentTool(Path directory, Path jar) {
     var words =
         Stream.of(line.strip().split("\\s+", -1))
             .map(word -> word.contains("%s") ? word.formatted(next.next()) : word);
-    var result = run(words.toArray(String[]::new));
-    assertThat(result.exit()).as(line + ": " + result.err()).isZero();
-    return result.out();
+    return command(words.toArray(String[]::new)).succeed(AT_MOST).out();
   }
 
   /** The command, to add to it before it runs. */

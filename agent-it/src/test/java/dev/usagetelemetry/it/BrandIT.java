@@ -61,7 +61,7 @@ class BrandIT {
   private long countClassesLoadedInTool() throws Exception {
     return new JavaCommand(directory)
         .option("-Xlog:class+load", "-javaagent:" + jar)
-        .main(Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld")
+        .example("HelloWorld")
         .run(SHORT)
         .out()
         .lines()
@@ -118,8 +118,7 @@ class BrandIT {
             .argument("--keystore", Certificate.createIn(directory).toString())
             .argument("--alias", "x", "--storepass-env", "STOREPASS")
             .variable("STOREPASS", Certificate.PASSWORD)
-            .run(SHORT);
-    assertThat(signed.exit()).as(signed.err()).isZero();
+            .succeed(SHORT);
     assertThat(signed.out()).endsWith("; signed with the key x\n");
     assertThat(verify(jar)).contains("jar verified.");
     assertThat(new JavaCommand(directory).agent(jar, "").jar(jar, "version").run(SHORT).out())

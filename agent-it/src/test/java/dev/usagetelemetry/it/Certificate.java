@@ -14,16 +14,12 @@ public final class Certificate {
   /** Creates a PKCS #12 key store with a self-signed certificate. */
   public static Path createIn(Path directory) throws IOException {
     var file = directory.resolve("PLANTED-keys.p12");
-    var made =
-        new JavaCommand(directory)
-            .program(Built.jdk().resolve("bin/keytool"), "-genkeypair", "-keyalg", "EC")
-            .argument("-alias", "x", "-dname", "CN=PLANTED-host", "-ext", "SAN=ip:127.0.0.1")
-            .argument("-storetype", "PKCS12", "-keystore", file.toString())
-            .argument("-storepass", PASSWORD)
-            .run(Duration.ofSeconds(30));
-    if (made.exit() != 0) {
-      throw new IOException("no certificate: " + made.out());
-    }
+    new JavaCommand(directory)
+        .program(Built.jdk().resolve("bin/keytool"), "-genkeypair", "-keyalg", "EC")
+        .argument("-alias", "x", "-dname", "CN=PLANTED-host", "-ext", "SAN=ip:127.0.0.1")
+        .argument("-storetype", "PKCS12", "-keystore", file.toString())
+        .argument("-storepass", PASSWORD)
+        .succeed(Duration.ofSeconds(30));
     return file;
   }
 }

@@ -20,22 +20,18 @@ public final class ClientSources {
   public static Path compile(Path jdk, String classPath, String source, Path to)
       throws IOException {
     var classes = Files.createDirectories(to);
-    var result =
-        new JavaCommand(classes)
-            .program(
-                jdk.resolve("bin/javac"),
-                "-d",
-                classes.toString(),
-                "-cp",
-                classPath,
-                // Newer JDKs look for annotation processors only where they are told to.
-                "-processorpath",
-                classPath,
-                Built.clients().resolve(source).toString())
-            .run(Duration.ofSeconds(60));
-    if (result.exit() != 0) {
-      throw new IOException(source + " cannot be compiled: " + result.err());
-    }
+    new JavaCommand(classes)
+        .program(
+            jdk.resolve("bin/javac"),
+            "-d",
+            classes.toString(),
+            "-cp",
+            classPath,
+            // Newer JDKs look for annotation processors only where they are told to.
+            "-processorpath",
+            classPath,
+            Built.clients().resolve(source).toString())
+        .succeed(Duration.ofSeconds(60));
     return classes;
   }
 }

@@ -134,13 +134,9 @@ public final class CollectorJar implements AutoCloseable {
   public Path publish() throws IOException {
     process.terminate();
     var page = directory.resolve("page");
-    var result =
-        command(directory, "publish", "--min-group=1", "--data", messages(directory))
-            .argument("--to", page.toString())
-            .run(Duration.ofMinutes(1));
-    if (result.exit() != 0) {
-      throw new IOException(result.err());
-    }
+    command(directory, "publish", "--min-group=1", "--data", messages(directory))
+        .argument("--to", page.toString())
+        .succeed(Duration.ofMinutes(1));
     return page.resolve("index.html");
   }
 

@@ -116,15 +116,13 @@ class ConsentIT {
   @Test
   void asks_first_if_the_jar_of_a_second_copy_does_whatever_its_arguments() throws Exception {
     var asking = directory.resolve("asking.jar");
-    var branded =
-        AgentTool.in(directory).run("brand", asking.toString(), "--set", "consent=opt-in");
-    assertThat(branded.exit()).as(branded.err()).isZero();
+    AgentTool.in(directory).succeed("brand %s --set consent=opt-in", asking);
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
         var process =
             server.start(
                 server
-                    .command(EmbeddedServer.reportingTo(receiver))
+                    .command(receiver)
                     .option("-javaagent:" + asking + "=" + EmbeddedServer.reportingTo(receiver)))) {
       process.awaitOnConsole("not sent, since you have not opted in");
       assertThat(receiver.bodies()).isEmpty();
@@ -178,7 +176,7 @@ class ConsentIT {
         var process =
             store.start(
                 store
-                    .command(EventStore.settings(",endpoint=" + receiver.url()))
+                    .command(receiver)
                     .variable(variable.split("=", 2)[0], variable.split("=", 2)[1])
                     .option(
                         "-javaagent:"

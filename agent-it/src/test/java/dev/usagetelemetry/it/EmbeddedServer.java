@@ -19,6 +19,11 @@ public record EmbeddedServer(Path directory) {
     return new JavaCommand(directory).agent(settings).keepingLedger();
   }
 
+  /** The same with an agent that reports soon and often. */
+  JavaCommand command(Receiver receiver) {
+    return command(reportingTo(receiver));
+  }
+
   /** Starts the server; returns when it is up. */
   JavaProcess start(JavaCommand command, String... setWhileItStarts) throws IOException {
     return start("com.example.program.EmbeddedTomcat", command, setWhileItStarts);

@@ -20,7 +20,7 @@ final class EventStore {
 
   /** Starts it with the agent, which reports soon. */
   JavaProcess startReportingTo(Receiver receiver) throws IOException {
-    return start(command(settings(",endpoint=" + receiver.url())));
+    return start(command(receiver));
   }
 
   /** Starts it; returns when it says that it has started. */
@@ -35,6 +35,11 @@ final class EventStore {
 
   JavaCommand command(String agentSettings) {
     return new JavaCommand(directory).agent(agentSettings);
+  }
+
+  /** A command with an agent that recognizes the store and reports soon. */
+  JavaCommand command(Receiver receiver) {
+    return command(settings(",endpoint=" + receiver.url()));
   }
 
   /** The store's diagnostic log. */

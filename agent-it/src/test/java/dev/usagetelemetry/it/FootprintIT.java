@@ -109,7 +109,7 @@ class FootprintIT {
         new JavaCommand(directory)
             .withJvmDefaults()
             .option("-javaagent:" + agent)
-            .main(Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld"),
+            .example("HelloWorld"),
         5);
   }
 
@@ -217,7 +217,7 @@ class FootprintIT {
 
   /** The work of the agent's thread right after the start counts as well. */
   private static void settle() {
-    org.awaitility.Awaitility.await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+    Wait.pause(Duration.ofSeconds(2));
   }
 
   private static <T> double median(List<T> pairs, ToDoubleFunction<T> figure) {
@@ -246,8 +246,7 @@ class FootprintIT {
           .hasSize(1)
           .allMatch(line -> line.startsWith("\"usage-telemetry\" ") && line.contains(" daemon "));
       var before = contextSwitches(process);
-      Thread.onSpinWait();
-      org.awaitility.Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+      Wait.pause(Duration.ofSeconds(3));
       assertThat(contextSwitches(process)).isEqualTo(before);
     }
   }
@@ -260,8 +259,7 @@ class FootprintIT {
             .main(
                 Built.jar("event-store.jar") + ":" + Built.jar("example-programs.jar"),
                 "com.example.program.HelloWorld")
-            .run(SHORT);
-    assertThat(result.exit()).isZero();
+            .succeed(SHORT);
     assertThat(result.out()).isEqualTo("Hello, world\n");
     assertThat(result.errOfTheProgram()).isEmpty();
   }
@@ -323,9 +321,7 @@ class FootprintIT {
   }
 
   private JavaCommand hello() {
-    return new JavaCommand(directory)
-        .option("-Xlog:class+load")
-        .main(Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld");
+    return new JavaCommand(directory).option("-Xlog:class+load").example("HelloWorld");
   }
 
   private static String loadedClasses(JavaCommand command) throws IOException {

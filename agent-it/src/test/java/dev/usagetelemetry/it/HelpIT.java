@@ -18,12 +18,7 @@ class HelpIT {
 
   @Test
   void takes_little_more_processor_time_than_printing_a_line() throws Exception {
-    var line =
-        ShortRuns.cpuMillis(
-            new JavaCommand(directory)
-                .main(
-                    Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld"),
-            RUNS);
+    var line = ShortRuns.cpuMillis(new JavaCommand(directory).example("HelloWorld"), RUNS);
     var help = ShortRuns.cpuMillis(AgentTool.in(directory).command("help"), RUNS);
     System.out.printf(
         "help takes %.0f ms of processor time, a program that prints a line %.0f ms%n", help, line);

@@ -65,10 +65,7 @@ class InvalidInputIT {
   @ValueSource(strings = {"first-report=soon", "endpoint=:::", "console=perhaps"})
   void reports_an_invalid_value_in_servers_but_not_in_tools(String setting) throws Exception {
     var tool =
-        new JavaCommand(directory)
-            .main(Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld")
-            .agent(setting)
-            .run(Duration.ofMinutes(1));
+        new JavaCommand(directory).example("HelloWorld").agent(setting).run(Duration.ofMinutes(1));
     assertThat(tool.errOfTheProgram()).isEmpty();
     var server = new EmbeddedServer(directory);
     try (var process = server.start(server.command(setting))) {
@@ -83,7 +80,7 @@ class InvalidInputIT {
   void reports_a_misspelled_key_even_in_tools() throws Exception {
     var tool =
         new JavaCommand(directory)
-            .main(Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld")
+            .example("HelloWorld")
             .agent("profile=/a.json")
             .run(Duration.ofMinutes(1));
     assertThat(tool.errOfTheProgram()).startsWith(OFF).contains("profile").hasLineCount(1);

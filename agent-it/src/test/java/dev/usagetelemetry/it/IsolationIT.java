@@ -58,7 +58,7 @@ class IsolationIT {
         var process =
             server.start(
                 server
-                    .command(EmbeddedServer.reportingTo(receiver))
+                    .command(receiver)
                     .option("-Dslf4j.provider=com.example.NoSuchProvider")
                     .option("-Dslf4j.internal.report.stream=stdout")
                     .option("-Dslf4j.internal.verbosity=debug"))) {
@@ -77,7 +77,7 @@ class IsolationIT {
   void reports_even_if_the_server_installs_a_security_manager() throws Exception {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
-        var process = server.startGuarded(server.command(EmbeddedServer.reportingTo(receiver)))) {
+        var process = server.startGuarded(server.command(receiver))) {
       assertThat(receiver.awaitAny().at("/environment/totalMemory").asLong()).isPositive();
       assertThat(process.err()).doesNotContain("stays off");
     }
@@ -176,18 +176,16 @@ class IsolationIT {
         }
         """);
     var classes = directory.resolve("classes");
-    var result =
-        new JavaCommand(directory)
-            .program(
-                Built.jdk().resolve("bin/javac"),
-                "-d",
-                classes.toString(),
-                "-p",
-                modules,
-                sources.resolveSibling("module-info.java").toString(),
-                sources.resolve("Host.java").toString())
-            .run(Duration.ofMinutes(1));
-    assertThat(result.exit()).as(result.err()).isZero();
+    new JavaCommand(directory)
+        .program(
+            Built.jdk().resolve("bin/javac"),
+            "-d",
+            classes.toString(),
+            "-p",
+            modules,
+            sources.resolveSibling("module-info.java").toString(),
+            sources.resolve("Host.java").toString())
+        .succeed(Duration.ofMinutes(1));
     return classes;
   }
 }

@@ -95,6 +95,11 @@ public final class JavaCommand {
     return this;
   }
 
+  /** Runs a program of {@code com.example.program}, such as {@code HelloWorld}. */
+  public JavaCommand example(String name) {
+    return main(Built.jar("example-programs.jar").toString(), "com.example.program." + name);
+  }
+
   /** Takes a main class and its arguments as one line, separated by spaces. */
   public JavaCommand mainLine(String classPath, String line) {
     var words = line.split(" ", -1);
@@ -177,6 +182,15 @@ public final class JavaCommand {
     try (var process = start()) {
       return new Result(process.awaitExit(atMost), process.out(), process.err());
     }
+  }
+
+  /** Runs a command that must succeed. */
+  public Result succeed(Duration atMost) throws IOException {
+    var result = run(atMost);
+    if (result.exit() != 0) {
+      throw new IOException("%s %s ended with %s".formatted(executable, program, result));
+    }
+    return result;
   }
 
   /** The environment of the test's machine must not affect the result. */

@@ -189,18 +189,14 @@ public final class Kafka implements RealServer {
   }
 
   private void format(Path config) throws IOException {
-    var arguments = new ArrayList<String>();
-    arguments.addAll(List.of("format", "-t", CLUSTER_ID, "-c", config.toString()));
-    if (standalone) {
-      arguments.add("--standalone");
-    }
-    var result =
+    var command =
         new JavaCommand(directory)
-            .main(classPath(version), "kafka.tools.StorageTool", arguments.toArray(String[]::new))
-            .run(TOOL);
-    if (result.exit() != 0) {
-      throw new IOException("format: " + result.out() + result.err());
+            .main(classPath(version), "kafka.tools.StorageTool")
+            .argument("format", "-t", CLUSTER_ID, "-c", config.toString());
+    if (standalone) {
+      command.argument("--standalone");
     }
+    command.succeed(TOOL);
   }
 
   /** The broker's jars, and the logging libraries that the distribution adds. */

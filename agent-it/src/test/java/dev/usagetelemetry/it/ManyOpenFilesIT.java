@@ -23,9 +23,8 @@ class ManyOpenFilesIT {
     var many = new EmbeddedServer(directory.resolve("many"));
     try (var ofFew = new Receiver();
         var ofMany = new Receiver();
-        var withFew = few.startWithFiles(10, few.command(EmbeddedServer.reportingTo(ofFew)));
-        var withMany =
-            many.startWithFiles(19_000, many.command(EmbeddedServer.reportingTo(ofMany)))) {
+        var withFew = few.startWithFiles(10, few.command(ofFew));
+        var withMany = many.startWithFiles(19_000, many.command(ofMany))) {
       // The first message also loads classes.
       ofFew.awaitAny();
       ofMany.awaitAny();

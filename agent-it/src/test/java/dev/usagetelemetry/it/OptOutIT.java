@@ -54,7 +54,7 @@ class OptOutIT {
   void the_trace_would_show_a_connection() throws Exception {
     var store = new EventStore(directory);
     try (var receiver = new Receiver()) {
-      var command = store.command(EventStore.settings(",endpoint=" + receiver.url()));
+      var command = store.command(receiver);
       var calls = SystemCalls.traceCommand(command, directory);
       try (var process = store.start(command)) {
         receiver.awaitAny();
@@ -115,11 +115,7 @@ class OptOutIT {
   private void assertOutcome(String variable, String value, String outcome) throws Exception {
     var store = new EventStore(directory);
     try (var receiver = new Receiver();
-        var process =
-            store.start(
-                store
-                    .command(EventStore.settings(",endpoint=" + receiver.url()))
-                    .variable(variable, value))) {
+        var process = store.start(store.command(receiver).variable(variable, value))) {
       awaitMessages(store, 1);
       if (outcome.equals("in")) {
         receiver.awaitAny();

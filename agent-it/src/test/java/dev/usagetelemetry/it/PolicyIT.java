@@ -51,9 +51,6 @@ class PolicyIT {
   private JavaProcess start(String policy, Receiver theirs) throws Exception {
     var file = Files.writeString(directory.resolve("policy.properties"), policy);
     var store = new EventStore(directory);
-    return store.start(
-        store
-            .command(EventStore.settings(",endpoint=" + theirs.url()))
-            .variable("USAGE_TELEMETRY_POLICY", file.toString()));
+    return store.start(store.command(theirs).variable("USAGE_TELEMETRY_POLICY", file.toString()));
   }
 }

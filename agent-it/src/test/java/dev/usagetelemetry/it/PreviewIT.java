@@ -37,7 +37,7 @@ class PreviewIT {
       receiver.awaitAny();
       assertAnswersWithinASecond(process);
       receiver.awaitNext(message -> true);
-      var preview = tool().run("preview", pid(process));
+      var preview = tool().run("preview", process.pidOfJvm());
       assertThat(preview.exit()).as(preview.err()).isZero();
       var next = receiver.awaitNext(message -> true);
       var previewed = Receiver.parse(preview.out());
@@ -47,7 +47,7 @@ class PreviewIT {
       assertThat(withoutUptime(previewed)).isEqualTo(withoutUptime(next));
       Planted.assertNotInMessages(List.of(preview.out()));
 
-      var explained = tool().run("explain", pid(process));
+      var explained = tool().run("explain", process.pidOfJvm());
       assertThat(explained.exit()).as(explained.err()).isZero();
       assertThat(explained.out())
           .contains("Profile    kafka (Apache Kafka), a product")
@@ -58,7 +58,7 @@ class PreviewIT {
               "Cost +\\d{3,4} classes, \\d+ ms CPU on its thread, [1-9]\\d* bytes sent")
           .containsPattern("exit of kafka.server.KafkaRaftServer.startup +has fired")
           .containsPattern("cluster.nodeState +Leader");
-      var status = tool().run("status", pid(process));
+      var status = tool().run("status", process.pidOfJvm());
       assertThat(status.exit()).as(status.err()).isZero();
       assertThat(status.out())
           .startsWith("Product    Apache Kafka\nState      The server has started.\n")
@@ -74,7 +74,7 @@ class PreviewIT {
     var fastest = Long.MAX_VALUE;
     for (var time = 0; time < 3; time++) {
       var begin = System.nanoTime();
-      var answer = Receiver.parse(tool().run("preview", "--json", pid(process)).out());
+      var answer = Receiver.parse(tool().run("preview", "--json", process.pidOfJvm()).out());
       fastest = Math.min(fastest, answer.at("/millis").asLong());
       System.out.printf(
           "preview: %d ms in the server, %d ms in total, including the start of its own JVM%n",
@@ -89,11 +89,11 @@ class PreviewIT {
         var off = sleeper().variable("USAGE_TELEMETRY_DISABLED", "true").agent("").start();
         var without = sleeper().start()) {
       off.awaitOnConsole("sleeping");
-      assertThat(tool().run("preview", pid(off)).err())
+      assertThat(tool().run("preview", off.pidOfJvm()).err())
           .contains("The agent stays off: USAGE_TELEMETRY_DISABLED switches it off");
       dormant.awaitOnConsole("sleeping");
       without.awaitOnConsole("sleeping");
-      assertThat(tool().run("preview", pid(dormant)))
+      assertThat(tool().run("preview", dormant.pidOfJvm()))
           .satisfies(
               result -> {
                 assertThat(result.exit()).isEqualTo(1);
@@ -101,7 +101,8 @@ class PreviewIT {
                 assertThat(result.err()).contains("has seen no server that matches a profile");
               });
       assertThat(
-              tool().run("explain", pid(without)).err() + tool().run("preview", pid(without)).err())
+              tool().run("explain", without.pidOfJvm()).err()
+                  + tool().run("preview", without.pidOfJvm()).err())
           .contains("That process does not have the agent. Attach it with preview --attach.");
     }
     assertThat(tool().run("preview", "999999").err()).contains("process 999999 cannot be reached");
@@ -128,7 +129,7 @@ class PreviewIT {
   }
 
   private JavaCommand preview(JavaProcess process, Path jar) {
-    return new JavaCommand(directory).jar(jar, "preview", pid(process));
+    return new JavaCommand(directory).jar(jar, "preview", process.pidOfJvm());
   }
 
   @Test
@@ -136,7 +137,7 @@ class PreviewIT {
     try (var closed = sleeper().option("-XX:+DisableAttachMechanism").start();
         var noJvm = new JavaCommand(directory).program(Path.of("/bin/sleep"), "60").start()) {
       closed.awaitOnConsole("sleeping");
-      assertThat(tool().run("preview", pid(closed)).err())
+      assertThat(tool().run("preview", closed.pidOfJvm()).err())
           .contains("cannot be reached: attaching is disabled by -XX:+Disable");
       assertThat(closed.console()).doesNotContain("Full thread dump");
       assertThat(tool().run("explain", Long.toString(noJvm.pid())).err())
@@ -152,16 +153,14 @@ class PreviewIT {
     try (var process = sleeper().start()) {
       process.awaitOnConsole("sleeping");
       for (var file : List.of(mine, empty)) {
-        var loaded =
-            new JavaCommand(directory)
-                .program(
-                    Built.jdk().resolve("bin/jcmd"),
-                    pid(process),
-                    "JVMTI.agent_load",
-                    Built.agent().toString(),
-                    "?preview:" + file)
-                .run(Duration.ofMinutes(1));
-        assertThat(loaded.exit()).as(loaded.out()).isZero();
+        new JavaCommand(directory)
+            .program(
+                Built.jdk().resolve("bin/jcmd"),
+                process.pidOfJvm(),
+                "JVMTI.agent_load",
+                Built.agent().toString(),
+                "?preview:" + file)
+            .succeed(Duration.ofMinutes(1));
       }
     }
     assertThat(mine).hasContent("mine");
@@ -173,7 +172,7 @@ class PreviewIT {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
     try (var process = tomcat.start(tomcat.script("run"))) {
-      var preview = tool().run("preview", "--attach", pid(process));
+      var preview = tool().run("preview", "--attach", process.pidOfJvm());
       assertThat(preview.exit()).as(preview.err()).isZero();
       assertThat(preview.err())
           .contains("Attaching the agent: it stays until that process ends, and sends nothing.")
@@ -190,8 +189,7 @@ class PreviewIT {
   void previews_a_command_and_then_stops_it() throws Exception {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
-    var preview = underPreview(tomcat.script("run")).run(Duration.ofMinutes(3));
-    assertThat(preview.exit()).as(preview.err()).isZero();
+    var preview = underPreview(tomcat.script("run")).succeed(Duration.ofMinutes(3));
     var message = Receiver.parse(preview.out());
     assertThat(message.at("/webApplications/runningCount").asInt()).isEqualTo(1);
     assertThat(preview.err()).contains("cluster.memberCount: hosts.getCluster() has no value");
@@ -202,9 +200,7 @@ class PreviewIT {
   @Test
   void prints_the_agent_error_if_a_command_has_no_preview() throws Exception {
     var profile = Files.writeString(directory.resolve("mine.json"), "{ \"ID\": \"mine\" }");
-    var hello =
-        new JavaCommand(directory)
-            .main(Built.jar("example-programs.jar").toString(), "com.example.program.HelloWorld");
+    var hello = new JavaCommand(directory).example("HelloWorld");
     var preview =
         underPreview(hello)
             .variable("USAGE_TELEMETRY_PROFILES", profile.toString())
@@ -250,10 +246,6 @@ class PreviewIT {
 
   private AgentTool tool() {
     return AgentTool.in(directory.resolve("tool"));
-  }
-
-  private static String pid(JavaProcess process) {
-    return process.pidOfJvm();
   }
 
   private JavaCommand sleeper() throws IOException {

@@ -204,8 +204,6 @@ class RealPeersIT {
   }
 
   private void succeed(String program, String... arguments) throws IOException {
-    var result =
-        new JavaCommand(directory).program(Path.of(program), arguments).run(Duration.ofSeconds(30));
-    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    new JavaCommand(directory).program(Path.of(program), arguments).succeed(Duration.ofSeconds(30));
   }
 }

@@ -53,11 +53,7 @@ class ShownOrNotSentIT {
   void a_log_on_a_full_disk_still_counts() throws Exception {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
-        var process =
-            server.start(
-                server
-                    .command(EmbeddedServer.reportingTo(receiver))
-                    .option(loggingToFullDisk(server)))) {
+        var process = server.start(server.command(receiver).option(loggingToFullDisk(server)))) {
       receiver.awaitAny();
       assertThat(process.err())
           .contains("No space left on device")
@@ -80,10 +76,7 @@ class ShownOrNotSentIT {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
         var process =
-            server.startWithDatabase(
-                server
-                    .command(EmbeddedServer.reportingTo(receiver))
-                    .option(loggingToFullDisk(server)))) {
+            server.startWithDatabase(server.command(receiver).option(loggingToFullDisk(server)))) {
       receiver.awaitAny();
       assertThat(process.isAlive()).isTrue();
       try (var database =
@@ -111,7 +104,7 @@ class ShownOrNotSentIT {
         var process =
             server.start(
                 server
-                    .command(EmbeddedServer.reportingTo(receiver))
+                    .command(receiver)
                     .option(server.logging(HANDLER, ".level=" + level))
                     .under("/bin/sh", shell.toString()))) {
       Wait.until(() -> Files.readString(process.ledger()).contains("it could not be shown"));
@@ -124,10 +117,7 @@ class ShownOrNotSentIT {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
         var process =
-            server.start(
-                server
-                    .command(EmbeddedServer.reportingTo(receiver))
-                    .option(server.logging(HANDLER, ".level=INFO")))) {
+            server.start(server.command(receiver).option(server.logging(HANDLER, ".level=INFO")))) {
       receiver.awaitNext(
           """
           {configuration: {connectorCount: 1, enableAjp: false}, webApplications: {runningCount: 1}}

@@ -46,8 +46,7 @@ class SilenceIT {
                 Kafka.classPath(TestedVersions.newest("kafka")),
                 "kafka.tools.StorageTool",
                 "random-uuid")
-            .run(TOOL);
-    assertThat(result.exit()).isZero();
+            .succeed(TOOL);
     assertThat(result.out()).matches("[A-Za-z0-9_-]{22}\n");
     assertThat(result.errOfTheProgram()).isEmpty();
   }

@@ -24,8 +24,7 @@ class VerifyIT {
   @Test
   void compares_a_server_with_and_without_the_agent() throws Exception {
     SystemCalls.assertStraceIsAvailable();
-    var result = eventStore(Built.agent(), "verify", "--seconds=6").run(AT_MOST);
-    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    var result = eventStore(Built.agent(), "verify", "--seconds=6").succeed(AT_MOST);
     assertThat(result.out())
         .contains("messages were created, and none was sent")
         .contains("ok       no thread of the agent opened a connection, sent data")
@@ -39,8 +38,10 @@ class VerifyIT {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
     var result =
-        tomcat.script("run").underAgentTool("verify", "--seconds", "10").run(Duration.ofMinutes(3));
-    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        tomcat
+            .script("run")
+            .underAgentTool("verify", "--seconds", "10")
+            .succeed(Duration.ofMinutes(3));
     assertThat(result.out()).contains("ok       standard error has no additional lines");
   }
 
@@ -67,8 +68,7 @@ class VerifyIT {
   void works_from_a_folder_with_a_blank_and_a_quote() throws Exception {
     var folder = Files.createDirectories(directory.resolve("O'Neil's agents"));
     var jar = Files.copy(Built.agent(), folder.resolve("agent.jar"));
-    var result = eventStore(jar, "preview", "--json").run(AT_MOST);
-    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    var result = eventStore(jar, "preview", "--json").succeed(AT_MOST);
     assertThat(result.out()).contains("\"version\"");
   }
 

@@ -3,6 +3,7 @@ package dev.usagetelemetry.it;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
@@ -27,5 +28,10 @@ public final class Wait {
         .pollInterval(50, MILLISECONDS)
         .ignoreExceptions()
         .until(holds);
+  }
+
+  /** Lets a few seconds pass, fewer than ten. */
+  public static void pause(Duration duration) {
+    Awaitility.await().pollDelay(duration).until(() -> true);
   }
 }

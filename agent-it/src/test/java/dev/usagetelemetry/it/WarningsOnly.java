@@ -40,10 +40,9 @@ public record WarningsOnly(Path pipe, Process reader, Path shown) implements Aut
   /** Starts the reader, which waits for the server. */
   private static WarningsOnly in(Path directory) throws IOException {
     var pipe = directory.resolve("standard-error");
-    var made = new JavaCommand(directory).program(Path.of("mkfifo"), pipe.toString());
-    try (var process = made.start()) {
-      assertThat(process.awaitExit(Duration.ofSeconds(10))).isZero();
-    }
+    new JavaCommand(directory)
+        .program(Path.of("mkfifo"), pipe.toString())
+        .succeed(Duration.ofSeconds(10));
     var shown = directory.resolve("standard-error.txt");
     var reader = new ProcessBuilder("cat", pipe.toString()).redirectOutput(shown.toFile()).start();
     return new WarningsOnly(pipe, reader, shown);

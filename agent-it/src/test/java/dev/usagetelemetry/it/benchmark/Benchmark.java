@@ -6,6 +6,7 @@ import dev.usagetelemetry.it.JavaProcess;
 import dev.usagetelemetry.it.Jdk;
 import dev.usagetelemetry.it.KernelAccount;
 import dev.usagetelemetry.it.Network;
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,9 +93,9 @@ public final class Benchmark {
         running.put(attached, process);
         process.awaitOnConsole(program.saysWhenUp());
       }
-      Place.pause(TO_REST);
+      Wait.pause(TO_REST);
       var before = accounts(running);
-      Place.pause(COUNTED);
+      Wait.pause(COUNTED);
       var after = accounts(running);
       var atRest = new EnumMap<ComparedAgent, AtRest>(ComparedAgent.class);
       for (var each : running.entrySet()) {

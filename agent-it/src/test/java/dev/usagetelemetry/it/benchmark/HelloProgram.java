@@ -1,6 +1,5 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.Built;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.ShortRuns;
 import java.io.IOException;
@@ -22,7 +21,7 @@ record HelloProgram(Path directory) implements Program {
 
   @Override
   public JavaCommand command(ComparedAgent attached) {
-    return main("com.example.program.WaitingProgram");
+    return new JavaCommand(directory).example("WaitingProgram");
   }
 
   @Override
@@ -39,16 +38,12 @@ record HelloProgram(Path directory) implements Program {
   @Override
   public StartCost start(Place place, ComparedAgent attached) throws IOException {
     var waiting = Program.super.start(place, attached);
-    var command = place.configure(main("com.example.program.HelloWorld"), attached);
+    var command = place.configure(new JavaCommand(directory).example("HelloWorld"), attached);
     // If a run takes seconds, noise hardly matters.
     var runs = attached.isHeavy() ? 1 : 5;
     var begin = System.nanoTime();
     var cpuMillis = ShortRuns.cpuMillis(command, runs);
     var millis = (System.nanoTime() - begin) / 1e6 / runs;
     return new StartCost(cpuMillis, millis, waiting.residentMb());
-  }
-
-  private JavaCommand main(String mainClass) {
-    return new JavaCommand(directory).main(Built.jar("example-programs.jar").toString(), mainClass);
   }
 }

@@ -4,9 +4,7 @@ import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Network;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 
 /**
  * The JDK and the network that programs run in.
@@ -25,9 +23,5 @@ record Place(int feature, Path jdk, Optional<Network> network) {
   JavaCommand configure(JavaCommand command, ComparedAgent attached) throws IOException {
     command.withJvmDefaults().on(jdk).option(attached.options());
     return network.isPresent() ? network.get().join(command) : command;
-  }
-
-  static void pause(Duration duration) {
-    Awaitility.await().pollDelay(duration).until(() -> true);
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.benchmark;
 
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.KernelAccount;
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -36,7 +37,7 @@ interface Program {
     try (var process = command.start()) {
       process.awaitOnConsole(saysWhenUp(), Duration.ofMillis(5));
       var up = System.nanoTime() - begin;
-      Place.pause(settlingTime());
+      Wait.pause(settlingTime());
       var account = KernelAccount.of(process);
       return new StartCost(account.cpuMillis(), up / 1e6, account.residentMb());
     }

@@ -73,8 +73,7 @@ class CrashFaultsIT extends Family {
   private static void assertLedgerIsIntact(Path folder) throws IOException {
     var ledger = folder.resolve("ledger.json");
     assertThat(Files.readString(ledger)).contains("\"message\":{");
-    var verified = AgentTool.in(folder).run("ledger", "verify", ledger.toString());
-    assertThat(verified.exit()).as(verified.out() + verified.err()).isZero();
+    AgentTool.in(folder).succeed("ledger verify %s", ledger);
   }
 
   private static String hangingEndpoint() throws IOException {

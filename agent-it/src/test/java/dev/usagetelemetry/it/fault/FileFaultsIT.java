@@ -90,14 +90,14 @@ class FileFaultsIT extends Family {
 
   static Path unreadable(Path folder) throws IOException {
     var file = Files.writeString(folder.resolve("unreadable"), "company=X\n");
-    OddFile.run(folder, "chmod", "000", file.toString());
+    Machine.run(folder, "chmod", "000", file.toString());
     return file;
   }
 
   static Path fileInClosedFolder(Path folder) throws IOException {
     var wall = Files.createDirectory(folder.resolve("wall"));
     var file = Files.writeString(wall.resolve("file"), "company=X\n");
-    OddFile.run(folder, "chmod", "0700", wall.toString());
+    Machine.run(folder, "chmod", "0700", wall.toString());
     return file;
   }
 }

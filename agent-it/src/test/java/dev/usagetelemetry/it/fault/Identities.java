@@ -111,7 +111,7 @@ final class Identities {
     arguments.addAll(List.of("-dname", "CN=" + alias, "-storetype", "PKCS12"));
     arguments.addAll(List.of("-keystore", keys.toString(), "-storepass", PASSWORD));
     arguments.addAll(Arrays.asList(more));
-    OddFile.run(
+    Machine.run(
         folder, Built.jdk().resolve("bin/keytool").toString(), arguments.toArray(String[]::new));
   }
 }

@@ -1,5 +1,10 @@
 package dev.usagetelemetry.it.fault;
 
+import dev.usagetelemetry.it.JavaCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
 /** The machine around a JVM: users, mounts, limits. */
 final class Machine {
 
@@ -44,5 +49,10 @@ final class Machine {
   /** Sets limits with prlimit. */
   static CommandChange limited(String... limits) {
     return (command, folder) -> command.under("prlimit").under(limits);
+  }
+
+  /** Runs one of the machine's programs, which must succeed. */
+  static void run(Path folder, String program, String... arguments) throws IOException {
+    new JavaCommand(folder).program(Path.of(program), arguments).succeed(Duration.ofSeconds(30));
   }
 }

@@ -3,12 +3,10 @@ package dev.usagetelemetry.it.fault;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.it.JavaCommand;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** Odd things in the place of a regular file. */
 enum OddFile {
@@ -16,7 +14,7 @@ enum OddFile {
     @Override
     Path createIn(Path folder) throws IOException {
       var pipe = folder.resolve("odd");
-      run(folder, "mkfifo", pipe.toString());
+      Machine.run(folder, "mkfifo", pipe.toString());
       return pipe;
     }
   },
@@ -113,13 +111,5 @@ enum OddFile {
   @Override
   public String toString() {
     return words;
-  }
-
-  static void run(Path folder, String program, String... arguments) throws IOException {
-    var result =
-        new JavaCommand(folder).program(Path.of(program), arguments).run(Duration.ofSeconds(20));
-    if (result.exit() != 0) {
-      throw new IOException(program + ": " + result.err());
-    }
   }
 }

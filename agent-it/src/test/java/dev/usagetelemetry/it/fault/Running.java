@@ -1,22 +1,18 @@
 package dev.usagetelemetry.it.fault;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.it.Built;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.JavaProcess;
 import dev.usagetelemetry.it.Ports;
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /** A running host. */
 final class Running implements AutoCloseable {
-
-  /** A host with the lowest priority gets a hundredth of a busy processor. */
-  private static final Duration TO_START = Duration.ofMinutes(4);
 
   private static final Duration TO_END = Duration.ofSeconds(30);
 
@@ -50,10 +46,8 @@ final class Running implements AutoCloseable {
   /** Waits until a server answers a visitor. A program that is not a server need not answer. */
   void awaitServing() {
     if (host.serves()) {
-      await("the host serves")
-          .atMost(TO_START)
-          .pollInterval(50, MILLISECONDS)
-          .until(() -> !process.isAlive() || visitor.isServed());
+      // A host with the lowest priority gets a hundredth of a busy processor, and needs minutes.
+      Wait.until("the host serves", () -> !process.isAlive() || visitor.isServed());
       assertThat(process.isAlive()).as("the host runs: " + process.console()).isTrue();
     }
   }
@@ -86,11 +80,7 @@ final class Running implements AutoCloseable {
 
   /** Sends the process a signal by its name. */
   void signal(String name) throws IOException {
-    var result =
-        new JavaCommand(Built.target())
-            .program(Path.of("kill"), "-" + name.substring(3), Long.toString(process.pid()))
-            .run(TO_END);
-    assertThat(result.exit()).as(result.err()).isZero();
+    Machine.run(Built.target(), "kill", "-" + name.substring(3), Long.toString(process.pid()));
   }
 
   @Override

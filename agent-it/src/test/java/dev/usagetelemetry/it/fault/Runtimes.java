@@ -34,7 +34,7 @@ final class Runtimes {
   private static Path createRuntime(Path jdk, String modules, Path folder) throws IOException {
     var image = folder.resolve("runtime");
     if (!Files.exists(image)) {
-      OddFile.run(
+      Machine.run(
           folder,
           jdk.resolve("bin/jlink").toString(),
           "--add-modules",

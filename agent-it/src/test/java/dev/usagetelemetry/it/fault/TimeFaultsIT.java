@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import static org.awaitility.Awaitility.await;
-
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ class TimeFaultsIT extends Family {
                 (host, receiver, folder) -> {
                   receiver.awaitAny();
                   host.signal("SIGSTOP");
-                  await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+                  Wait.pause(Duration.ofSeconds(2));
                   host.signal("SIGCONT");
                 })
             .expect(ExpectedOutput.sends().mayLeaveOut()));
@@ -58,7 +57,7 @@ class TimeFaultsIT extends Family {
             .whileRunning(
                 (host, receiver, folder) -> {
                   host.signal("SIGSTOP");
-                  await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+                  Wait.pause(Duration.ofSeconds(3));
                   host.signal("SIGCONT");
                 }));
     return faults;
