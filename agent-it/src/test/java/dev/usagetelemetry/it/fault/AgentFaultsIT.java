@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
 import dev.usagetelemetry.it.AgentJar;
-import dev.usagetelemetry.it.Built;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,22 +39,17 @@ class AgentFaultsIT extends Family {
     }
     faults.add(
         Trial.of("our agent is attached twice")
-            .change((command, folder) -> command.option("-javaagent:" + Built.agent()))
-            .expect(ExpectedOutput.sends().saying(TWICE))
-            .withPlainControl());
+            .withCopy("")
+            .expect(ExpectedOutput.sends().saying(TWICE)));
     faults.add(
         Trial.of("our agent is attached three times")
-            .change(
-                (command, folder) ->
-                    command.option("-javaagent:" + Built.agent(), "-javaagent:" + Built.agent()))
-            .expect(ExpectedOutput.sends().saying(TWICE))
-            .withPlainControl());
+            .withCopy("")
+            .withCopy("")
+            .expect(ExpectedOutput.sends().saying(TWICE)));
     faults.add(
         Trial.of("our agent is attached twice, and the second one opts out")
-            .change(
-                (command, folder) -> command.option("-javaagent:" + Built.agent() + "=optout=true"))
-            .expect(ExpectedOutput.showsWithoutSending().saying(TWICE))
-            .withPlainControl());
+            .withCopy("optout=true")
+            .expect(ExpectedOutput.showsWithoutSending().saying(TWICE)));
     return faults;
   }
 

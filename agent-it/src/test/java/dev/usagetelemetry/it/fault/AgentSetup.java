@@ -4,7 +4,9 @@ import dev.usagetelemetry.it.Built;
 import dev.usagetelemetry.it.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -17,8 +19,7 @@ final class AgentSetup {
   }
 
   private final Map<String, Value> settings = new LinkedHashMap<>();
-  private final Map<String, Value> variables = new LinkedHashMap<>();
-  private final Map<String, Value> properties = new LinkedHashMap<>();
+  private final List<CommandChange> changes = new ArrayList<>();
   private String arguments = "";
 
   AgentSetup() {
@@ -36,12 +37,9 @@ final class AgentSetup {
     arguments = text;
   }
 
-  void variable(String name, Value value) {
-    variables.put(name, value);
-  }
-
-  void property(String name, Value value) {
-    properties.put(name, value);
+  /** Adds something that the control does not have, after the agent. */
+  void add(CommandChange change) {
+    changes.add(change);
   }
 
   /** Attaches the agent, with this endpoint if no other is set. */
@@ -55,12 +53,9 @@ final class AgentSetup {
         joined.add(setting.getKey() + "=" + value);
       }
     }
-    for (var variable : variables.entrySet()) {
-      command.variable(variable.getKey(), variable.getValue().in(folder).toString());
-    }
-    for (var property : properties.entrySet()) {
-      command.option("-D" + property.getKey() + "=" + property.getValue().in(folder));
-    }
     command.option("-javaagent:" + Built.agent() + "=" + joined + arguments);
+    for (var change : changes) {
+      change.applyTo(command, folder);
+    }
   }
 }

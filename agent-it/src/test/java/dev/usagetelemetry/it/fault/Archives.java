@@ -22,7 +22,8 @@ final class Archives {
           new Running(
                   Host.TOMCAT,
                   folder,
-                  command -> command.on(jdk).option("-XX:ArchiveClassesAtExit=" + archive))
+                  (command, unused) ->
+                      command.on(jdk).option("-XX:ArchiveClassesAtExit=" + archive))
               .end("/stop");
       if (made.status() != 0) {
         throw new IOException(made.err());

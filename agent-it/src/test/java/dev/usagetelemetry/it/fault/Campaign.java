@@ -25,14 +25,16 @@ public final class Campaign {
     FaultTable.clear(family);
     var threads = Executors.newFixedThreadPool(AT_A_TIME);
     return courses.stream().map(sequence -> begin(family, sequence, threads)).toList().stream()
-        .flatMap(Begun::tests)
+        .flatMap(tests -> tests)
         .onClose(threads::shutdownNow);
   }
 
-  private static Begun begin(String family, FaultSequence sequence, ExecutorService threads) {
+  private static Stream<DynamicTest> begin(
+      String family, FaultSequence sequence, ExecutorService threads) {
     var verdicts = new Verdicts(family, sequence.faults());
     threads.execute(() -> run(sequence, verdicts));
-    return new Begun(sequence, verdicts);
+    return sequence.faults().stream()
+        .map(fault -> DynamicTest.dynamicTest(fault, () -> verdicts.await(fault)));
   }
 
   private static void run(FaultSequence sequence, Verdicts verdicts) {
@@ -46,13 +48,6 @@ public final class Campaign {
       } catch (IOException notRecorded) {
         throw new UncheckedIOException(notRecorded);
       }
-    }
-  }
-
-  private record Begun(FaultSequence sequence, Verdicts verdicts) {
-    Stream<DynamicTest> tests() {
-      return sequence.faults().stream()
-          .map(fault -> DynamicTest.dynamicTest(fault, () -> verdicts.await(fault)));
     }
   }
 }

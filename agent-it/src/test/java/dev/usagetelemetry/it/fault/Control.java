@@ -16,15 +16,10 @@ final class Control {
         host + ending,
         unused -> {
           try {
-            return fresh(host, ending);
+            return new Running(host, Folders.create(), (command, folder) -> {}).end(ending);
           } catch (IOException notRun) {
             throw new UncheckedIOException(notRun);
           }
         });
-  }
-
-  /** Runs the host now. */
-  static Ended fresh(Host host, String ending) throws IOException {
-    return new Running(host, Folders.create(), command -> {}).end(ending);
   }
 }

@@ -5,72 +5,19 @@ import dev.usagetelemetry.it.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A program that the agent is attached to. */
 enum Host {
   /** A server that the agent knows. */
-  TOMCAT {
-    @Override
-    List<String> arguments(Path folder, int port) throws IOException {
-      Files.createDirectories(folder.resolve("base"));
-      return List.of(Integer.toString(port), folder.resolve("base").toString());
-    }
-
-    @Override
-    String mainClass() {
-      return "com.example.program.host.ObedientTomcat";
-    }
-  },
+  TOMCAT,
   /** The same on the module path. */
-  MODULAR_TOMCAT {
-    @Override
-    List<String> arguments(Path folder, int port) throws IOException {
-      return TOMCAT.arguments(folder, port);
-    }
-
-    @Override
-    String mainClass() {
-      return TOMCAT.mainClass();
-    }
-
-    @Override
-    JavaCommand complete(JavaCommand command, Path folder, int port) throws IOException {
-      return command
-          .option("--module-path", classPath().replace("/*", ""))
-          .option("--add-modules", "ALL-MODULE-PATH")
-          .option("--module", "example.programs/" + mainClass())
-          .argument(arguments(folder, port).toArray(String[]::new));
-    }
-  },
+  MODULAR_TOMCAT,
   /** A vendor's own server, which needs only java.base. */
-  SMALL {
-    @Override
-    List<String> arguments(Path folder, int port) {
-      return List.of(Integer.toString(port));
-    }
-
-    @Override
-    String mainClass() {
-      return "com.example.program.host.SmallServer";
-    }
-  },
+  SMALL,
   /** A tool in an image: prints a line and returns. */
-  PROGRAM {
-    @Override
-    List<String> arguments(Path folder, int port) {
-      return List.of();
-    }
+  PROGRAM;
 
-    @Override
-    String mainClass() {
-      return "com.example.program.HelloWorld";
-    }
-  };
-
-  abstract List<String> arguments(Path folder, int port) throws IOException;
-
-  abstract String mainClass();
+  private static final String TOMCAT_MAIN = "com.example.program.host.ObedientTomcat";
 
   boolean serves() {
     return this != PROGRAM;
@@ -78,10 +25,23 @@ enum Host {
 
   /** Completes a command with its main class. */
   JavaCommand complete(JavaCommand command, Path folder, int port) throws IOException {
-    return command.main(classPath(), mainClass(), arguments(folder, port).toArray(String[]::new));
+    var classPath = EmbeddedServer.classPath();
+    return switch (this) {
+      case TOMCAT -> command.main(classPath, TOMCAT_MAIN, tomcatArguments(folder, port));
+      case MODULAR_TOMCAT ->
+          command
+              .option("--module-path", classPath.replace("/*", ""))
+              .option("--add-modules", "ALL-MODULE-PATH")
+              .option("--module", "example.programs/" + TOMCAT_MAIN)
+              .argument(tomcatArguments(folder, port));
+      case SMALL ->
+          command.main(classPath, "com.example.program.host.SmallServer", Integer.toString(port));
+      case PROGRAM -> command.main(classPath, "com.example.program.HelloWorld");
+    };
   }
 
-  static String classPath() throws IOException {
-    return EmbeddedServer.classPath();
+  private static String[] tomcatArguments(Path folder, int port) throws IOException {
+    var base = Files.createDirectories(folder.resolve("base"));
+    return new String[] {Integer.toString(port), base.toString()};
   }
 }

@@ -2,7 +2,6 @@ package dev.usagetelemetry.it.fault;
 
 import dev.usagetelemetry.it.Built;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,6 +9,7 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -24,13 +24,16 @@ final class Identities {
   private final Path keys;
 
   /** An identity of the campaign. All are made once in a test JVM, when one is needed. */
-  static EndpointIdentity of(String alias) {
+  static Callable<SSLContext> of(String alias) {
     return () -> Made.ONCE.context(alias);
   }
 
   /** The options that make a JVM trust only their authority. */
   static String[] trust() {
-    return Made.ONCE.trustOptions();
+    return new String[] {
+      "-Djavax.net.ssl.trustStore=" + Made.ONCE.folder.resolve("trust.p12"),
+      "-Djavax.net.ssl.trustStorePassword=" + PASSWORD
+    };
   }
 
   private static final class Made {
@@ -40,13 +43,13 @@ final class Identities {
     private static Identities make() {
       try {
         return new Identities(Folders.create());
-      } catch (IOException notMade) {
-        throw new UncheckedIOException(notMade);
+      } catch (IOException | GeneralSecurityException notMade) {
+        throw new IllegalStateException(notMade);
       }
     }
   }
 
-  private Identities(Path folder) throws IOException {
+  private Identities(Path folder) throws IOException, GeneralSecurityException {
     this.folder = folder;
     keys = folder.resolve("keys.p12");
     make("authority", "-ext", "bc:c");
@@ -60,13 +63,6 @@ final class Identities {
     make("alone", "-ext", GOOD_NAMES);
     make("unfit", "-signer", "authority", "-ext", GOOD_NAMES, "-ext", "eku=codeSigning");
     writeTrustStore();
-  }
-
-  private String[] trustOptions() {
-    return new String[] {
-      "-Djavax.net.ssl.trustStore=" + folder.resolve("trust.p12"),
-      "-Djavax.net.ssl.trustStorePassword=" + PASSWORD
-    };
   }
 
   /** The TLS context of a server that has only this identity. */
@@ -84,23 +80,15 @@ final class Identities {
   }
 
   private KeyStore load() throws IOException, GeneralSecurityException {
-    var store = KeyStore.getInstance("PKCS12");
-    try (var in = Files.newInputStream(keys)) {
-      store.load(in, PASSWORD.toCharArray());
-    }
-    return store;
+    return KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray());
   }
 
-  private void writeTrustStore() throws IOException {
-    try {
-      var trust = KeyStore.getInstance("PKCS12");
-      trust.load(null, null);
-      trust.setCertificateEntry("authority", load().getCertificate("authority"));
-      try (var out = Files.newOutputStream(folder.resolve("trust.p12"))) {
-        trust.store(out, PASSWORD.toCharArray());
-      }
-    } catch (GeneralSecurityException impossible) {
-      throw new IOException(impossible);
+  private void writeTrustStore() throws IOException, GeneralSecurityException {
+    var trust = KeyStore.getInstance("PKCS12");
+    trust.load(null, null);
+    trust.setCertificateEntry("authority", load().getCertificate("authority"));
+    try (var out = Files.newOutputStream(folder.resolve("trust.p12"))) {
+      trust.store(out, PASSWORD.toCharArray());
     }
   }
 

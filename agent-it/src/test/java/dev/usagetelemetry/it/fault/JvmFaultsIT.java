@@ -1,8 +1,10 @@
 package dev.usagetelemetry.it.fault;
 
 import dev.usagetelemetry.it.Built;
+import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Jdk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,17 +107,8 @@ class JvmFaultsIT extends Family {
               .change((command, folder) -> command.on(jdk).option(Archives.of(jdk, folder)))
               .withEmptyAgentInControl());
       faults.add(
-          Trial.of("a class archive is made at exit" + on)
-              .withJvmDefaults()
-              .change(
-                  (command, folder) ->
-                      command
-                          .on(jdk)
-                          .option(Archives.LET)
-                          .option("-XX:ArchiveClassesAtExit=" + folder + "/x.jsa"))
-              .withEmptyAgentInControl()
-              .archivesItsClasses()
-              .expect(ExpectedOutput.dependsOnTheJvm()));
+          archiving(
+              "a class archive is made at exit" + on, jdk, "-XX:ArchiveClassesAtExit=%s/x.jsa"));
       faults.add(Runtimes.program(jdk, on));
       faults.add(Runtimes.server(jdk, on, "java.base,java.instrument"));
     }
@@ -126,36 +119,25 @@ class JvmFaultsIT extends Family {
         Runtimes.server(
             newer, " and no management on 25", "java.base,java.instrument,java.logging"));
     faults.add(
-        Trial.of("a class archive is made automatically on 25")
-            .withJvmDefaults()
-            .change(
-                (command, folder) ->
-                    command
-                        .on(newer)
-                        .option(Archives.LET)
-                        .option("-XX:+AutoCreateSharedArchive")
-                        .option("-XX:SharedArchiveFile=" + folder + "/x.jsa"))
-            .withEmptyAgentInControl()
-            .archivesItsClasses()
-            .expect(ExpectedOutput.dependsOnTheJvm()));
-    faults.add(
-        Trial.of("an AOT cache is made on 25")
-            .withJvmDefaults()
-            .change(
-                (command, folder) ->
-                    command
-                        .on(newer)
-                        .option(Archives.LET)
-                        .option("-XX:AOTCacheOutput=" + folder + "/x.aot"))
-            .withEmptyAgentInControl()
-            .archivesItsClasses()
-            .expect(ExpectedOutput.dependsOnTheJvm()));
+        archiving(
+                "a class archive is made automatically on 25",
+                newer,
+                "-XX:SharedArchiveFile=%s/x.jsa")
+            .options("-XX:+AutoCreateSharedArchive"));
+    faults.add(archiving("an AOT cache is made on 25", newer, "-XX:AOTCacheOutput=%s/x.aot"));
     faults.add(
         jvm("-Dfile.encoding=UTF-16", Built.jdk(), "-Dfile.encoding=UTF-16")
             .expect(ExpectedOutput.sendsNothing()));
-    faults.add(ModulePath.tomcat());
-    faults.add(ModulePath.program());
-    faults.add(Guarded.tomcat());
+    faults.add(Trial.of("a server on the module path").on(Host.MODULAR_TOMCAT));
+    faults.add(
+        Trial.of("a program with only a module path")
+            .onProgram()
+            .options("--module-path", Built.jar("example-programs.jar").toString())
+            .options("--add-modules", "ALL-MODULE-PATH"));
+    faults.add(
+        Trial.of("a SecurityManager that does not know the agent")
+            .change(JvmFaultsIT::guard)
+            .expect(ExpectedOutput.sendsOrStaysOff(".*([Gg]rant|[Pp]ermission).*")));
     return faults;
   }
 
@@ -165,5 +147,28 @@ class JvmFaultsIT extends Family {
         .change(
             (command, folder) ->
                 command.on(jdk).option("-XX:TieredStopAtLevel=1").option(options.split(" ", -1)));
+  }
+
+  /** A JVM that writes an archive when it ends; the option has {@code %s} for its folder. */
+  private static Trial archiving(String name, Path jdk, String option) {
+    return Trial.of(name)
+        .withJvmDefaults()
+        .change(
+            (command, folder) ->
+                command.on(jdk).option(Archives.LET).option(option.formatted(folder)))
+        .withEmptyAgentInControl()
+        .archivesItsClasses()
+        .expect(ExpectedOutput.dependsOnTheJvm());
+  }
+
+  /** Adds Java 17's SecurityManager, with a policy that allows only the host everything. */
+  private static void guard(JavaCommand command, Path folder) throws IOException {
+    var policy =
+        Files.writeString(
+            folder.resolve("policy"),
+            "grant codeBase \"file:"
+                + Built.target()
+                + "/-\" { permission java.security.AllPermission; };\n");
+    command.option("-Djava.security.manager", "-Djava.security.policy==" + policy);
   }
 }

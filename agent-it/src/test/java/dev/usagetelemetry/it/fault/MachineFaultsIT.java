@@ -16,12 +16,14 @@ class MachineFaultsIT extends Family {
     faults.add(trial("a user without a name or a home", Machine.asNobody()));
     faults.add(trial("a read-only file system", Machine.mounted(READ_ONLY)));
     faults.add(
-        trial("a temporary folder mounted noexec", tmp("mount -t tmpfs -o noexec none /tmp")));
-    faults.add(trial("a temporary folder that is full", tmp(FULL)));
+        trial(
+            "a temporary folder mounted noexec",
+            Machine.mounted("mount -t tmpfs -o noexec none /tmp")));
+    faults.add(trial("a temporary folder that is full", Machine.mounted(FULL)));
     faults.add(
         trial(
                 "a temporary folder that only root may enter",
-                tmp("mount -t tmpfs -o mode=700 none /tmp"))
+                Machine.mounted("mount -t tmpfs -o mode=700 none /tmp"))
             .change(Machine.asNobody()));
     faults.add(Trial.of("a temporary folder that is missing").options("-Djava.io.tmpdir=/no/such"));
     faults.add(trial("no HOME", Machine.shell("unset HOME;")));
@@ -89,9 +91,5 @@ class MachineFaultsIT extends Family {
 
   private static Trial trial(String what, CommandChange change) {
     return Trial.of(what).change(change);
-  }
-
-  private static CommandChange tmp(String script) {
-    return Machine.mounted(script);
   }
 }

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it.fault;
 import dev.usagetelemetry.it.Http;
 import dev.usagetelemetry.it.fault.NameServer.Answer;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +57,6 @@ class NameFaultsIT extends Family {
     return new NetCourse(
         faults,
         "https://" + Identities.NAME + ":PORT/t",
-        InetAddress.getLoopbackAddress(),
         TlsLayer.handshakeThen(Identities.of("good"), Http::acceptMessage),
         (wire, command, folder) -> {
           command.option(Identities.trust());

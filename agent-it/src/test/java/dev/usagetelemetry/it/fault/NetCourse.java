@@ -11,7 +11,6 @@ import dev.usagetelemetry.it.ScriptedEndpoint;
 import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -30,22 +29,15 @@ final class NetCourse implements FaultSequence {
   private final String url;
   private final ScriptedEndpoint.Behavior well;
   private final Way way;
-  private final InetAddress address;
 
   /**
    * A course.
    *
-   * @param url of the endpoint, with {@code PORT} for the port of the wire
+   * @param url of the endpoint, with {@code PORT} for the port of the wire, which is on loopback
    */
-  NetCourse(
-      List<NetFault> faults,
-      String url,
-      InetAddress address,
-      ScriptedEndpoint.Behavior well,
-      Way way) {
+  NetCourse(List<NetFault> faults, String url, ScriptedEndpoint.Behavior well, Way way) {
     this.faults = faults;
     this.url = url;
-    this.address = address;
     this.well = well;
     this.way = way;
   }
@@ -53,17 +45,13 @@ final class NetCourse implements FaultSequence {
   /** A course with a local endpoint, without TLS. */
   static NetCourse plain(List<NetFault> faults) {
     return new NetCourse(
-        faults,
-        "http://127.0.0.1:PORT/t",
-        InetAddress.getLoopbackAddress(),
-        Http::acceptMessage,
-        (wire, command, folder) -> {});
+        faults, "http://127.0.0.1:PORT/t", Http::acceptMessage, (wire, command, folder) -> {});
   }
 
   /** The same with an endpoint on IPv6 alone. */
   static NetCourse plainOnIpv6(List<NetFault> faults) {
     return new NetCourse(
-        faults, "http://[::1]:PORT/t", ipv6(), Http::acceptMessage, (wire, command, folder) -> {});
+        faults, "http://[::1]:PORT/t", Http::acceptMessage, (wire, command, folder) -> {});
   }
 
   @Override
@@ -73,10 +61,14 @@ final class NetCourse implements FaultSequence {
 
   @Override
   public void run(Verdicts verdicts) throws Exception {
-    var folder = Folders.create();
     var control = Control.of(Host.TOMCAT, "/stop");
+    var address = InetAddress.getAllByName(url.contains("[::1]") ? "::1" : "127.0.0.1")[0];
     try (var wire = new ScriptedEndpoint(address, well);
-        var running = new Running(Host.TOMCAT, folder, command -> prepare(command, wire, folder))) {
+        var running =
+            new Running(
+                Host.TOMCAT,
+                Folders.create(),
+                (command, folder) -> prepare(command, wire, folder))) {
       running.awaitServing();
       awaitDelivered(wire, running.process(), 0, "before any fault");
       verdicts.begin();
@@ -139,15 +131,5 @@ final class NetCourse implements FaultSequence {
         .filter(line -> line.startsWith(NetFault.FAILED))
         .map(line -> line.substring(NetFault.FAILED.length()))
         .toList();
-  }
-
-  private static InetAddress ipv6() {
-    try {
-      var address = new byte[16];
-      address[15] = 1;
-      return InetAddress.getByAddress(address);
-    } catch (UnknownHostException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

@@ -37,6 +37,12 @@ record NetFault(String name, Change begins, Change ends, String reason) {
     return new NetFault(name, begins, ends, ANY_REASON);
   }
 
+  /** Nobody listens. */
+  static NetFault refusal(String name) {
+    return of(name, ScriptedEndpoint::refuseConnections, ScriptedEndpoint::behaveWell)
+        .saying("no connection");
+  }
+
   NetFault saying(String expected) {
     return new NetFault(name, begins, ends, expected);
   }

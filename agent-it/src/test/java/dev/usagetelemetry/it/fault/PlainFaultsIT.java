@@ -44,11 +44,7 @@ class PlainFaultsIT extends Family {
 
   private static final List<NetFault> BROKEN =
       List.of(
-          NetFault.of(
-                  "the endpoint refuses",
-                  ScriptedEndpoint::refuseConnections,
-                  ScriptedEndpoint::behaveWell)
-              .saying("no connection"),
+          NetFault.refusal("the endpoint refuses"),
           NetFault.of("it closes at once", connection -> {}),
           NetFault.of("it resets at once", Http::reset),
           NetFault.of("it resets after the headers", after(Http::readHead, Http::reset)),
@@ -69,11 +65,7 @@ class PlainFaultsIT extends Family {
 
   private static final List<NetFault> IPV6 =
       List.of(
-          NetFault.of(
-                  "an IPv6-only endpoint refuses",
-                  ScriptedEndpoint::refuseConnections,
-                  ScriptedEndpoint::behaveWell)
-              .saying("no connection"),
+          NetFault.refusal("an IPv6-only endpoint refuses"),
           NetFault.of("an IPv6-only endpoint resets at once", Http::reset),
           NetFault.of("an IPv6-only endpoint answers 503", status("503 Busy"))
               .saying("status 503"));

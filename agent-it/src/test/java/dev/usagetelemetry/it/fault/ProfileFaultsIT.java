@@ -82,22 +82,20 @@ class ProfileFaultsIT extends Family {
   }
 
   private static String completeProfile(String more) {
-    return message(more, "{\"number\": \"b.good()\"}", "");
+    return completeProfile(more, "{\"number\": \"b.good()\"}");
   }
 
-  private static String message(String more, String field, String rest) {
+  private static String completeProfile(String more, String field) {
     return "{\"id\": \"x\", \"product\": \"X\", "
         + START
         + (more.isEmpty() ? "" : ", " + more)
         + ", \"message\": {\"a\": {\"b\": "
         + field
-        + "}}"
-        + rest
-        + "}";
+        + "}}}";
   }
 
   private static Trial message(String how, String field) {
-    return profile(how, message("", field, ""));
+    return profile(how, completeProfile("", field));
   }
 
   private static Trial profile(String how, String content) {

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.fault;
 
 import static dev.usagetelemetry.it.Http.after;
+import static dev.usagetelemetry.it.fault.OddAnswers.CONTINUE;
 
 import dev.usagetelemetry.it.Http;
 import dev.usagetelemetry.it.ScriptedEndpoint;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,6 @@ class ProxyFaultsIT extends Family {
     return new NetCourse(
         faults,
         "https://" + Identities.NAME + "/t",
-        InetAddress.getLoopbackAddress(),
         well,
         (wire, command, folder) ->
             command
@@ -45,16 +44,11 @@ class ProxyFaultsIT extends Family {
 
   private static List<NetFault> quick(ScriptedEndpoint.Behavior endpoint) throws Exception {
     var faults = new ArrayList<NetFault>();
-    faults.add(
-        NetFault.of(
-                "the proxy refuses",
-                ScriptedEndpoint::refuseConnections,
-                ScriptedEndpoint::behaveWell)
-            .saying("no connection"));
-    faults.add(failing("it closes at once", connection -> {}));
-    faults.add(failing("it resets at once", Http::reset));
-    faults.add(failing("it closes after the request", Http::readHead));
-    faults.add(failing("it resets after the request", after(Http::readHead, Http::reset)));
+    faults.add(NetFault.refusal("the proxy refuses"));
+    faults.add(NetFault.of("it closes at once", connection -> {}));
+    faults.add(NetFault.of("it resets at once", Http::reset));
+    faults.add(NetFault.of("it closes after the request", Http::readHead));
+    faults.add(NetFault.of("it resets after the request", after(Http::readHead, Http::reset)));
     for (var status : List.of("301 Moved", "400 Bad", "403 No", "407 Who", "502 Bad", "504 Late")) {
       faults.add(
           answering("it answers " + status, "HTTP/1.1 " + status + "\r\n\r\n")
@@ -65,25 +59,28 @@ class ProxyFaultsIT extends Family {
     faults.add(answering("it stops in the middle of its status", "HTTP/1.1 20"));
     faults.add(answering("it stops in the middle of its headers", "HTTP/1.1 200 OK\r\nX:"));
     faults.add(
-        failing(
+        NetFault.of(
             "it lets us through with an answer of 8 KB",
             answerThen("HTTP/1.1 200 OK\r\nX: " + "x".repeat(8192) + "\r\n\r\n", endpoint)));
     faults.add(
-        failing(
+        NetFault.of(
             "it lets us through with an answer of a megabyte",
             answerThen("HTTP/1.1 200 OK\r\nX: " + "x".repeat(1 << 20) + "\r\n\r\n", endpoint)));
     faults.add(
-        failing("it never stops sending 100", after(Http::readHead, Http.repeats(CONTINUE, 1))));
-    faults.add(failing("it lets us through and closes", answerThen(LET_THROUGH, connection -> {})));
-    faults.add(failing("it lets us through and resets", answerThen(LET_THROUGH, Http::reset)));
+        NetFault.of(
+            "it never stops sending 100", after(Http::readHead, Http.repeats(CONTINUE, 1))));
     faults.add(
-        failing(
+        NetFault.of("it lets us through and closes", answerThen(LET_THROUGH, connection -> {})));
+    faults.add(NetFault.of("it lets us through and resets", answerThen(LET_THROUGH, Http::reset)));
+    faults.add(
+        NetFault.of(
             "it lets us through to HTTP",
             answerThen(LET_THROUGH, connection -> Http.say(connection, Http.TAKEN))));
     faults.add(
-        failing("it adds garbage after its answer", answerThen(LET_THROUGH + "noise", endpoint)));
+        NetFault.of(
+            "it adds garbage after its answer", answerThen(LET_THROUGH + "noise", endpoint)));
     faults.add(
-        failing(
+        NetFault.of(
                 "it lets us through to itself",
                 answerThen(
                     LET_THROUGH,
@@ -140,14 +137,8 @@ class ProxyFaultsIT extends Family {
             folder -> Files.writeString(folder.resolve("hosts"), "127.0.0.1 squid_proxy\n"));
   }
 
-  private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
-
-  private static NetFault failing(String how, ScriptedEndpoint.Behavior behavior) {
-    return NetFault.of(how, behavior);
-  }
-
   private static NetFault answering(String how, String answer) {
-    return failing(how, answerThen(answer, connection -> {}));
+    return NetFault.of(how, answerThen(answer, connection -> {}));
   }
 
   /** Reads the request to the proxy, answers it, and goes on with another behavior. */

@@ -39,14 +39,13 @@ final class ReadCourse implements FaultSequence {
 
   @Override
   public void run(Verdicts verdicts) throws Exception {
-    var folder = Folders.create();
     var control = Control.of(Host.TOMCAT, "/stop");
     try (var receiver = new Receiver();
         var running =
             new Running(
                 Host.TOMCAT,
-                folder,
-                command ->
+                Folders.create(),
+                (command, folder) ->
                     command.option("-javaagent:" + Built.agent() + settings(folder, receiver)))) {
       running.awaitServing();
       await("messages from a host with faulty objects")

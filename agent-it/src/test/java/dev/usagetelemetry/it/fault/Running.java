@@ -16,11 +16,6 @@ final class Running implements AutoCloseable {
 
   private static final Duration TO_END = Duration.ofSeconds(30);
 
-  /** Prepares the part of a command that comes before the main class. */
-  interface Prepared {
-    void prepare(JavaCommand command) throws IOException;
-  }
-
   private final Host host;
   private final Path folder;
   private final Visitor visitor;
@@ -28,14 +23,14 @@ final class Running implements AutoCloseable {
   private final long begin = System.nanoTime();
 
   /** Starts a host in a folder. */
-  Running(Host host, Path folder, Prepared prepared) throws IOException {
+  Running(Host host, Path folder, CommandChange change) throws IOException {
     this.host = host;
     this.folder = folder;
     var port = Ports.free(1).get(0);
     visitor = new Visitor(port);
     // A shell that starts the tests in the background makes their children ignore these signals.
     var command = new JavaCommand(folder).under("env", "--default-signal=HUP,INT");
-    prepared.prepare(command);
+    change.applyTo(command, folder);
     process = host.complete(command, folder, port).start();
   }
 

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
+import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,19 +28,19 @@ class TimeFaultsIT extends Family {
             "@1970-01-02 00:00:00",
             "@2038-01-19 03:14:00",
             "@2099-12-31 23:59:57")) {
-      faults.add(Trial.of("the clock is at " + clock).change(clock(clock, "1")));
+      faults.add(Trial.of("the clock is at " + clock).change(clock(clock)));
     }
-    faults.add(setWhileRunning("the clock is set an hour ahead", "+1h", "1"));
-    faults.add(setWhileRunning("the clock is set a year ahead", "+1y", "1"));
-    faults.add(setWhileRunning("the clock is set a minute back", "-1m", "1"));
-    faults.add(setWhileRunning("the clock is set a day back", "-1d", "1"));
-    faults.add(setWhileRunning("the clock is set ten years back", "-10y", "1"));
-    faults.add(Trial.of("the clock runs at half its speed").change(clock("+0 x0.5", "1")));
+    faults.add(setWhileRunning("the clock is set an hour ahead", "+1h"));
+    faults.add(setWhileRunning("the clock is set a year ahead", "+1y"));
+    faults.add(setWhileRunning("the clock is set a minute back", "-1m"));
+    faults.add(setWhileRunning("the clock is set a day back", "-1d"));
+    faults.add(setWhileRunning("the clock is set ten years back", "-10y"));
+    faults.add(Trial.of("the clock runs at half its speed").change(clock("+0 x0.5")));
     for (var zone : List.of("America/New_York", "Europe/London", "Australia/Lord_Howe")) {
       faults.add(
           Trial.of("the night when daylight saving time ends in " + zone)
               .change(Machine.shell("export TZ=" + zone + ";"))
-              .change(clock("@2026-11-01 01:59:58", "1")));
+              .change(clock("@2026-11-01 01:59:58")));
     }
     faults.add(
         Trial.of("the host is paused while a report is due")
@@ -67,14 +68,14 @@ class TimeFaultsIT extends Family {
    * Sets the clock when the first message has come. The library reads the file each time a program
    * asks for the time.
    */
-  private static Trial setWhileRunning(String how, String to, String monotonic) {
+  private static Trial setWhileRunning(String how, String to) {
     return Trial.of(how)
         .change(
             (command, folder) -> {
               var file = Files.writeString(folder.resolve("clock"), "+0");
               command.variable("FAKETIME_TIMESTAMP_FILE", file.toString());
               command.variable("FAKETIME_NO_CACHE", "1");
-              preload(monotonic).applyTo(command, folder);
+              preload(command);
             })
         .whileRunning(
             (host, receiver, folder) -> {
@@ -83,26 +84,20 @@ class TimeFaultsIT extends Family {
             });
   }
 
-  private static CommandChange clock(String clock, String monotonic) {
+  private static CommandChange clock(String clock) {
     return (command, folder) -> {
       command.variable("FAKETIME", clock);
-      preload(monotonic).applyTo(command, folder);
+      preload(command);
     };
   }
 
-  /**
-   * Replaces the clock with that of libfaketime.
-   *
-   * @param monotonic whether to leave the monotonic clock alone
-   */
-  private static CommandChange preload(String monotonic) {
-    return (command, folder) -> {
-      command.variable("LD_PRELOAD", library().toString());
-      command.variable("FAKETIME_DONT_FAKE_MONOTONIC", monotonic);
-      command.variable("DONT_FAKE_MONOTONIC", monotonic);
-      // Its workaround for waits that last too long makes a JVM wait forever.
-      command.variable("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-    };
+  /** Replaces the clock with that of libfaketime, and leaves the monotonic clock alone. */
+  private static void preload(JavaCommand command) throws IOException {
+    command.variable("LD_PRELOAD", library().toString());
+    command.variable("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+    command.variable("DONT_FAKE_MONOTONIC", "1");
+    // Its workaround for waits that last too long makes a JVM wait forever.
+    command.variable("FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
   private static Path library() throws IOException {

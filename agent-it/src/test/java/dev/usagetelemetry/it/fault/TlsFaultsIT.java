@@ -4,9 +4,9 @@ import static dev.usagetelemetry.it.Http.after;
 
 import dev.usagetelemetry.it.Http;
 import dev.usagetelemetry.it.ScriptedEndpoint;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import javax.net.ssl.SSLContext;
 
 /** Endpoints with the wrong identity, or without a working TLS handshake. */
@@ -46,7 +46,6 @@ class TlsFaultsIT extends Family {
     return new NetCourse(
         faults,
         "https://127.0.0.1:PORT/t",
-        InetAddress.getLoopbackAddress(),
         well,
         (wire, command, folder) -> command.option(Identities.trust()));
   }
@@ -134,7 +133,7 @@ class TlsFaultsIT extends Family {
     return after(TlsLayer::readHello, connection -> Http.say(connection, answer));
   }
 
-  private static ScriptedEndpoint.Behavior only(EndpointIdentity identity, String version) {
+  private static ScriptedEndpoint.Behavior only(Callable<SSLContext> identity, String version) {
     return TlsLayer.with(
         identity,
         socket -> socket.setEnabledProtocols(new String[] {version}),

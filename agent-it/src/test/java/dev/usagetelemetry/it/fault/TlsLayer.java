@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.fault;
 import dev.usagetelemetry.it.ScriptedEndpoint;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -14,15 +15,15 @@ final class TlsLayer {
 
   /** Does the TLS handshake, then runs another behavior inside. */
   static ScriptedEndpoint.Behavior handshakeThen(
-      EndpointIdentity identity, ScriptedEndpoint.Behavior within) {
+      Callable<SSLContext> identity, ScriptedEndpoint.Behavior within) {
     return with(identity, socket -> {}, within);
   }
 
   /** The same with other settings for the server's socket. */
   static ScriptedEndpoint.Behavior with(
-      EndpointIdentity identity, Consumer<SSLSocket> set, ScriptedEndpoint.Behavior within) {
+      Callable<SSLContext> identity, Consumer<SSLSocket> set, ScriptedEndpoint.Behavior within) {
     return connection -> {
-      try (var tls = over(connection, identity.context())) {
+      try (var tls = over(connection, identity.call())) {
         set.accept(tls);
         tls.startHandshake();
         within.with(tls);

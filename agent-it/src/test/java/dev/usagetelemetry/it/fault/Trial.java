@@ -2,6 +2,8 @@ package dev.usagetelemetry.it.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.it.Built;
+import dev.usagetelemetry.it.Footprint;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.JavaProcess;
 import dev.usagetelemetry.it.Receiver;
@@ -9,6 +11,7 @@ import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,11 +40,11 @@ final class Trial implements FaultSequence {
 
   private final String name;
   private final AgentSetup setup = new AgentSetup();
-  private final HostConditions conditions = new HostConditions();
+  private final List<CommandChange> conditions = new ArrayList<>();
   private Host host = Host.TOMCAT;
   private String ending = "/stop";
   private boolean lastAgent;
-  private boolean plainControl;
+  private boolean emptyAgentInControl;
   private boolean onlyOwnControl;
 
   /** How much longer than the control the end may take, as a fraction, beyond any noise. */
@@ -88,7 +91,7 @@ final class Trial implements FaultSequence {
   }
 
   Trial withVariable(String variable, AgentSetup.Value value) {
-    setup.variable(variable, value);
+    setup.add((command, folder) -> command.variable(variable, value.in(folder).toString()));
     return this;
   }
 
@@ -98,7 +101,7 @@ final class Trial implements FaultSequence {
   }
 
   Trial withProperty(String property, AgentSetup.Value value) {
-    setup.property(property, value);
+    setup.add((command, folder) -> command.option("-D" + property + "=" + value.in(folder)));
     return this;
   }
 
@@ -120,8 +123,7 @@ final class Trial implements FaultSequence {
 
   /** The tests add no JVM options, since the fault is in the options. */
   Trial withJvmDefaults() {
-    conditions.useJvmDefaults();
-    return this;
+    return change((command, folder) -> command.withJvmDefaults());
   }
 
   Trial whileRunning(Meanwhile happening) {
@@ -143,13 +145,14 @@ final class Trial implements FaultSequence {
 
   /** Any agent makes the JVM behave this way, so the control has one that does nothing. */
   Trial withEmptyAgentInControl() {
-    conditions.useEmptyAgentInControl();
+    emptyAgentInControl = true;
     return this;
   }
 
-  /** The conditions involve this agent, so the control does not have them. */
-  Trial withPlainControl() {
-    plainControl = true;
+  /** Attaches this agent once more; the control has no copy. */
+  Trial withCopy(String settings) {
+    var option = "-javaagent:" + Built.agent() + (settings.isEmpty() ? "" : "=" + settings);
+    setup.add((command, folder) -> command.option(option));
     return this;
   }
 
@@ -197,7 +200,7 @@ final class Trial implements FaultSequence {
     var control = onlyOwnControl ? ownControl() : Control.of(host, ending);
     var run = run();
     for (var time = 1; time < TIMES && !run.ended().isSameAs(control.slower(longer)); time++) {
-      control = plainControl ? Control.fresh(host, ending) : ownControl();
+      control = ownControl();
       run = time == 1 ? run : run();
     }
     run.ended().assertSameAs(control.slower(longer));
@@ -209,7 +212,8 @@ final class Trial implements FaultSequence {
   private Run run() throws IOException {
     var folder = Folders.create();
     try (var receiver = new Receiver();
-        var running = new Running(host, folder, command -> prepare(command, folder, receiver))) {
+        var running =
+            new Running(host, folder, (command, unused) -> prepare(command, folder, receiver))) {
       running.awaitServing();
       meanwhile.to(running, receiver, folder);
       awaitOutcome(running.process(), receiver);
@@ -221,18 +225,29 @@ final class Trial implements FaultSequence {
 
   /** The same host in the same conditions, without the agent. */
   private Ended ownControl() throws IOException {
-    var folder = Folders.create();
-    return new Running(host, folder, command -> conditions.applyToControl(command, folder))
-        .end(ending);
+    return new Running(host, Folders.create(), this::prepareControl).end(ending);
+  }
+
+  private void prepareControl(JavaCommand command, Path folder) throws IOException {
+    if (emptyAgentInControl) {
+      command.option("-javaagent:" + Footprint.emptyAgent());
+    }
+    applyConditions(command, folder);
+  }
+
+  private void applyConditions(JavaCommand command, Path folder) throws IOException {
+    for (var condition : conditions) {
+      condition.applyTo(command, folder);
+    }
   }
 
   private void prepare(JavaCommand command, Path folder, Receiver receiver) throws IOException {
     if (lastAgent) {
-      conditions.applyTo(command, folder);
+      applyConditions(command, folder);
     }
     setup.attachTo(command, folder, receiver.url());
     if (!lastAgent) {
-      conditions.applyTo(command, folder);
+      applyConditions(command, folder);
     }
   }
 
