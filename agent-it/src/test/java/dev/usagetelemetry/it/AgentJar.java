@@ -3,7 +3,9 @@ package dev.usagetelemetry.it;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Collections;
+import java.util.UUID;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -23,7 +25,7 @@ public final class AgentJar {
    * @param libraries that the agent needs
    */
   public static Path of(String premainClass, Path directory, Path... libraries) throws IOException {
-    var jar = Files.createDirectories(directory).resolve(premainClass + ".jar");
+    var jar = Files.createDirectories(directory).resolve(UUID.randomUUID() + ".part");
     var manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().putValue("Premain-Class", premainClass);
@@ -40,7 +42,9 @@ public final class AgentJar {
         var to = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
       copy(from, name, to);
     }
-    return jar;
+    // Another test may be starting a JVM with the same jar.
+    return Files.move(
+        jar, directory.resolve(premainClass + ".jar"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** A copy of the built agent in which one of the example programs starts first. */

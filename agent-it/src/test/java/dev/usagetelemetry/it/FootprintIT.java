@@ -252,7 +252,7 @@ class FootprintIT {
   }
 
   @Test
-  void does_not_keep_a_finished_jvm_alive() throws Exception {
+  void prints_nothing_if_a_profile_wakes_it_and_no_server_starts() throws Exception {
     var result =
         new JavaCommand(directory)
             .agent(EventStore.settings(""))
@@ -311,13 +311,10 @@ class FootprintIT {
 
   private static Optional<Path> ownThread(JavaProcess process) throws IOException {
     try (var tasks = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
-      for (var task : tasks.toList()) {
-        if (Files.readString(task.resolve("comm")).startsWith("usage-telemetry")) {
-          return Optional.of(task);
-        }
-      }
+      return tasks
+          .filter(task -> KernelAccount.read(task, "comm").startsWith("usage-telemetry"))
+          .findFirst();
     }
-    return Optional.empty();
   }
 
   private JavaCommand hello() {

@@ -42,10 +42,17 @@ public record KernelAccount(double cpuMillis, double residentMb, Map<String, Lon
         .sum();
   }
 
-  /** 0 for a thread that has just ended. */
-  private static long number(Pattern line, Path of) throws IOException {
-    var file = of.resolve("status");
-    var found = line.matcher(Files.exists(file) ? Files.readString(file) : "");
+  /** A file about a thread; empty if the thread has just ended. */
+  static String read(Path thread, String file) {
+    try {
+      return Files.readString(thread.resolve(file));
+    } catch (IOException ended) {
+      return "";
+    }
+  }
+
+  private static long number(Pattern line, Path of) {
+    var found = line.matcher(read(of, "status"));
     return found.find() ? Long.parseLong(found.group(1)) : 0;
   }
 }

@@ -46,6 +46,8 @@ class RealPeersIT {
                 "https://telemetry_svc.example:" + port + "/t",
                 command -> command.option("-Djdk.net.hosts.file=" + hosts))) {
       awaitSent(server, nginx);
+      Wait.until(
+          "nginx logs after it answers", () -> Files.size(directory.resolve("access.log")) > 0);
       assertThat(directory.resolve("access.log")).content().startsWith("telemetry_svc.example 204");
     }
   }

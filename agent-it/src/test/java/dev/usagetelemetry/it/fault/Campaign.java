@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.fault;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -31,23 +31,24 @@ public final class Campaign {
 
   private static Stream<DynamicTest> begin(
       String family, FaultSequence sequence, ExecutorService threads) {
-    var verdicts = new Verdicts(family, sequence.faults());
-    threads.execute(() -> run(sequence, verdicts));
+    var verdicts = threads.submit(() -> run(family, sequence));
     return sequence.faults().stream()
-        .map(fault -> DynamicTest.dynamicTest(fault, () -> verdicts.await(fault)));
+        .map(
+            fault ->
+                DynamicTest.dynamicTest(
+                    fault, () -> verdicts.get(20, TimeUnit.MINUTES).assertPassed(fault)));
   }
 
-  private static void run(FaultSequence sequence, Verdicts verdicts) {
+  /** A host that ends badly may have felt any of its faults, even one that seemed to pass. */
+  private static Verdicts run(String family, FaultSequence sequence) throws IOException {
+    var verdicts = new Verdicts(family, sequence.faults());
     try {
-      verdicts.begin();
       sequence.run(verdicts);
-      verdicts.failRemaining(new AssertionError("the sequence ended without a verdict"));
     } catch (Throwable how) {
-      try {
-        verdicts.failRemaining(how);
-      } catch (IOException notRecorded) {
-        throw new UncheckedIOException(notRecorded);
+      for (var fault : sequence.faults()) {
+        verdicts.failed(fault, how);
       }
     }
+    return verdicts;
   }
 }

@@ -5,17 +5,22 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Ledgers that cannot be written, and files that are not ledgers. The agent still sends a message
  * that it cannot keep.
  */
 class LedgerFaultsIT extends Family {
+
+  /** Held as long as this JVM lives: the garbage collector would release them. */
+  private static final List<FileLock> LOCKS = new CopyOnWriteArrayList<>();
 
   LedgerFaultsIT() {
     super(
@@ -112,19 +117,12 @@ class LedgerFaultsIT extends Family {
             .with(
                 "ledger",
                 folder -> {
-                  lock(folder.resolve("ledger.json.lock"));
+                  LOCKS.add(
+                      FileChannel.open(folder.resolve("ledger.json.lock"), CREATE, WRITE).lock());
                   return folder + "/ledger.json";
                 })
             .expect(ExpectedOutput.sendsOrStaysOff()));
     return faults;
-  }
-
-  /** Holds the lock as long as this JVM lives. */
-  private static void lock(Path file) throws IOException {
-    var channel = FileChannel.open(file, CREATE, WRITE);
-    if (!channel.lock().isValid()) {
-      throw new IOException("not locked");
-    }
   }
 
   private static Path writeLog(Path folder) throws IOException {
