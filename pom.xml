@@ -31,6 +31,7 @@
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- Error Prone 2.43 and newer need JDK 21; we build with 17. -->
     <error-prone.version>2.42.0</error-prone.version>
@@ -356,6 +357,7 @@
       <!-- Only the real servers; mvn verify runs the rest. -->
       <id>servers</id>
       <properties>
+        <tests.excluded>footprint</tests.excluded>
         <skipCollectorTests>true</skipCollectorTests>
         <skipUnitTests>true</skipUnitTests>
       </properties>

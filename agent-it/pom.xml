@@ -98,6 +98,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Signs the tokens for a Kafka with OAuth. -->
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <version>${jose4j.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Without this, Kafka's client says that it has no logging. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

@@ -18,7 +18,6 @@
     <duckdb.platform/>
     <echarts.version>5.3.1</echarts.version>
     <kafka-clients.version>4.4.0</kafka-clients.version>
-    <jose4j.version>0.9.7</jose4j.version>
     <jackson2.version>2.23.1</jackson2.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring-boot.version>4.2.1</spring-boot.version>

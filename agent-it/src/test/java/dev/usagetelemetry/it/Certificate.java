@@ -1,8 +1,12 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
+import java.util.Base64;
 
 /** A certificate for servers with TLS. */
 public final class Certificate {
@@ -21,5 +25,20 @@ public final class Certificate {
         .argument("-storepass", PASSWORD)
         .succeed(Duration.ofSeconds(30));
     return file;
+  }
+
+  /** Writes {@code authority.pem} and {@code key.pem} beside such a key store, and returns it. */
+  public static KeyStore export(Path file) throws IOException, GeneralSecurityException {
+    var password = PASSWORD.toCharArray();
+    var keys = KeyStore.getInstance(file.toFile(), password);
+    pem(file.resolveSibling("authority.pem"), "CERTIFICATE", keys.getCertificate("x").getEncoded());
+    pem(file.resolveSibling("key.pem"), "PRIVATE KEY", keys.getKey("x", password).getEncoded());
+    return keys;
+  }
+
+  private static void pem(Path file, String what, byte[] bytes) throws IOException {
+    var text = Base64.getMimeEncoder().encodeToString(bytes);
+    Files.writeString(
+        file, "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(what, text));
   }
 }

@@ -64,9 +64,6 @@ final class MavenCache {
             .program(Path.of(System.getProperty("it.maven.home"), "bin", "mvn"), arguments)
             .argument("--batch-mode", "--quiet")
             .argument("-Dmaven.repo.local=" + System.getProperty("it.maven.repository"));
-    var result = command.run(AT_MOST);
-    if (result.exit() != 0) {
-      throw new IOException("Maven failed for " + folder.getFileName() + ": " + result.out());
-    }
+    command.succeed(AT_MOST);
   }
 }

@@ -1,27 +1,22 @@
 package dev.usagetelemetry.it.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
+import static dev.usagetelemetry.it.Certificate.PASSWORD;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
+import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.WireMock;
+import dev.usagetelemetry.it.Certificate;
 import dev.usagetelemetry.it.CollectorJar;
 import dev.usagetelemetry.it.Kafka;
 import dev.usagetelemetry.it.TestedVersions;
 import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.Signature;
-import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,15 +33,16 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.junit.jupiter.api.Tag;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwk.RsaJwkGenerator;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An intake and a store at a Kafka with TLS, passwords and rights, as organizations run it. */
-@Tag("full")
 class SecuredTopicIT {
 
-  private static final String PASSWORD = "changeit";
   private static final String TOPIC = "telemetry";
   private static final String GROUP = "usage-telemetry-store";
 
@@ -54,14 +50,18 @@ class SecuredTopicIT {
 
   @Test
   void messages_pass_with_the_rights_for_one_topic() throws Exception {
-    var keys = directory.resolve("keys.p12");
-    makeKey(keys);
-    try (var tokens = new Tokens()) {
+    var keys = Certificate.createIn(directory);
+    Certificate.export(keys);
+    var tokens = new WireMockServer(options().bindAddress("127.0.0.1").dynamicPort());
+    tokens.start();
+    try {
       messagesPass(secured(keys, tokens), keys, tokens);
+    } finally {
+      tokens.stop();
     }
   }
 
-  private void messagesPass(Kafka kafka, Path keys, Tokens tokens) throws Exception {
+  private void messagesPass(Kafka kafka, Path keys, WireMockServer tokens) throws Exception {
     try (var broker = kafka.start("");
         var admin = Admin.create(client(kafka, keys, "PLAIN", "admin"))) {
       prepare(admin);
@@ -94,7 +94,7 @@ class SecuredTopicIT {
     }
   }
 
-  private Kafka secured(Path keys, Tokens tokens) throws IOException {
+  private Kafka secured(Path keys, WireMockServer tokens) throws Exception {
     var kafka = Kafka.alone(TestedVersions.newest("kafka"), directory.resolve("kafka"));
     kafka.protocol("SASL_SSL");
     kafka.set("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL");
@@ -106,7 +106,7 @@ class SecuredTopicIT {
     kafka.set("ssl.keystore.location", keys.toString());
     kafka.set("ssl.keystore.password", PASSWORD);
     kafka.set("ssl.truststore.type", "PEM");
-    kafka.set("ssl.truststore.location", keys.resolveSibling("ca.pem").toString());
+    kafka.set("ssl.truststore.location", keys.resolveSibling("authority.pem").toString());
     kafka.set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     // The controller's listener has no passwords in this test.
     kafka.set("super.users", "User:admin;User:ANONYMOUS");
@@ -119,70 +119,25 @@ class SecuredTopicIT {
     return kafka;
   }
 
-  /** Gives everybody a signed token of the writer. */
-  private static final class Tokens implements AutoCloseable {
-    private final KeyPair keys;
-    private final HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-
-    private Tokens() throws IOException, GeneralSecurityException {
-      keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-      server.createContext(
-          "/token",
-          exchange -> {
-            var answer = "{\"access_token\":\"%s\"}".formatted(token()).getBytes(UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
-            exchange.close();
-          });
-      server.start();
-    }
-
-    private String token() throws IOException {
-      var now = Instant.now().getEpochSecond();
-      var claims =
-          "{\"iss\":\"test\",\"aud\":\"kafka\",\"sub\":\"writer\",\"iat\":%d,\"exp\":%d}"
-              .formatted(now, now + 3600);
-      var signed =
-          encoded("{\"alg\":\"RS256\",\"kid\":\"1\"}".getBytes(UTF_8))
-              + "."
-              + encoded(claims.getBytes(UTF_8));
-      try {
-        var signature = Signature.getInstance("SHA256withRSA");
-        signature.initSign(keys.getPrivate());
-        signature.update(signed.getBytes(UTF_8));
-        return signed + "." + encoded(signature.sign());
-      } catch (GeneralSecurityException everyJavaHasIt) {
-        throw new IOException(everyJavaHasIt);
-      }
-    }
-
-    /** What the broker checks tokens with. */
-    private String publicKey() {
-      var key = (RSAPublicKey) keys.getPublic();
-      return "{\"keys\":[{\"kty\":\"RSA\",\"alg\":\"RS256\",\"kid\":\"1\",\"n\":\"%s\",\"e\":\"%s\"}]}"
-          .formatted(
-              encoded(key.getModulus().toByteArray()),
-              encoded(key.getPublicExponent().toByteArray()));
-    }
-
-    private static String encoded(byte[] bytes) {
-      return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    private String url() {
-      return "http://127.0.0.1:" + server.getAddress().getPort() + "/token";
-    }
-
-    @Override
-    public void close() {
-      server.stop(0);
-    }
+  /** Gives everybody a signed token of the writer, and returns the public key that checks it. */
+  private static String issueTokens(WireMockServer tokens) throws JoseException {
+    var key = RsaJwkGenerator.generateJwk(2048);
+    key.setKeyId("1");
+    var now = Instant.now().getEpochSecond();
+    var token = new JsonWebSignature();
+    token.setPayload(
+        "{\"iss\":\"test\",\"aud\":\"kafka\",\"sub\":\"writer\",\"iat\":%d,\"exp\":%d}"
+            .formatted(now, now + 3600));
+    token.setAlgorithmHeaderValue("RS256");
+    token.setKeyIdHeaderValue(key.getKeyId());
+    token.setKey(key.getPrivateKey());
+    var answer = "{\"access_token\":\"%s\"}".formatted(token.getCompactSerialization());
+    tokens.stubFor(WireMock.post("/token").willReturn(WireMock.okJson(answer)));
+    return new JsonWebKeySet(key).toJson();
   }
 
-  private void acceptTokens(Kafka kafka, Tokens tokens) throws IOException {
-    var keys = Files.writeString(directory.resolve("keys.json"), tokens.publicKey()).toUri();
+  private void acceptTokens(Kafka kafka, WireMockServer tokens) throws Exception {
+    var keys = Files.writeString(directory.resolve("keys.json"), issueTokens(tokens)).toUri();
     var name = "listener.name.sasl_ssl.oauthbearer.";
     var library = "org.apache.kafka.common.security.oauthbearer.OAuthBearer";
     kafka.option("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + keys);
@@ -193,14 +148,15 @@ class SecuredTopicIT {
     kafka.set(name + "sasl.oauthbearer.expected.issuer", "test");
   }
 
-  private static Map<String, Object> withToken(Kafka kafka, Path keys, Tokens tokens) {
+  private static Map<String, Object> withToken(Kafka kafka, Path keys, WireMockServer tokens) {
     var settings = client(kafka, keys, "OAUTHBEARER", "writer");
     settings.put(
         "sasl.jaas.config",
         "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;");
     settings.put("sasl.oauthbearer.client.credentials.client.id", "writer");
     settings.put("sasl.oauthbearer.client.credentials.client.secret", PASSWORD);
-    settings.put("sasl.oauthbearer.token.endpoint.url", tokens.url());
+    settings.put(
+        "sasl.oauthbearer.token.endpoint.url", "http://127.0.0.1:" + tokens.port() + "/token");
     settings.put(
         "sasl.login.callback.handler.class",
         "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler");
@@ -252,7 +208,7 @@ class SecuredTopicIT {
     settings.put("bootstrap.servers", kafka.bootstrap());
     settings.put("security.protocol", "SASL_SSL");
     settings.put("ssl.truststore.type", "PEM");
-    settings.put("ssl.truststore.location", keys.resolveSibling("ca.pem").toString());
+    settings.put("ssl.truststore.location", keys.resolveSibling("authority.pem").toString());
     settings.put("sasl.mechanism", mechanism);
     settings.put("sasl.jaas.config", login(mechanism, user));
     return settings;
@@ -270,21 +226,6 @@ class SecuredTopicIT {
     settings.forEach((key, value) -> lines.add(key + "=" + value));
     lines.removeIf(line -> line.startsWith("bootstrap.servers"));
     return Files.write(directory.resolve(name + ".properties"), lines);
-  }
-
-  /** The broker's key, and its certificate in {@code ca.pem}. */
-  private static void makeKey(Path keys) throws IOException, InterruptedException {
-    keytool(keys, "-genkeypair -keyalg EC -dname CN=broker -ext SAN=ip:127.0.0.1 -ext bc:c");
-    keytool(keys, "-exportcert -rfc -file " + keys.resolveSibling("ca.pem"));
-  }
-
-  private static void keytool(Path keys, String options) throws IOException, InterruptedException {
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of(options.split(" ", -1)));
-    command.addAll(List.of("-alias", "broker", "-storetype", "PKCS12"));
-    command.addAll(List.of("-storepass", PASSWORD, "-keystore", keys.toString()));
-    assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
   }
 
   private static String message() {

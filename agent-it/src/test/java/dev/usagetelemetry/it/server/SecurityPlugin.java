@@ -9,9 +9,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.Key;
 import java.security.KeyStore;
-import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -38,17 +36,7 @@ final class SecurityPlugin {
         Files.copy(file, own.resolve(file.getFileName()));
       }
     }
-    var password = Certificate.PASSWORD.toCharArray();
-    keys = KeyStore.getInstance(Certificate.createIn(config).toFile(), password);
-    pem(authority(), "CERTIFICATE", keys.getCertificate("x").getEncoded());
-    Key key = keys.getKey("x", password);
-    pem(config.resolve("key.pem"), "PRIVATE KEY", key.getEncoded());
-  }
-
-  private static void pem(Path file, String what, byte[] bytes) throws IOException {
-    var text = Base64.getMimeEncoder().encodeToString(bytes);
-    Files.writeString(
-        file, "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(what, text));
+    keys = Certificate.export(Certificate.createIn(config));
   }
 
   /** An OpenSearch distribution with the plug-in. */
