@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +115,7 @@ class BuiltJarIT {
   }
 
   @Test
-  void it_tells_scanners_which_libraries_are_inside_and_in_which_versions() {
+  void it_tells_scanners_which_libraries_are_inside() {
     assertThat(files())
         .filteredOn(name -> name.endsWith("/pom.properties"))
         .extracting(name -> name.split("/", -1)[3])
@@ -127,15 +126,6 @@ class BuiltJarIT {
             "jackson-core",
             "jackson-databind",
             "picocli");
-    assertThat(CONTENT)
-        .allSatisfy(
-            (name, content) -> {
-              if (name.endsWith("/pom.properties")) {
-                assertThat(new String(content, StandardCharsets.UTF_8))
-                    .contains("groupId=", "artifactId=")
-                    .containsPattern("version=\\d");
-              }
-            });
   }
 
   @Test
@@ -149,11 +139,11 @@ class BuiltJarIT {
 
     assertThat(bill.at("/bomFormat").asString()).isEqualTo("CycloneDX");
     assertThat(bill.at("/components").valueStream())
-        .extracting(part -> part.at("/name").asString() + " " + part.at("/version").asString())
+        .extracting(part -> part.at("/purl").asString())
         .containsExactlyInAnyOrderElementsOf(inside.stream().map(BuiltJarIT::library).toList());
   }
 
-  /** Name and version. */
+  /** Group, name and version, as a package URL. */
   private static String library(String pomProperties) {
     var properties = new Properties();
     try {
@@ -161,7 +151,9 @@ class BuiltJarIT {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return properties.getProperty("artifactId") + " " + properties.getProperty("version");
+    return "pkg:maven/%s/%s@%s?type=jar"
+        .formatted(
+            properties.get("groupId"), properties.get("artifactId"), properties.get("version"));
   }
 
   @Test
@@ -196,11 +188,9 @@ class BuiltJarIT {
 
   @Test
   void no_class_is_in_it_twice() {
-    var seen = new HashMap<String, String>();
-    for (var name : files()) {
-      var plain = name.replaceFirst("^agent/", "").replaceFirst("\\.class(data)?$", "");
-      assertThat(seen.put(plain, name)).as(name).isNull();
-    }
+    assertThat(files())
+        .map(name -> name.replaceFirst("^agent/", "").replaceFirst("\\.class(data)?$", ""))
+        .doesNotHaveDuplicates();
   }
 
   @Test

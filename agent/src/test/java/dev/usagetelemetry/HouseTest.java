@@ -57,7 +57,7 @@ class HouseTest {
   private static final String RUNS_IN_THE_BUILD = ".*\\.(profile\\.IndexWriter|entry\\.PackWriter)";
 
   /** By then, the server has chosen its default file system. */
-  private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED = ".*\\.file\\.OpenFiles?";
+  private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED = ".*\\.file\\.OpenFiles";
 
   /** Linked only after the server has created its LogManager, which JulLogging checks first. */
   private static final String SPEAKS_TO_THE_LOG_MANAGER_OF_THE_SERVER =
@@ -70,15 +70,13 @@ class HouseTest {
 
   @Test
   void a_package_uses_only_packages_before_it() {
-    for (var i = 0; i < ROOMS.size(); i++) {
+    for (var i = 0; i + 1 < ROOMS.size(); i++) {
       var later = ROOMS.subList(i + 1, ROOMS.size()).stream().map(room -> ROOT + room + "..");
-      if (i + 1 < ROOMS.size()) {
-        noClasses()
-            .that(resideInAPackage(ROOT + ROOMS.get(i) + ".."))
-            .should()
-            .dependOnClassesThat(resideInAnyPackage(later.toArray(String[]::new)))
-            .check(CLASSES);
-      }
+      noClasses()
+          .that(resideInAPackage(ROOT + ROOMS.get(i) + ".."))
+          .should()
+          .dependOnClassesThat(resideInAnyPackage(later.toArray(String[]::new)))
+          .check(CLASSES);
     }
   }
 
@@ -133,7 +131,8 @@ class HouseTest {
   void only_transmit_opens_connections_or_looks_names_up() {
     noClasses()
         .that(not(resideInAPackage(ROOT + "transmit..")))
-        .and(not(receivesOnLoopback()))
+        // The command line's test receiver listens, but never in a server's JVM.
+        .and(not(resideInAPackage(ROOT + "cli..")))
         .should()
         .dependOnClassesThat(
             nameMatching("java\\.net\\.(Inet.*|.*Socket.*|Http.*|URLConnection|Proxy.*)"))
@@ -156,11 +155,6 @@ class HouseTest {
             nameMatching(
                 "java\\.net\\.(URL|http\\..*|Authenticator|CookieHandler|ResponseCache)|.*URLConnection"))
         .check(CLASSES);
-  }
-
-  /** The command line's test receiver listens, but never in a server's JVM. */
-  private static com.tngtech.archunit.base.DescribedPredicate<JavaClass> receivesOnLoopback() {
-    return resideInAPackage(ROOT + "cli..");
   }
 
   @Test

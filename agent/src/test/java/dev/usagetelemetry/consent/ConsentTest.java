@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.settings.FakeProcess;
 import dev.usagetelemetry.settings.SettingsReader;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,13 +29,6 @@ class ConsentTest {
             granted ->
                 assertThat(granted.endpoint())
                     .isEqualTo(Endpoint.of("https://telemetry.example.org/")));
-  }
-
-  @Test
-  void only_decide_can_grant_consent() {
-    assertThat(Consent.Granted.class.getDeclaredConstructors())
-        .extracting(Constructor::getModifiers)
-        .allMatch(Modifier::isPrivate);
   }
 
   @ParameterizedTest

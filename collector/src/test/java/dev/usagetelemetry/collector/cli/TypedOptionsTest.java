@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Tests that options out of bounds are refused in one line, before anything starts. */
 class TypedOptionsTest {
@@ -87,5 +89,14 @@ class TypedOptionsTest {
         .contains("is not a message schema");
     assertThat(refusal(1, "run", "--data", data, "--schema", folder + "/none.json"))
         .contains("none.json does not exist");
+  }
+
+  @Test
+  void a_password_needs_https_unless_it_stays_on_this_machine() {
+    var options = CommandLine.populateCommand(new SearchOptions(), "--user=telemetry-store");
+    assertThatThrownBy(() -> options.cluster("opensearch:http://192.0.2.1:9200"))
+        .hasMessage("use https to send a password to another machine");
+    assertThatThrownBy(() -> options.cluster("opensearch:http://127.0.0.1:9200"))
+        .hasMessageContaining("in COLLECTOR_OPENSEARCH_PASSWORD");
   }
 }

@@ -2,18 +2,11 @@ package dev.usagetelemetry.collector.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Clock;
-import java.time.LocalDate;
-import java.time.Period;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -165,9 +158,6 @@ class AcknowledgedMessagesIT {
   }
 
   private void requireAllStoredOnce(Path data) throws IOException, SQLException {
-    var folder = DataFolder.in(data);
-    var tomorrow = LocalDate.now(Clock.systemUTC()).plusDays(1);
-    new Archive(folder, Products.with(List.of())).tidy(tomorrow, Period.ofYears(1));
     var stored = Nodes.packed(data);
     assertThat(stored).doesNotHaveDuplicates();
     assertThat(new HashSet<>(stored)).containsAll(acknowledged);

@@ -3,9 +3,16 @@ package dev.usagetelemetry.collector.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.intake.BadInputs;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DuckDb;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.Period;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,8 +28,10 @@ final class Nodes {
     return BadInputs.GOOD.replace(SOMEBODY, node.toString()).getBytes(UTF_8);
   }
 
-  /** The nodes of all packed days, including duplicates. */
-  static List<UUID> packed(Path data) throws SQLException {
+  /** Packs all days, and returns their nodes, including duplicates. */
+  static List<UUID> packed(Path data) throws IOException, SQLException {
+    var tomorrow = LocalDate.now(ZoneOffset.UTC).plusDays(1);
+    new Archive(DataFolder.in(data), Products.with(List.of())).tidy(tomorrow, Period.ofYears(1));
     var nodes = new ArrayList<UUID>();
     try (var connection = DuckDb.inMemory(data.resolve(".scratch"));
         var statement = connection.createStatement();

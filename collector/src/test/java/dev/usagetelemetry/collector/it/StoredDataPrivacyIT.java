@@ -4,17 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DuckDb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.LocalDate;
-import java.time.Period;
-import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,16 +54,9 @@ class StoredDataPrivacyIT {
       assertThat(collector.log()).doesNotContain(PLANTED).doesNotContain("203.0.113");
     }
     requireNoPlantedText(data);
-    pack(data);
-    requireNoPlantedText(data);
     assertThat(Nodes.packed(data)).containsExactly(node);
+    requireNoPlantedText(data);
     requireTheDayAndNoTime(data);
-  }
-
-  private static void pack(Path data) throws IOException {
-    var folder = DataFolder.in(data);
-    new Archive(folder, Products.with(List.of()))
-        .tidy(LocalDate.now(Clock.systemUTC()).plusDays(1), Period.ofYears(1));
   }
 
   private static void requireNoPlantedText(Path data) throws IOException {
