@@ -2,14 +2,14 @@ package dev.usagetelemetry.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Profile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,7 +30,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -154,31 +152,26 @@ class PureReadingsTest {
 
     /** Comparing these would look up both hosts, which this handler notices. */
     private static URL url(String host) {
-      try {
-        return new URL(
-            null,
-            "x://" + host + "/",
-            new URLStreamHandler() {
-              @Override
-              protected URLConnection openConnection(URL url) throws IOException {
-                throw new IOException(url.toString());
-              }
+      var handler =
+          new URLStreamHandler() {
+            @Override
+            protected URLConnection openConnection(URL url) throws IOException {
+              throw new IOException(url.toString());
+            }
 
-              @Override
-              protected boolean equals(URL one, URL other) {
-                acted++;
-                return true;
-              }
+            @Override
+            protected boolean equals(URL one, URL other) {
+              acted++;
+              return true;
+            }
 
-              @Override
-              protected int hashCode(URL url) {
-                acted++;
-                return 1;
-              }
-            });
-      } catch (MalformedURLException impossible) {
-        throw new AssertionError(impossible);
-      }
+            @Override
+            protected int hashCode(URL url) {
+              acted++;
+              return 1;
+            }
+          };
+      return assertDoesNotThrow(() -> new URL(null, "x://" + host + "/", handler));
     }
 
     static int lengthOf(String text) {
@@ -226,6 +219,8 @@ class PureReadingsTest {
       return 3;
     }
   }
+
+  private static final Profile PROFILE = OneServer.profile("");
 
   private final Server server = new Server();
 
@@ -318,6 +313,10 @@ class PureReadingsTest {
           server.options.stop()                          | never
           server.options.resetTime()                     | 9
           server.name.toUpperCase()                      | ORDERS
+          # a map finds its keys whatever their type and order
+          server.byState.get(server.thread.getState())   | 3
+          server.byState['NEW']                          | 3
+          server.headers.get('content-type')             | 4
           """)
   void a_reader_is_called(String expression, String value) {
     assertThat(String.valueOf(read(expression))).isEqualTo(value);
@@ -389,16 +388,7 @@ class PureReadingsTest {
             "let": { %s }
             """
                 .formatted(lets));
-    var readings =
-        new Readings(profile.lets(), new CapturedObjects(), type -> {}, () -> new Class<?>[0]);
-    assertThat(readings.first(Objects.requireNonNull(profile.lets().get("a59")), null)).isNull();
-  }
-
-  @Test
-  void a_map_finds_its_keys_whatever_their_type_and_order() {
-    assertThat(read("server.byState.get(server.thread.getState())")).isEqualTo(3);
-    assertThat(read("server.byState['NEW']")).isEqualTo(3);
-    assertThat(read("server.headers.get('content-type')")).isEqualTo(4);
+    assertThat(OneServer.read("a59", profile, server)).isNull();
   }
 
   @Test
@@ -435,26 +425,14 @@ class PureReadingsTest {
     assertThat(((Object[]) read("server.name.split(', ')"))).containsExactly("orders");
   }
 
-  private @Nullable Object read(String expression) {
-    return read(expression, (readings, let) -> readings.first(let, null));
-  }
-
   /** Reads as for a number or a version in the message. */
   private @Nullable Object readAmount(String expression) {
-    return read(
-        expression,
-        (readings, let) ->
-            readings.read(new Field(new Field.Kind.Whole(), new Field.Alternatives(let), "")));
+    var source = new Field.Alternatives(OneServer.alternatives(PROFILE, expression));
+    return OneServer.readings(PROFILE, server, Server.class)
+        .read(new Field(new Field.Kind.Whole(), source, ""));
   }
 
-  private @Nullable Object read(
-      String expression, BiFunction<Readings, List<Expr>, @Nullable Object> how) {
-    var captured = new CapturedObjects();
-    var profile = OneServer.profile("\"let\": { \"read\": \"%s\" }".formatted(expression));
-    captured.keep(profile.hooks().get(0), PureReadingsTest.class, server);
-    return how.apply(
-        new Readings(
-            Map.of(), captured, type -> {}, () -> new Class<?>[] {Server.class, OwnThread.class}),
-        Objects.requireNonNull(profile.lets().get("read")));
+  private @Nullable Object read(String expression) {
+    return OneServer.read(expression, PROFILE, server, Server.class, OwnThread.class);
   }
 }

@@ -243,6 +243,7 @@ class ReadingsTest {
           count(server.queues[where isLarge])                           | 2
           server.queues['a'].size() if any(server.queues, isLarge)      | 5
           count(big)                                                    | 1
+          manifest(class(org.junit.jupiter.api.Test), 'Specification-Title') | junit-jupiter-api
           """)
   void evaluates_an_expression(String expression, String expected) throws Exception {
     var value = read(expression);
@@ -326,12 +327,6 @@ class ReadingsTest {
     assertThat(silent).isNotNull();
   }
 
-  @Test
-  void a_class_stands_for_itself_when_its_manifest_is_read() throws Exception {
-    var ofJUnit = "manifest(class(org.junit.jupiter.api.Test), 'Specification-Title')";
-    assertThat(read(ofJUnit)).isEqualTo("junit-jupiter-api");
-  }
-
   private @Nullable Object read(String expression) {
     var profile =
         OneServer.profile(
@@ -344,10 +339,6 @@ class ReadingsTest {
             }
             """
                 .formatted(expression));
-    var captured = new CapturedObjects();
-    captured.keep(profile.hooks().get(0), ReadingsTest.class, server);
-    var loaded = new Class<?>[] {Server.class, String.class, ReadingsTest.class, Test.class};
-    return new Readings(profile.lets(), captured, type -> {}, () -> loaded)
-        .first(Objects.requireNonNull(profile.lets().get("read")), null);
+    return OneServer.read("read", profile, server, Server.class, String.class, Test.class);
   }
 }

@@ -2,13 +2,9 @@ package dev.usagetelemetry.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.model.Hook;
-import dev.usagetelemetry.model.Hook.Condition;
-import dev.usagetelemetry.model.Hook.Condition.Kind;
-import dev.usagetelemetry.model.Hook.Effect;
-import dev.usagetelemetry.model.Hook.Meaning;
 import dev.usagetelemetry.model.Hook.Point;
-import dev.usagetelemetry.model.Hook.Taken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +26,7 @@ class SignalTest {
 
   @Test
   void compares_a_number_as_text() {
-    var signal = signal(new Condition(new Taken(1), Kind.TEXT, "2"));
+    var signal = signal("argument 1 = '2'");
     signal.fireIf(SignalTest.class, "captured", 2);
     signal.fireIf(SignalTest.class, "not this one", 3);
     signal.fireIf(SignalTest.class, "nor this one", null);
@@ -39,7 +35,7 @@ class SignalTest {
 
   @Test
   void recognizes_a_captured_object_without_calling_it() {
-    var signal = signal(new Condition(new Taken(1), Kind.CAPTURED, "server"));
+    var signal = signal("argument 1 = server");
     signal.fireIf(SignalTest.class, "captured", held);
     signal.fireIf(SignalTest.class, "not this one", new Hostile());
     signal.fireIf(SignalTest.class, "nor this one", null);
@@ -48,7 +44,7 @@ class SignalTest {
 
   @Test
   void an_object_is_compared_by_its_text_even_if_that_runs_the_hooked_method_again() {
-    var signal = signal(new Condition(new Taken(1), Kind.TEXT, "ready"));
+    var signal = signal("argument 1 = 'ready'");
     var state =
         new Object() {
           @Override
@@ -63,16 +59,16 @@ class SignalTest {
 
   @Test
   void fields_of_a_value_are_read_before_it_is_compared() {
-    var condition = new Condition(new Taken(1, "options.mode"), Kind.TEXT, "options.mode of x");
-    signal(condition).fireIf(SignalTest.class, "captured", "x");
-    signal(condition).fireIf(SignalTest.class, "not this one", "y");
+    var signal = signal("argument 1.options.mode = 'options.mode of x'");
+    signal.fireIf(SignalTest.class, "captured", "x");
+    signal.fireIf(SignalTest.class, "not this one", "y");
     assertThat(passed).containsExactly("captured");
   }
 
   @Test
   void fires_when_a_future_completes() {
     var future = new CompletableFuture<String>();
-    var signal = signal(new Condition(new Taken(Taken.RETURN), Kind.COMPLETED, ""));
+    var signal = signal("return completes");
     signal.fireIf(SignalTest.class, "captured", future);
     signal.fireIf(SignalTest.class, future, future);
     assertThat(passed).isEmpty();
@@ -83,7 +79,7 @@ class SignalTest {
   @Test
   void waits_only_once_for_the_same_future() {
     var future = new CompletableFuture<String>();
-    var signal = signal(new Condition(new Taken(Taken.RETURN), Kind.COMPLETED, ""));
+    var signal = signal("return completes");
     signal.fireIf(SignalTest.class, "captured", future);
     signal.fireIf(SignalTest.class, "captured", future);
     assertThat(future.getNumberOfDependents()).isEqualTo(1);
@@ -93,7 +89,7 @@ class SignalTest {
 
   @Test
   void does_not_fire_for_a_failed_future_or_another_object() {
-    var signal = signal(new Condition(new Taken(Taken.RETURN), Kind.COMPLETED, ""));
+    var signal = signal("return completes");
     signal.fireIf(
         SignalTest.class, "captured", CompletableFuture.failedFuture(new IllegalStateException()));
     signal.fireIf(SignalTest.class, "captured", "no future");
@@ -103,26 +99,20 @@ class SignalTest {
 
   @Test
   void compares_an_enum_constant_by_its_name() {
-    signal(new Condition(new Taken(1), Kind.TEXT, "ENTRY"))
-        .fireIf(SignalTest.class, "captured", Point.ENTRY);
+    signal("argument 1 = 'ENTRY'").fireIf(SignalTest.class, "captured", Point.ENTRY);
     assertThat(passed).containsExactly("captured");
   }
 
-  private Signal signal(Condition condition) {
-    var hook =
-        new Hook(
-            "store",
-            "a.b.Store",
-            Point.ENTRY,
-            "stop",
-            "()",
-            new Taken(Taken.THIS),
-            condition,
-            "",
-            "stopping",
-            Effect.KEEP_LATEST,
-            Meaning.STOPPING);
-    return new Signal(hook, new Receiver());
+  private Signal signal(String condition) {
+    var captures =
+        """
+        "capture": {
+          "server": { "on": "exit of a.Store.start()", "means": "started" },
+          "stopping": { "on": "exit of a.Store.stop(..)", "if": "%s", "means": "stopping" }
+        }
+        """;
+    return new Signal(
+        OneServer.profile(captures.formatted(condition)).hooks().get(1), new Receiver());
   }
 
   private final class Receiver implements SignalReceiver {
@@ -133,7 +123,7 @@ class SignalTest {
 
     @Override
     public boolean isCaptured(String profile, String slot, @Nullable Object object) {
-      return profile.equals("store") && slot.equals("server") && object == held;
+      return profile.equals("x") && slot.equals("server") && object == held;
     }
 
     @Override

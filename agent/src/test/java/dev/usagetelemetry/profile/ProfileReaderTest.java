@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Condition.Kind;
@@ -108,12 +109,8 @@ class ProfileReaderTest {
     assertThat(hooks.hooks().get(1).valueToCapture()).isEqualTo(new Taken(1, "options.on"));
   }
 
-  static List<String> builtIn() throws Exception {
-    return BuiltInProfiles.ids();
-  }
-
   @ParameterizedTest
-  @MethodSource("builtIn")
+  @MethodSource("dev.usagetelemetry.profile.BuiltInProfiles#ids")
   void a_built_in_profile_describes_each_field(String id) throws Exception {
     var profile = BuiltInProfiles.read(id);
     assertThat(profile.id()).isEqualTo(id);
@@ -127,26 +124,19 @@ class ProfileReaderTest {
   }
 
   @ParameterizedTest
-  @MethodSource("builtIn")
+  @MethodSource("dev.usagetelemetry.profile.BuiltInProfiles#ids")
   void the_parts_of_a_built_in_profile_exist(String id) throws Exception {
     assertThat(BuiltInProfiles.ids()).containsAll(BuiltInProfiles.read(id).head().parts());
   }
 
   @Test
   void reads_logging_frameworks_relocated_ones_and_custom_loggers() throws Exception {
-    var log =
-        ProfileReader.read(
-                """
-                {
-                  "id": "a", "product": "A",
-                  "parts": ["b", "c"],
-                  "log": ["jboss", "slf4j below com.example.shaded", "logger server.getLog('usage')"],
-                  "capture": { "server": { "on": "exit of a.B.c()", "means": "started" } },
-                  "message": {}
-                }
-                """)
-            .head()
-            .log();
+    var parts =
+        """
+        "parts": ["b", "c"],
+        "log": ["jboss", "slf4j below com.example.shaded", "logger server.getLog('usage')"]
+        """;
+    var log = OneServer.profile(parts).head().log();
     assertThat(log.get(0)).isEqualTo(new LogDeclaration.Framework("JBOSS", ""));
     assertThat(log.get(1)).isEqualTo(new LogDeclaration.Framework("SLF4J", "com.example.shaded"));
     assertThat(log.get(2)).isInstanceOf(LogDeclaration.Logger.class);

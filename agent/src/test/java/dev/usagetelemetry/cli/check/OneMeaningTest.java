@@ -2,9 +2,8 @@ package dev.usagetelemetry.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -120,7 +119,13 @@ class OneMeaningTest {
           "resource('/a', 'b')",
           "mbean('a:type=b', 'c')");
 
-  private final Profile profile = profile();
+  private final Kinds server = new Kinds();
+  private final Profile profile =
+      OneServer.profile(
+          """
+          "capture": { "server": { "on": "exit of %s.open()", "means": "started" } }
+          """
+              .formatted(KINDS));
   private final Paths paths =
       new Paths(profile, ClassFiles.in(List.of(Path.of("target/test-classes"))));
 
@@ -204,28 +209,11 @@ class OneMeaningTest {
   }
 
   private String read(String expression) throws Exception {
-    var captured = new CapturedObjects();
-    captured.keep(profile.hooks().get(0), Kinds.class, server);
-    var readings = new Readings(Map.of(), captured, type -> {}, () -> new Class<?>[] {Kinds.class});
     try {
-      var value = readings.first(List.of(ProfileReader.expression(expression, profile)), null);
+      var value = OneServer.read(expression, profile, server, Kinds.class);
       return value == null ? "absent" : "a value";
     } catch (ReadingFailed wrongType) {
       return "a failure";
     }
-  }
-
-  private final Kinds server = new Kinds();
-
-  private static Profile profile() throws Exception {
-    return ProfileReader.read(
-        """
-        {
-          "id": "kinds", "product": "Kinds",
-          "capture": { "server": { "on": "exit of %s.open()", "means": "started" } },
-          "message": { "a": { "b": { "flag": "true" } } }
-        }
-        """
-            .formatted(KINDS));
   }
 }
