@@ -1,15 +1,14 @@
 package dev.usagetelemetry.capture;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.Jars;
 import dev.usagetelemetry.transmit.ScriptedServer;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,11 +25,8 @@ class ClassPathFactsTest {
   @ValueSource(strings = {"%s", "jar:%s!/"})
   void reads_the_manifest_of_the_jar_that_contains_a_class(String location, @TempDir Path folder)
       throws Exception {
-    var manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().putValue("Build-Tag", "v1.2");
-    var jar = folder.resolve("a server.jar");
-    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    var manifest = "Manifest-Version: 1.0\nBuild-Tag: v1.2\n".getBytes(UTF_8);
+    var jar = Jars.write(folder.resolve("a server.jar"), Map.of("META-INF/MANIFEST.MF", manifest));
 
     assertThat(manifest(location.formatted(jar.toUri()), "Build-Tag")).isEqualTo("v1.2");
     assertThat(manifest(location.formatted(jar.toUri()), "Other")).isNull();

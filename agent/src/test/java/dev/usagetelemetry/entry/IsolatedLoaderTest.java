@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.Jars;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,12 +14,9 @@ import java.nio.file.Path;
 import java.security.AllPermission;
 import java.security.CodeSource;
 import java.security.cert.Certificate;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,24 +33,20 @@ class IsolatedLoaderTest {
   private static final String NAME = Hidden.class.getName();
   private static final String FILE = NAME.replace('.', '/');
 
-  private final Path folder;
-  private IsolatedLoader loader;
+  private final Path jar;
+  private final IsolatedLoader loader;
 
-  IsolatedLoaderTest(@TempDir Path folder) {
-    this.folder = folder;
-  }
-
-  @BeforeEach
-  void pack() throws IOException {
-    var jar = folder.resolve("an agent.jar"); // with a space, as on many desktops
-    try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
-      pack(out, FILE + ".classdata", CopyingLoader.classFile(Hidden.class));
-      pack(out, "profiles/ours.json", "packed".getBytes(UTF_8));
-      pack(out, "other/theirs.json", "packed".getBytes(UTF_8));
-      put(out, "agent/other/theirs.json", "a vendor's".getBytes(UTF_8));
-      put(out, "agent/profiles.index", "inside".getBytes(UTF_8));
-      put(out, "visible/Plain.class", CopyingLoader.classFile(Hidden.class));
-    }
+  IsolatedLoaderTest(@TempDir Path folder) throws IOException {
+    jar = folder.resolve("an agent.jar"); // with a space, as on many desktops
+    Jars.write(
+        jar,
+        Map.ofEntries(
+            pack(FILE + ".classdata", CopyingLoader.classFile(Hidden.class)),
+            pack("profiles/ours.json", "packed".getBytes(UTF_8)),
+            pack("other/theirs.json", "packed".getBytes(UTF_8)),
+            Map.entry("agent/other/theirs.json", "a vendor's".getBytes(UTF_8)),
+            Map.entry("agent/profiles.index", "inside".getBytes(UTF_8)),
+            Map.entry("visible/Plain.class", CopyingLoader.classFile(Hidden.class))));
     loader = new IsolatedLoader(new CodeSource(jar.toUri().toURL(), (Certificate[]) null));
   }
 
@@ -71,39 +65,30 @@ class IsolatedLoaderTest {
     assertThat(domain.getPermissions().implies(new AllPermission())).isTrue();
   }
 
-  @Test
-  void does_not_see_the_hosts_class_path() throws Exception {
-    assertThatThrownBy(() -> loader.loadClass(Test.class.getName()))
-        .isInstanceOf(ClassNotFoundException.class);
-    assertThatThrownBy(() -> loader.loadClass("visible.Plain"))
-        .isInstanceOf(ClassNotFoundException.class);
-    assertThat(loader.loadClass("java.sql.Driver")).isSameAs(java.sql.Driver.class);
-  }
-
   /** The platform loader delegates the packages of named modules to the host's own loader. */
   @Test
-  void never_delegates_the_agents_classes_to_a_parent() throws Exception {
+  void has_no_parent_and_does_not_see_the_hosts_class_path() throws Exception {
     assertThat(loader.getParent()).isNull();
-    assertThat(loader.loadClass(NAME).getClassLoader()).isSameAs(loader);
-    assertThatThrownBy(() -> loader.loadClass("org.slf4j.LoggerFactory"))
-        .isInstanceOf(ClassNotFoundException.class);
+    for (var name : List.of(Test.class.getName(), "visible.Plain", "org.slf4j.LoggerFactory")) {
+      assertThatThrownBy(() -> loader.loadClass(name)).isInstanceOf(ClassNotFoundException.class);
+    }
+    assertThat(loader.loadClass("java.sql.Driver")).isSameAs(java.sql.Driver.class);
   }
 
   @Test
   void the_jar_may_be_replaced_while_it_is_open() throws Exception {
-    assertThat(text("profiles.index")).isEqualTo("inside");
-    var replaced = folder.resolve("an agent.jar");
-    Files.delete(replaced);
-    Files.writeString(replaced, "another jar");
+    assertThat(loader.getResourceAsStream("profiles.index")).asString(UTF_8).isEqualTo("inside");
+    Files.delete(jar);
+    Files.writeString(jar, "another jar");
 
     assertThat(loader.loadClass(NAME).getClassLoader()).isSameAs(loader);
-    assertThat(text("profiles.index")).isEqualTo("inside");
+    assertThat(loader.getResourceAsStream("profiles.index")).asString(UTF_8).isEqualTo("inside");
   }
 
   @Test
   void reports_an_overwritten_jar_once() throws Exception {
-    assertThat(text("profiles.index")).isEqualTo("inside");
-    Files.write(folder.resolve("an agent.jar"), new byte[10_000]);
+    assertThat(loader.getResourceAsStream("profiles.index")).asString(UTF_8).isEqualTo("inside");
+    Files.write(jar, new byte[10_000]);
 
     var said = new ByteArrayOutputStream();
     var err = System.err;
@@ -123,28 +108,19 @@ class IsolatedLoaderTest {
 
   @Test
   void prefers_a_vendors_resource_to_a_packed_one() throws Exception {
-    assertThat(text("profiles/ours.json")).isEqualTo("packed");
-    assertThat(text("other/theirs.json")).isEqualTo("a vendor's");
+    assertThat(loader.getResourceAsStream("profiles/ours.json"))
+        .asString(UTF_8)
+        .isEqualTo("packed");
+    assertThat(loader.getResourceAsStream("other/theirs.json"))
+        .asString(UTF_8)
+        .isEqualTo("a vendor's");
     assertThat(loader.getResourceAsStream("profiles/no.json")).isNull();
   }
 
-  private String text(String name) throws IOException {
-    try (var in = Objects.requireNonNull(loader.getResourceAsStream(name))) {
-      return new String(in.readAllBytes(), UTF_8);
-    }
-  }
-
-  private static void pack(JarOutputStream out, String name, byte[] bytes) throws IOException {
+  private static Map.Entry<String, byte[]> pack(String name, byte[] bytes) throws IOException {
     var end = Pack.endOfFolder(name);
-    put(
-        out,
+    return Map.entry(
         Pack.entryOf(name.substring(0, end)),
         PackWriter.packed(Map.of(name.substring(end + 1), bytes)));
-  }
-
-  private static void put(JarOutputStream out, String name, byte[] bytes) throws IOException {
-    out.putNextEntry(new JarEntry(name));
-    out.write(bytes);
-    out.closeEntry();
   }
 }

@@ -3,53 +3,33 @@ package dev.usagetelemetry.cli.brand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
+import java.util.HashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EarlierBrandTest {
 
-  private final Path jar;
-
-  EarlierBrandTest(@TempDir Path folder) {
-    jar = folder.resolve("my.jar");
-  }
+  @TempDir Path folder;
 
   @Test
-  void a_signed_branded_jar_may_be_overwritten() throws IOException {
-    write("company=C", "META-INF/", "META-INF/MANIFEST.MF", "META-INF/VENDOR.SF");
-    assertThat(EarlierBrand.isAt(jar)).isTrue();
+  void only_a_branded_jar_without_application_classes_may_be_overwritten() throws IOException {
+    var signed = jar("company=C", "META-INF/", "META-INF/MANIFEST.MF", "META-INF/VENDOR.SF");
+    assertThat(EarlierBrand.isAt(signed)).isTrue();
+    assertThat(EarlierBrand.isAt(jar("company=C", "com/example/Main.class"))).isFalse();
+    assertThat(EarlierBrand.isAt(jar(""))).isFalse();
   }
 
-  @Test
-  void does_not_overwrite_a_jar_with_application_classes() throws IOException {
-    write("company=C", "com/example/Main.class");
-    assertThat(EarlierBrand.isAt(jar)).isFalse();
-  }
-
-  @Test
-  void keeps_the_unbranded_jar() throws IOException {
-    write("");
-    assertThat(EarlierBrand.isAt(jar)).isFalse();
-  }
-
-  private void write(String brand, String... others) throws IOException {
-    try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
-      put(out, "agent/brand.properties", brand);
-      put(out, "dev/usagetelemetry/entry/Premain.class", "code");
-      for (var other : others) {
-        put(out, other, "");
-      }
+  private Path jar(String brand, String... others) throws IOException {
+    var entries = new HashMap<String, byte[]>();
+    entries.put("agent/brand.properties", brand.getBytes(UTF_8));
+    entries.put("dev/usagetelemetry/entry/Premain.class", "code".getBytes(UTF_8));
+    for (var other : others) {
+      entries.put(other, new byte[0]);
     }
-  }
-
-  private static void put(JarOutputStream out, String name, String content) throws IOException {
-    out.putNextEntry(new JarEntry(name));
-    out.write(content.getBytes(UTF_8));
-    out.closeEntry();
+    return Jars.write(Files.createTempFile(folder, "my", ".jar"), entries);
   }
 }

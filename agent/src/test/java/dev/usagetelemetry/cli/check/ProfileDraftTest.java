@@ -1,19 +1,16 @@
 package dev.usagetelemetry.cli.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.Jars;
 import dev.usagetelemetry.profile.ProfileReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +18,7 @@ class ProfileDraftTest {
 
   private static final Path CLASSES = Path.of("target/test-classes");
   private static final String SHOP = Shop.class.getName();
+  private static final String STALL_FILE = Shop.Stall.class.getName().replace('.', '/') + ".class";
 
   @Test
   void drafts_a_valid_profile() throws Exception {
@@ -56,19 +54,11 @@ class ProfileDraftTest {
   }
 
   @Test
-  void waits_for_the_future_of_a_start_method() throws Exception {
+  void waits_for_a_future_only_if_every_start_method_returns_one() throws Exception {
     assertThat(ProfileDraft.of(SHOP + "$Online", List.of(CLASSES)))
         .contains("$Online.start()\", \"if\": \"return completes\", \"means\": \"started\"");
-  }
-
-  @Test
-  void waits_for_the_futures_of_overloaded_start_methods() throws Exception {
     assertThat(ProfileDraft.of(SHOP + "$Branch", List.of(CLASSES)))
         .contains("$Branch.start(..)\", \"if\": \"return completes\", \"means\": \"started\"");
-  }
-
-  @Test
-  void does_not_wait_if_some_start_methods_return_no_future() throws Exception {
     assertThat(ProfileDraft.of(SHOP + "$Stall", List.of(CLASSES)))
         .contains("$Stall.start(..)\", \"means\": \"started\"");
   }
@@ -82,13 +72,9 @@ class ProfileDraftTest {
   @Test
   void drafts_a_profile_for_a_server_without_a_version(@TempDir Path folder) throws Exception {
     var jar = folder.resolve("stall.jar");
-    var name = Shop.Stall.class.getName().replace('.', '/') + ".class";
-    var manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-      out.putNextEntry(new ZipEntry(name));
-      out.write(Files.readAllBytes(CLASSES.resolve(name)));
-    }
+    var manifest = "Manifest-Version: 1.0\n".getBytes(UTF_8);
+    var stall = CopyingLoader.classFile(Shop.Stall.class);
+    Jars.write(jar, Map.of("META-INF/MANIFEST.MF", manifest, STALL_FILE, stall));
 
     var first = ProfileDraft.of(SHOP + "$Stall", List.of(jar));
 
@@ -123,14 +109,9 @@ class ProfileDraftTest {
   @Test
   void reads_a_jar_that_begins_with_a_shell_script(@TempDir Path folder) throws Exception {
     var jar = folder.resolve("executable.jar");
-    var name = Shop.Stall.class.getName().replace('.', '/') + ".class";
-    try (var out = Files.newOutputStream(jar)) {
-      out.write("#!/bin/bash\nexec java -jar \"$0\"\n".getBytes(StandardCharsets.UTF_8));
-      try (var zip = new ZipOutputStream(out)) {
-        zip.putNextEntry(new ZipEntry("BOOT-INF/classes/" + name));
-        zip.write(Files.readAllBytes(CLASSES.resolve(name)));
-      }
-    }
+    Files.writeString(jar, "#!/bin/bash\nexec java -jar \"$0\"\n");
+    Jars.write(
+        jar, Map.of("BOOT-INF/classes/" + STALL_FILE, CopyingLoader.classFile(Shop.Stall.class)));
     assertThat(ProfileDraft.of(SHOP + "$Stall", List.of(jar))).contains("$Stall.start(..)");
   }
 
