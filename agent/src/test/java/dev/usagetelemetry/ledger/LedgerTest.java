@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Decisions;
@@ -18,7 +19,6 @@ import dev.usagetelemetry.schedule.CycleOutcome;
 import dev.usagetelemetry.schedule.Witness.NotRecorded;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ class LedgerTest {
 
   @Test
   void writes_a_line_before_and_after_sending_a_message() throws Exception {
-    var witness = witness();
+    var witness = witness(file());
     witness.sending(REPORT, GRANTED);
     witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.FAILED, "status 500"), GRANTED);
 
@@ -75,7 +75,7 @@ class LedgerTest {
 
   @Test
   void a_message_that_is_not_sent_has_one_line() throws Exception {
-    witness()
+    witness(file())
         .ended(
             REPORT,
             new CycleOutcome(CycleOutcome.Kind.OPTED_OUT),
@@ -138,13 +138,7 @@ class LedgerTest {
   void two_writers_of_one_jvm_wait_for_each_other() throws Exception {
     var writers = new ArrayList<CompletableFuture<Void>>();
     for (var writer = 0; writer < 4; writer++) {
-      writers.add(
-          CompletableFuture.runAsync(
-              () -> {
-                for (var i = 0; i < 10; i++) {
-                  append(new Ledger(file()));
-                }
-              }));
+      writers.add(CompletableFuture.runAsync(() -> append(10, new Ledger(file()))));
     }
     writers.forEach(CompletableFuture::join);
     assertThat(problem(FULL)).isEmpty();
@@ -153,14 +147,8 @@ class LedgerTest {
 
   @Test
   void a_reader_sees_a_whole_ledger_while_a_server_writes() throws Exception {
-    append(ledger(FULL));
-    var writing =
-        CompletableFuture.runAsync(
-            () -> {
-              for (var i = 0; i < 300; i++) {
-                append(ledger(FULL));
-              }
-            });
+    append(1, FULL);
+    var writing = CompletableFuture.runAsync(() -> append(300, FULL));
     while (!writing.isDone()) {
       assertThat(problem(FULL)).isEmpty();
     }
@@ -169,15 +157,8 @@ class LedgerTest {
 
   @Test
   void two_writers_of_two_jvms_wait_for_each_other() throws Exception {
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var classPath = System.getProperty("java.class.path");
-    var other =
-        new ProcessBuilder(java, "-cp", classPath, Writer.class.getName(), file().toString())
-            .redirectErrorStream(true)
-            .start();
-    for (var i = 0; i < Writer.ENTRIES; i++) {
-      append(new Ledger(file()));
-    }
+    var other = Writer.to(file()).redirectErrorStream(true).start();
+    append(Writer.ENTRIES, new Ledger(file()));
     var said = new String(other.getInputStream().readAllBytes(), UTF_8);
     assertThat(other.waitFor()).as(said).isZero();
     assertThat(problem(FULL)).isEmpty();
@@ -191,9 +172,13 @@ class LedgerTest {
     private Writer() {}
 
     public static void main(String[] args) {
-      for (var i = 0; i < ENTRIES; i++) {
-        append(new Ledger(Path.of(args[0])));
-      }
+      append(ENTRIES, new Ledger(Path.of(args[0])));
+    }
+
+    static ProcessBuilder to(Path ledger) {
+      var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+      var classPath = System.getProperty("java.class.path");
+      return new ProcessBuilder(java, "-cp", classPath, Writer.class.getName(), ledger.toString());
     }
   }
 
@@ -309,13 +294,7 @@ class LedgerTest {
   void does_not_write_to_the_hosts_empty_standard_output(String path) throws Exception {
     var log = Files.createFile(folder.resolve("host.log"));
     Files.createSymbolicLink(folder.resolve("link"), log);
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var classPath = System.getProperty("java.class.path");
-    var ledger = folder.resolve(path).toString();
-    var host =
-        new ProcessBuilder(java, "-cp", classPath, Writer.class.getName(), ledger)
-            .redirectOutput(log.toFile())
-            .start();
+    var host = Writer.to(folder.resolve(path)).redirectOutput(log.toFile()).start();
     assertThat(new String(host.getErrorStream().readAllBytes(), UTF_8))
         .contains("the file is not a ledger");
     assertThat(log).isEmptyFile();
@@ -368,18 +347,11 @@ class LedgerTest {
   @Test
   void reports_an_unwritable_ledger_without_its_path() throws Exception {
     Files.createDirectory(file());
-    var witness = witness();
-    witness.sending(REPORT, GRANTED);
-    assertThatExceptionOfType(NotRecorded.class)
-        .isThrownBy(() -> witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
-        .withMessage("the ledger is a folder");
+    assertNotRecorded(witness(file()), "the ledger is a folder");
 
-    var nowhere = new Ledger(folder.resolve("none/ledger.json"));
+    var nowhere = witness(folder.resolve("none/ledger.json"));
     assertThatExceptionOfType(NotRecorded.class)
-        .isThrownBy(
-            () ->
-                new LedgerWitness(nowhere, "kafka", LedgerTest::evidence, Clock.systemUTC())
-                    .ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
+        .isThrownBy(() -> nowhere.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
         .withMessage("the folder of the ledger does not exist");
   }
 
@@ -391,33 +363,33 @@ class LedgerTest {
       var message = begun.substring(0, begun.length() - 1) + "}}";
       ledger(FULL)
           .append(new Entry(NOW, UUID.randomUUID(), "kafka", message, Map.of(), "sent", null));
-      append(ledger(FULL));
+      append(1, FULL);
     }
     assertThat(problem(FULL)).isEmpty();
     assertThat(proof(FULL).lines()).isEqualTo(4);
   }
 
   private void assertLeftAlone() {
-    var witness = witness();
-    witness.sending(REPORT, GRANTED);
-    assertThatExceptionOfType(NotRecorded.class)
-        .isThrownBy(() -> witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
-        .withMessage("the file is not a ledger");
+    var witness = witness(file());
+    assertNotRecorded(witness, "the file is not a ledger");
     witness.sending(REPORT, GRANTED);
     witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED);
   }
 
-  private void append(int entries, long full) throws IOException {
-    for (var i = 0; i < entries; i++) {
-      ledger(full).append(entry());
-    }
+  private static void assertNotRecorded(LedgerWitness witness, String why) {
+    witness.sending(REPORT, GRANTED);
+    assertThatExceptionOfType(NotRecorded.class)
+        .isThrownBy(() -> witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
+        .withMessage(why);
   }
 
-  private static void append(Ledger ledger) {
-    try {
-      ledger.append(entry());
-    } catch (IOException notWritten) {
-      throw new UncheckedIOException(notWritten);
+  private void append(int entries, long full) {
+    append(entries, ledger(full));
+  }
+
+  private static void append(int entries, Ledger ledger) {
+    for (var i = 0; i < entries; i++) {
+      assertThatNoException().isThrownBy(() -> ledger.append(entry()));
     }
   }
 
@@ -438,9 +410,9 @@ class LedgerTest {
     return folder.resolve("ledger.json");
   }
 
-  private LedgerWitness witness() {
+  private static LedgerWitness witness(Path file) {
     return new LedgerWitness(
-        new Ledger(file()), "kafka", LedgerTest::evidence, Clock.fixed(NOW, ZoneOffset.UTC));
+        new Ledger(file), "kafka", LedgerTest::evidence, Clock.fixed(NOW, ZoneOffset.UTC));
   }
 
   private static Evidence evidence(Consent consent) {

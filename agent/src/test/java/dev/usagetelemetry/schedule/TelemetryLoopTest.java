@@ -1,6 +1,7 @@
 package dev.usagetelemetry.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Decisions;
@@ -9,8 +10,10 @@ import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.disclose.Reach;
 import dev.usagetelemetry.disclose.TelemetryLog;
+import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.report.Message;
+import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Value;
 import dev.usagetelemetry.transmit.Outcome;
@@ -24,12 +27,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,7 +50,7 @@ class TelemetryLoopTest {
 
   private final SimulatedTicker ticker = new SimulatedTicker();
   private final List<String> log = new ArrayList<>();
-  private final List<Duration> reported = new ArrayList<>();
+  private final List<Duration> reported = new CopyOnWriteArrayList<>();
   private final List<Duration> sent = new ArrayList<>();
   private final List<String> bodies = new ArrayList<>();
 
@@ -82,12 +88,17 @@ class TelemetryLoopTest {
       };
 
   private final Courier courier =
-      new FakeCourier() {
+      new Courier() {
         @Override
         public Report report() {
           reported.add(ticker.now());
           Optional.ofNullable(mishaps.poll()).ifPresent(Runnable::run);
           return new Report(new Message(Map.of("a", new Value.Count(1))), leftOut, Map.of());
+        }
+
+        @Override
+        public Payload payload(Consent.Granted consent, Report report) {
+          return new Payload(MessageJson.compact(report.message()));
         }
 
         @Override
@@ -102,9 +113,12 @@ class TelemetryLoopTest {
 
   private final Deque<Runnable> troubles = new ArrayDeque<>();
 
+  private Supplier<Consent> consents = TelemetryLoopTest::granted;
+  private TelemetryLoop loop = loop(ticker, HOUR, Duration.ofHours(24));
+
   @Test
   void sends_after_an_hour_and_then_every_24_hours_without_drift() {
-    run(granted(), Duration.ofDays(30));
+    run(Duration.ofDays(30));
 
     List<Duration> expected = IntStream.range(0, 30).mapToObj(day -> HOUR.plusDays(day)).toList();
     assertThat(reported).isEqualTo(expected);
@@ -119,7 +133,7 @@ class TelemetryLoopTest {
   void sends_an_overdue_first_message_at_once() {
     ticker.advance(HOUR.plusMinutes(2));
 
-    run(granted(), Duration.ofHours(26));
+    run(Duration.ofHours(26));
 
     assertThat(sent).containsExactly(HOUR.plusMinutes(2), HOUR.plusDays(1));
   }
@@ -130,7 +144,7 @@ class TelemetryLoopTest {
       mishaps.add(() -> ticker.advance(Duration.ofSeconds(10)));
     }
 
-    run(granted(), Duration.ofDays(5));
+    run(Duration.ofDays(5));
 
     assertThat(reported)
         .containsExactly(
@@ -139,7 +153,7 @@ class TelemetryLoopTest {
 
   @Test
   void a_server_that_runs_for_less_than_an_hour_never_reports() {
-    run(granted(), Duration.ofMinutes(59));
+    run(Duration.ofMinutes(59));
 
     assertThat(reported).isEmpty();
     assertThat(log).containsExactly(Disclosure.text(IDENTITY, granted()));
@@ -149,7 +163,7 @@ class TelemetryLoopTest {
   void a_machine_that_slept_for_a_week_sends_once() {
     ticker.sleep(Duration.ofDays(2), Duration.ofDays(9));
 
-    run(granted(), Duration.ofDays(11));
+    run(Duration.ofDays(11));
 
     assertThat(sent)
         .containsExactly(
@@ -158,7 +172,7 @@ class TelemetryLoopTest {
 
   @Test
   void logs_the_disclosure_once_and_each_message_before_it_is_sent() {
-    run(granted(), Duration.ofHours(26));
+    run(Duration.ofHours(26));
 
     var message = "Sending usage telemetry to https://example.org/t:\n{\n  \"a\": 1\n}";
     assertThat(log)
@@ -212,7 +226,7 @@ class TelemetryLoopTest {
   void lists_omitted_sections_in_one_line() {
     leftOut = Map.of("gossip", "took too long");
 
-    run(granted(), Duration.ofHours(2));
+    run(Duration.ofHours(2));
 
     assertThat(log)
         .contains(
@@ -242,7 +256,7 @@ class TelemetryLoopTest {
       answers.add(new Outcome.Failed("status " + parts[0], after, status.equals("404")));
     }
 
-    run(granted(), Duration.ofHours(26));
+    run(Duration.ofHours(26));
 
     assertThat(sent).isEqualTo(Stream.of(times.split(" ", -1)).map(Duration::parse).toList());
     assertThat(reported).containsExactly(HOUR, HOUR.plusDays(1));
@@ -259,7 +273,8 @@ class TelemetryLoopTest {
     answers.add(STATUS_500);
     var out = consent(Map.of("DO_NOT_TRACK", "1"), true);
 
-    running(() -> sent.isEmpty() ? granted() : out, Duration.ofHours(2)).close();
+    consents = () -> sent.isEmpty() ? granted() : out;
+    run(Duration.ofHours(2));
 
     assertThat(sent).containsExactly(HOUR);
     assertThat(log)
@@ -279,7 +294,7 @@ class TelemetryLoopTest {
           throw new NoClassDefFoundError("secret");
         });
 
-    run(granted(), Duration.ofDays(3));
+    run(Duration.ofDays(3));
 
     assertThat(sent).containsExactly(HOUR.plusDays(2));
     assertThat(log)
@@ -291,10 +306,9 @@ class TelemetryLoopTest {
 
   @Test
   void pauses_while_the_server_is_stopped_and_keeps_its_schedule() {
-    try (Running running = running(granted(), Duration.ofDays(5))) {
-      ticker.at(Duration.ofHours(3), running.loop()::serverStopped);
-      ticker.at(Duration.ofHours(50), running.loop()::serverStarted);
-    }
+    ticker.at(Duration.ofHours(3), loop::serverStopped);
+    ticker.at(Duration.ofHours(50), loop::serverStarted);
+    run(Duration.ofDays(5));
 
     assertThat(reported).containsExactly(HOUR, HOUR.plusDays(3), HOUR.plusDays(4));
     assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, granted()));
@@ -302,12 +316,11 @@ class TelemetryLoopTest {
 
   @Test
   void reports_a_server_that_restarts_every_half_hour() {
-    try (Running running = running(granted(), Duration.ofHours(3))) {
-      for (long minutes = 20; minutes < 180; minutes += 30) {
-        ticker.at(Duration.ofMinutes(minutes), running.loop()::serverStopped);
-        ticker.at(Duration.ofMinutes(minutes + 1), running.loop()::serverStarted);
-      }
+    for (long minutes = 20; minutes < 180; minutes += 30) {
+      ticker.at(Duration.ofMinutes(minutes), loop::serverStopped);
+      ticker.at(Duration.ofMinutes(minutes + 1), loop::serverStarted);
     }
+    run(Duration.ofHours(3));
 
     assertThat(reported).containsExactly(HOUR);
   }
@@ -315,9 +328,8 @@ class TelemetryLoopTest {
   @Test
   void stops_retrying_silently_if_the_server_stops() {
     answers.add(STATUS_500);
-    try (Running running = running(granted(), Duration.ofHours(3))) {
-      ticker.at(HOUR.plusSeconds(30), running.loop()::serverStopped);
-    }
+    ticker.at(HOUR.plusSeconds(30), loop::serverStopped);
+    run(Duration.ofHours(3));
 
     assertThat(sent).containsExactly(HOUR);
     assertThat(log).noneMatch(line -> line.contains("could not be sent"));
@@ -325,9 +337,8 @@ class TelemetryLoopTest {
 
   @Test
   void sends_nothing_if_the_server_stops_during_the_report() {
-    try (Running running = running(granted(), Duration.ofHours(3))) {
-      mishaps.add(running.loop()::serverStopped);
-    }
+    mishaps.add(loop::serverStopped);
+    run(Duration.ofHours(3));
 
     assertThat(reported).containsExactly(HOUR);
     assertThat(sent).isEmpty();
@@ -336,7 +347,7 @@ class TelemetryLoopTest {
   @Test
   void notifies_the_witness_before_sending_and_of_the_outcome() {
     answers.addAll(List.of(STATUS_500, STATUS_500, STATUS_500));
-    run(granted(), Duration.ofHours(26));
+    run(Duration.ofHours(26));
 
     assertThat(account)
         .containsExactly(
@@ -352,7 +363,7 @@ class TelemetryLoopTest {
   void does_not_send_a_message_that_could_not_be_shown() {
     logTakes = text -> !text.startsWith("Sending") || ticker.now().compareTo(HOUR) > 0;
 
-    run(granted(), Duration.ofHours(26));
+    run(Duration.ofHours(26));
 
     assertThat(sent).containsExactly(HOUR.plusDays(1));
     assertThat(account).containsExactly("not sent: it could not be shown", "sending", "sent");
@@ -372,7 +383,7 @@ class TelemetryLoopTest {
   void sends_nothing_until_the_disclosure_has_been_shown() {
     logTakes = text -> !text.contains("---------") || ticker.now().compareTo(HOUR) > 0;
 
-    run(granted(), Duration.ofHours(50));
+    run(Duration.ofHours(50));
 
     assertThat(sent).containsExactly(HOUR.plusDays(1), HOUR.plusDays(2));
     assertThat(account).startsWith("not sent: it could not be shown");
@@ -389,7 +400,7 @@ class TelemetryLoopTest {
         () -> {
           throw new IllegalStateException("secret");
         });
-    run(granted(), Duration.ofHours(26));
+    run(Duration.ofHours(26));
 
     assertThat(sent).hasSize(2);
     assertThat(log)
@@ -397,42 +408,73 @@ class TelemetryLoopTest {
         .noneMatch(line -> line.contains("secret"));
   }
 
-  /** A loop that runs to its end when closed. */
-  private record Running(TelemetryLoop loop) implements AutoCloseable {
-    @Override
-    public void close() {
-      loop.run();
-    }
+  /** This test and the next one run the loop on its thread, with the JVM's own clock. */
+  @Test
+  @Timeout(20)
+  void an_interrupt_neither_ends_it_nor_makes_it_spin() throws Exception {
+    loop = loop(new Ticker(), HOUR, Duration.ofHours(24));
+    var thread = AgentThread.of("usage-telemetry", loop);
+    thread.start();
+    awaitParked(thread);
+
+    thread.interrupt();
+
+    awaitParked(thread);
+    assertThat(thread.isInterrupted()).isFalse();
+    loop.end();
+    thread.join();
   }
 
+  @Test
+  @Timeout(20)
+  void a_server_that_starts_again_wakes_it_and_is_reported_when_the_next_one_is_due()
+      throws Exception {
+    loop = loop(new Ticker(), Duration.ofMillis(100), Duration.ofMillis(100));
+    var thread = AgentThread.of("usage-telemetry", loop);
+    thread.start();
+    await().until(() -> !reported.isEmpty());
+    loop.serverStopped();
+    awaitParked(thread);
+    reported.clear();
+
+    loop.serverStarted();
+
+    await().until(() -> !reported.isEmpty());
+    loop.end();
+    thread.join();
+  }
+
+  private static void awaitParked(Thread thread) {
+    var parked = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
+    await().until(() -> !thread.isInterrupted() && parked.contains(thread.getState()));
+  }
+
+  /** Runs a new loop that has this consent from its start. */
   private void run(Consent consent, Duration time) {
-    running(consent, time).close();
+    consents = () -> consent;
+    loop = loop(ticker, HOUR, Duration.ofHours(24));
+    run(time);
   }
 
-  private Running running(Consent consent, Duration time) {
-    return running(() -> consent, time);
+  private void run(Duration time) {
+    ticker.at(time, loop::end);
+    loop.run();
   }
 
-  private Running running(Supplier<Consent> consents, Duration time) {
-    TelemetryLog telemetryLog =
+  private TelemetryLoop loop(Ticker clock, Duration first, Duration interval) {
+    return new TelemetryLoop(
+        IDENTITY,
+        () -> consents.get(),
+        courier,
+        new Schedule(first, interval, Duration.ZERO),
         new TelemetryLog(
             text -> logTakes.test(text) && log.add(text) ? Reach.LOG : Reach.NOBODY,
             text -> Reach.NOBODY,
             ConsoleMode.AUTO,
-            false);
-    Schedule schedule = new Schedule(HOUR, Duration.ofHours(24), Duration.ZERO);
-    TelemetryLoop loop =
-        new TelemetryLoop(
-            IDENTITY,
-            consents,
-            courier,
-            schedule,
-            telemetryLog,
-            ticker,
-            List.of(witness),
-            SwallowedErrors.discarding());
-    ticker.at(time, loop::end);
-    return new Running(loop);
+            false),
+        clock,
+        List.of(witness),
+        SwallowedErrors.discarding());
   }
 
   private static Consent granted() {
