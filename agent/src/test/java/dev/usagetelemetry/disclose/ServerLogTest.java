@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,12 +26,16 @@ class ServerLogTest {
   private static final LogRoute[] ANY_ROUTE = LogRoute.all().toArray(LogRoute[]::new);
 
   @TempDir Path folder;
+  @AutoClose private final JulProbe probe = new JulProbe();
 
   @Test
-  void logback_gets_the_text_unchanged() throws Exception {
+  void only_the_first_route_that_works_gets_the_text_and_gets_it_unchanged() throws Exception {
     try (var logback = logback().useSlf4j()) {
-      assertThat(logback.log(new Slf4jLogging("")).write(TEXT)).isEqualTo(Reach.LOG);
+      assertThat(logback.log(new Slf4jLogging(""), new JulLogging()).write(TEXT))
+          .isEqualTo(Reach.LOG);
+
       assertThat(logback.file()).hasContent("usage.telemetry|" + TEXT);
+      assertThat(probe.texts).isEmpty();
     }
   }
 
@@ -62,8 +67,7 @@ class ServerLogTest {
   @Test
   void skips_a_logger_that_would_filter_the_text() throws Exception {
     try (var logback = new LoggingFramework("logback", folder, "WARN").useSlf4j();
-        var log4j = new LoggingFramework("log4j2", folder, "ERROR").useLog4j();
-        var probe = new JulProbe()) {
+        var log4j = new LoggingFramework("log4j2", folder, "ERROR").useLog4j()) {
       probe.logger.setLevel(Level.WARNING);
 
       assertThat(logback.log(new Slf4jLogging("")).write(TEXT)).isEqualTo(Reach.NOBODY);
@@ -100,17 +104,15 @@ class ServerLogTest {
 
   @Test
   void does_not_initialize_jdk_logging_if_the_server_has_not() {
-    try (var probe = new JulProbe()) {
-      var log =
-          new ServerLog(
-              ClassLoader.getPlatformClassLoader(),
-              List.of(new JulLogging()),
-              () -> new Class<?>[] {Logger.class, LogManager.class, Level.class},
-              SwallowedErrors.discarding());
+    var log =
+        new ServerLog(
+            ClassLoader.getPlatformClassLoader(),
+            List.of(new JulLogging()),
+            () -> new Class<?>[] {Logger.class, LogManager.class, Level.class},
+            SwallowedErrors.discarding());
 
-      assertThat(log.write(TEXT)).isEqualTo(Reach.NOBODY);
-      assertThat(probe.texts).isEmpty();
-    }
+    assertThat(log.write(TEXT)).isEqualTo(Reach.NOBODY);
+    assertThat(probe.texts).isEmpty();
   }
 
   @Test
@@ -122,24 +124,20 @@ class ServerLogTest {
 
   @Test
   void logs_through_a_relocated_copy_of_slf4j() {
-    try (var probe = new JulProbe()) {
-      dev.usagetelemetry.disclose.moved.org.slf4j.LoggerFactory.use();
-      var relocated = LogRoute.through("SLF4J", "dev.usagetelemetry.disclose.moved");
+    dev.usagetelemetry.disclose.moved.org.slf4j.LoggerFactory.use();
+    var relocated = LogRoute.through("SLF4J", "dev.usagetelemetry.disclose.moved");
 
-      assertThat(
-              LoggingFramework.log(getClass().getClassLoader(), new Slf4jLogging(""), relocated)
-                  .write(TEXT))
-          .isEqualTo(Reach.LOG);
-      assertThat(probe.texts).containsExactly("{}|" + TEXT);
-    }
+    assertThat(
+            LoggingFramework.log(getClass().getClassLoader(), new Slf4jLogging(""), relocated)
+                .write(TEXT))
+        .isEqualTo(Reach.LOG);
+    assertThat(probe.texts).containsExactly("{}|" + TEXT);
   }
 
   @Test
   void logs_through_the_servers_own_logger() {
-    try (var probe = new JulProbe()) {
-      assertThat(logThrough(new Holding(probe.logger)).write(TEXT)).isEqualTo(Reach.LOG);
-      assertThat(probe.texts).containsExactly(TEXT);
-    }
+    assertThat(logThrough(new Holding(probe.logger)).write(TEXT)).isEqualTo(Reach.LOG);
+    assertThat(probe.texts).containsExactly(TEXT);
     assertThat(logThrough((Runnable) () -> {}).write(TEXT))
         .as("a logger that is not understood proves nothing")
         .isEqualTo(Reach.UNKNOWN);
@@ -185,8 +183,7 @@ class ServerLogTest {
 
   @Test
   void jboss_logging_gets_the_text_unchanged() throws Exception {
-    try (var jboss = new LoggingFramework("jboss", folder);
-        var probe = new JulProbe()) {
+    try (var jboss = new LoggingFramework("jboss", folder)) {
       var api = jboss.load("org.jboss.logging.Logger");
       assertThat(jboss.log(new JBossLogging()).write(TEXT))
           .as("before the server has used it")
@@ -200,20 +197,8 @@ class ServerLogTest {
 
   @Test
   void jdk_logging_gets_the_text_unchanged() {
-    try (var probe = new JulProbe()) {
-      assertThat(jul().write(TEXT)).isEqualTo(Reach.LOG);
-      assertThat(probe.texts).containsExactly(TEXT);
-    }
-  }
-
-  @Test
-  void uses_only_the_first_route_that_works() throws Exception {
-    try (var logback = logback().useSlf4j();
-        var probe = new JulProbe()) {
-      assertThat(logback.log(new Slf4jLogging(""), new JulLogging()).write(TEXT))
-          .isEqualTo(Reach.LOG);
-      assertThat(probe.texts).isEmpty();
-    }
+    assertThat(jul().write(TEXT)).isEqualTo(Reach.LOG);
+    assertThat(probe.texts).containsExactly(TEXT);
   }
 
   @Test
@@ -221,8 +206,7 @@ class ServerLogTest {
     var thread = Thread.currentThread();
     var before = thread.getContextClassLoader();
     var during = new ArrayList<ClassLoader>();
-    try (var jboss = new LoggingFramework("jboss", folder);
-        var probe = new JulProbe()) {
+    try (var jboss = new LoggingFramework("jboss", folder)) {
       probe.onPublish = () -> during.add(thread.getContextClassLoader());
 
       jboss.log(new JulLogging()).write(TEXT);
@@ -234,14 +218,12 @@ class ServerLogTest {
 
   @Test
   void reaches_nobody_if_the_log_throws() {
-    try (var probe = new JulProbe()) {
-      probe.onPublish =
-          () -> {
-            throw new StackOverflowError();
-          };
+    probe.onPublish =
+        () -> {
+          throw new StackOverflowError();
+        };
 
-      assertThat(jul().write(TEXT)).isEqualTo(Reach.NOBODY);
-    }
+    assertThat(jul().write(TEXT)).isEqualTo(Reach.NOBODY);
   }
 
   private static ServerLog jul() {

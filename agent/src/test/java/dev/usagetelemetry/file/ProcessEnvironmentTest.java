@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.nio.charset.Charset;
 import java.util.Set;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class ProcessEnvironmentTest {
@@ -16,31 +17,14 @@ class ProcessEnvironmentTest {
   private static final Set<String> SET = Set.of("A_TELEMETRY_OPTOUT");
 
   @Test
-  void accepts_an_ascii_compatible_charset() {
-    for (var charset : new Charset[] {UTF_8, ISO_8859_1}) {
-      assertThatCode(new ProcessEnvironment(charset, SET, "")::requireDecoded)
-          .doesNotThrowAnyException();
-    }
-  }
+  void requires_an_ascii_compatible_charset_and_an_ascii_name_unless_it_is_empty() {
+    assertThatCode(decoding(UTF_8, SET)).doesNotThrowAnyException();
+    assertThatCode(decoding(ISO_8859_1, SET)).doesNotThrowAnyException();
+    assertThatCode(decoding(UTF_8, Set.of())).doesNotThrowAnyException();
 
-  @Test
-  void rejects_a_charset_that_is_not_ascii_compatible() {
-    for (var charset : new Charset[] {UTF_16, Charset.forName("Cp037")}) {
-      assertThatThrownBy(new ProcessEnvironment(charset, SET, "")::requireDecoded)
-          .isInstanceOf(IllegalStateException.class);
-    }
-  }
-
-  @Test
-  void rejects_an_environment_without_an_ascii_name() {
-    assertThatThrownBy(new ProcessEnvironment(UTF_8, Set.of("\u4141\u5f54"), "")::requireDecoded)
-        .isInstanceOf(IllegalStateException.class);
-  }
-
-  @Test
-  void accepts_an_empty_environment() {
-    assertThatCode(new ProcessEnvironment(UTF_8, Set.of(), "")::requireDecoded)
-        .doesNotThrowAnyException();
+    assertThatIllegalStateException().isThrownBy(decoding(UTF_16, SET));
+    assertThatIllegalStateException().isThrownBy(decoding(Charset.forName("Cp037"), SET));
+    assertThatIllegalStateException().isThrownBy(decoding(UTF_8, Set.of("\u4141\u5f54")));
   }
 
   @Test
@@ -51,5 +35,9 @@ class ProcessEnvironmentTest {
     assertThat(environment.hasConflictingValues("B")).isFalse();
     assertThat(environment.hasConflictingValues("HOME")).isFalse();
     assertThat(environment.hasConflictingValues("C")).isFalse();
+  }
+
+  private static ThrowingCallable decoding(Charset charset, Set<String> names) {
+    return new ProcessEnvironment(charset, names, "")::requireDecoded;
   }
 }

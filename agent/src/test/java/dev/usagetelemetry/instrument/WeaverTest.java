@@ -11,10 +11,9 @@ import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
 import dev.usagetelemetry.model.Hook.Point;
 import dev.usagetelemetry.model.Hook.Taken;
+import java.beans.Expression;
 import java.io.IOException;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,15 +157,15 @@ public class WeaverTest { // public for the classes that it weaves
   void an_exit_by_exception_does_not_fire_and_the_exception_stays_the_same() throws Exception {
     var target = woven(hook(Point.EXIT, "fails", "()", THIS, null));
     assertThatThrownBy(() -> call(target, "fails"))
-        .isInstanceOf(InvocationTargetException.class)
-        .hasRootCauseMessage("on purpose");
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessage("on purpose");
     assertThat(FIRED).isEmpty();
   }
 
   @Test
   void an_entry_fires_before_the_body_even_if_that_throws() throws Exception {
     var target = woven(hook(Point.ENTRY, "fails", "()", THIS, null));
-    assertThatThrownBy(() -> call(target, "fails")).hasRootCauseMessage("on purpose");
+    assertThatThrownBy(() -> call(target, "fails")).hasMessage("on purpose");
     assertThat(FIRED).containsExactly(List.of(target));
   }
 
@@ -272,19 +271,9 @@ public class WeaverTest { // public for the classes that it weaves
   }
 
   @Test
-  void a_method_without_a_body_has_no_place_for_a_hook() throws Exception {
-    var bodiless = hook(Point.EXIT, "bodiless", "()", THIS, null);
-    var nativeOne = hook(Point.ENTRY, "hashCode", "()", THIS, null);
-    assertThat(
-            weaver().weave(CopyingLoader.classFile(Bodiless.class), List.of(bodiless, nativeOne)))
-        .isNull();
-    assertThat(unavailable).containsExactly(bodiless, nativeOne);
-  }
-
-  @Test
   void a_default_method_of_an_interface_is_woven() throws Exception {
     var hook = hook(Point.EXIT, "bodied", "()", RETURN, null);
-    assertThat(weaver().weave(CopyingLoader.classFile(Bodied.class), List.of(hook))).isNotNull();
+    assertThat(weave(CopyingLoader.classFile(Bodied.class), hook)).isNotNull();
     assertThat(placed).containsExactly(hook);
   }
 
@@ -293,15 +282,6 @@ public class WeaverTest { // public for the classes that it weaves
   void only_bodies_change() throws Exception {
     var changed = woven(hook(Point.EXIT, "early", "", THIS, null)).getClass();
     assertThat(members(changed)).isEqualTo(members(Target.class));
-  }
-
-  @Test
-  void a_class_that_cannot_push_itself_is_left_alone() throws Exception {
-    var old = classFile();
-    old[7] = Opcodes.V1_4;
-    var hook = hook(Point.EXIT, "whole", "()", THIS, null);
-    assertThat(weaver().weave(old, List.of(hook))).isNull();
-    assertThat(unavailable).containsExactly(hook);
   }
 
   private static List<String> members(Class<?> type) {
@@ -317,27 +297,32 @@ public class WeaverTest { // public for the classes that it weaves
     var newer = classFile();
     newer[7] = Opcodes.V27 + 3;
     var before = newer.clone();
-    var woven = weaver().weave(newer, List.of(hook(Point.EXIT, "whole", "()", THIS, null)));
+    var woven = weave(newer, hook(Point.EXIT, "whole", "()", THIS, null));
     assertThat(woven).isNotNull();
     assertThat(woven[7]).isEqualTo(newer[7]);
     assertThat(newer).as("the JVM's own array").isEqualTo(before);
   }
 
   @Test
-  void a_method_that_is_not_there_is_reported_and_nothing_is_changed() throws Exception {
-    var weaver = weaver();
+  void a_hook_without_a_place_is_reported_and_nothing_is_changed() throws Exception {
     var missing = hook(Point.EXIT, "noSuch", "()", THIS, null);
     var noReturn = hook(Point.EXIT, "over", "(I)", RETURN, null);
-    assertThat(weaver.weave(classFile(), List.of(missing, noReturn))).isNull();
-    assertThat(unavailable).containsExactly(missing, noReturn);
+    var bodiless = hook(Point.EXIT, "bodiless", "()", THIS, null);
+    var redeclared = hook(Point.ENTRY, "hashCode", "()", THIS, null);
+    var tooOld = hook(Point.EXIT, "whole", "()", THIS, null);
+    var old = classFile();
+    old[7] = Opcodes.V1_4; // such a class cannot push itself
+
+    assertThat(weave(classFile(), missing, noReturn)).isNull();
+    assertThat(weave(CopyingLoader.classFile(Bodiless.class), bodiless, redeclared)).isNull();
+    assertThat(weave(old, tooOld)).isNull();
+    assertThat(unavailable).containsExactly(missing, noReturn, bodiless, redeclared, tooOld);
     assertThat(placed).isEmpty();
   }
 
   private Object woven(Hook... hooks) throws Exception {
     FIRED.clear();
-    placed.clear();
-    unavailable.clear();
-    var changed = weaver().weave(classFile(), List.of(hooks));
+    var changed = weave(classFile(), hooks);
     var bytes = changed == null ? classFile() : changed;
     return new CopyingLoader(WeaverTest.class.getClassLoader())
         .define(Target.class, bytes, null)
@@ -345,17 +330,17 @@ public class WeaverTest { // public for the classes that it weaves
         .newInstance("named");
   }
 
-  private Weaver weaver() {
-    return new Weaver(
-        WeaverTest.class.getName().replace('.', '/'),
-        hook -> 0,
+  private byte @Nullable [] weave(byte[] classFile, Hook... hooks) {
+    var receiver =
         new SignalReceiver() {
           @Override
           public void woven(List<Hook> inPlace, List<Hook> missing) {
             placed.addAll(inPlace);
             unavailable.addAll(missing);
           }
-        });
+        };
+    return new Weaver(WeaverTest.class.getName().replace('.', '/'), hook -> 0, receiver)
+        .weave(classFile, List.of(hooks));
   }
 
   private static Hook hook(
@@ -376,24 +361,7 @@ public class WeaverTest { // public for the classes that it weaves
 
   private static @Nullable Object call(Object target, String name, Object... arguments)
       throws Exception {
-    for (var method : target.getClass().getMethods()) {
-      if (method.getName().equals(name) && fits(method.getParameterTypes(), arguments)) {
-        return method.invoke(target, arguments);
-      }
-    }
-    throw new AssertionError(name);
-  }
-
-  private static boolean fits(Class<?>[] types, Object[] arguments) {
-    if (types.length != arguments.length) {
-      return false;
-    }
-    for (var i = 0; i < types.length; i++) {
-      if (!MethodType.methodType(types[i]).wrap().returnType().isInstance(arguments[i])) {
-        return false;
-      }
-    }
-    return true;
+    return new Expression(target, name, arguments).getValue();
   }
 
   private static byte[] classFile() throws IOException {

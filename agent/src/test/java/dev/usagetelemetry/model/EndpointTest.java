@@ -3,7 +3,6 @@ package dev.usagetelemetry.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,23 +70,17 @@ class EndpointTest {
         .withNoCause();
   }
 
-  @Test
-  void parses_a_host_with_an_underscore() {
-    var endpoint = Endpoint.of("https://telemetry_svc:8443/");
-    assertThat(endpoint.host()).isEqualTo("telemetry_svc");
-    assertThat(endpoint.port()).isEqualTo(8443);
-    assertThat(endpoint.isLoopback()).isFalse();
-  }
-
-  @Test
-  void the_default_port_depends_on_the_scheme() {
-    assertThat(Endpoint.of("https://example.org/").port()).isEqualTo(443);
-    assertThat(Endpoint.of("http://localhost/").port()).isEqualTo(80);
-    assertThat(Endpoint.of("http://[::1]:81/").port()).isEqualTo(81);
-  }
-
-  @Test
-  void the_host_of_an_ipv6_address_has_no_brackets() {
-    assertThat(Endpoint.of("http://[::1]:81/").host()).isEqualTo("::1");
+  @ParameterizedTest
+  @CsvSource({
+    "https://telemetry_svc:8443/, telemetry_svc, 8443, false",
+    "https://example.org/, example.org, 443, false",
+    "http://localhost/, localhost, 80, true",
+    "http://[::1]:81/, ::1, 81, true"
+  })
+  void finds_the_host_and_the_port(String url, String host, int port, boolean isLoopback) {
+    var endpoint = Endpoint.of(url);
+    assertThat(endpoint.host()).isEqualTo(host);
+    assertThat(endpoint.port()).isEqualTo(port);
+    assertThat(endpoint.isLoopback()).isEqualTo(isLoopback);
   }
 }

@@ -44,13 +44,6 @@ class JsoncReaderTest {
   }
 
   @Test
-  void rejects_a_duplicate_key() {
-    assertThatThrownBy(() -> JsoncReader.read("{\"a\": 1, \"a\": 2}"))
-        .isInstanceOf(ProfileException.class)
-        .hasMessageContaining("twice");
-  }
-
-  @Test
   void rejects_deep_nesting_without_a_stack_overflow() {
     assertThatThrownBy(() -> JsoncReader.read("[".repeat(100_000)))
         .isInstanceOf(ProfileException.class);

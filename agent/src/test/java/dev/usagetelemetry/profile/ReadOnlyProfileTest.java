@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field.Alternatives;
 import dev.usagetelemetry.model.Profile;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,11 +29,16 @@ class ReadOnlyProfileTest {
         "server.source.getResource('http://127.0.0.1/') exists",
         "server.source.find('/etc/passwd') exists",
         "server.name.split('') exists",
-        "server.name.split(server.other) exists"
+        "server.name.split(server.other) exists",
+        // would run a program, send a name to a server of the author's, change what the host reads
+        "static(java.lang.Runtime).getRuntime().exec('touch ran') exists",
+        "static(java.net.URI).create(first(server.queues).name()).toURL().openStream() exists",
+        "static(java.lang.System).setProperty('jobs.max', '1') exists"
       })
   void a_step_that_does_more_than_read_is_refused_and_the_profile_is_not(String expression)
       throws Exception {
-    var field = section(ProfileReader.read(flag(expression))).fields().get("f");
+    var section = (Profile.Section) ProfileReader.read(flag(expression)).message().get("s");
+    var field = section.fields().get("f");
     assertThat(firstStep(((Alternatives) field.source()).expressions().get(0)))
         .isInstanceOf(Expr.Refused.class);
   }
@@ -50,18 +52,6 @@ class ReadOnlyProfileTest {
         .isInstanceOfSatisfying(
             ProfileException.class,
             problem -> assertThat(problem.messageIn("x.json")).startsWith("x.json:5: "));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"runs-programs.json", "opens-connections.json", "changes-the-host.json"})
-  void a_malicious_profile_is_read_without_its_malicious_step(String file) throws Exception {
-    var field = section(ProfileReader.read(resource(file))).fields().values().iterator().next();
-    assertThat(firstStep(((Alternatives) field.source()).expressions().get(0)))
-        .isInstanceOf(Expr.Refused.class);
-  }
-
-  private static Profile.Section section(Profile profile) {
-    return (Profile.Section) profile.message().values().iterator().next();
   }
 
   private static Expr firstStep(Expr expression) {
@@ -93,11 +83,5 @@ class ReadOnlyProfileTest {
     }
     """
         .formatted(expression);
-  }
-
-  private static String resource(String file) throws IOException {
-    try (var in = ReadOnlyProfileTest.class.getResourceAsStream("/profiles-refused/" + file)) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.model.Hook;
@@ -8,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ServerTest {
+
+  private final Server server = new Server("x");
 
   @Test
   void tracks_the_state_of_each_hook() {
@@ -17,7 +20,6 @@ class ServerTest {
             "server": { "on": "exit of a.B.start()", "means": "started" },
             "stopping": { "on": "entry of a.B.stop()", "means": "stopping" }
             """);
-    var server = new Server("x");
     assertThat(server.stateOf(hooks.get(0))).isEqualTo("its class is not loaded");
     server.recordPlaced(hooks.get(0));
     assertThat(server.stateOf(hooks.get(0)))
@@ -36,7 +38,6 @@ class ServerTest {
             """
             "server": { "on": ["exit of a.B.start()", "entry of a.B.run()"], "means": "started" }
             """);
-    var server = new Server("x");
     hooks.forEach(server::recordPlaced);
     server.acceptSignal(hooks.get(0));
     assertThat(hooks.stream().map(server::stateOf))
@@ -52,7 +53,6 @@ class ServerTest {
             "jobs": { "on": "construction of a.Job()", "keep": "all",
             "until": "exit of a.Job.nope()" }
             """);
-    var server = new Server("x");
     for (var hook : hooks) {
       if (hook.method().equals("nope")) {
         server.recordUnavailable(hook);
@@ -71,7 +71,6 @@ class ServerTest {
             """
             "server": { "on": "exit of a.B.startUp()", "means": "started" }
             """);
-    var server = new Server("x");
     server.recordUnavailable(hooks.get(0));
 
     assertThat(server.cannotDetectStart()).isTrue();
@@ -86,7 +85,6 @@ class ServerTest {
             "main": { "on": "entry of a.Main.main()" },
             "server": { "on": "exit of f.B.run()", "after": "main", "means": "started" }
             """);
-    var server = new Server("x");
     server.recordPlaced(hooks.get(1));
     assertThat(server.isSeen()).isFalse();
     assertThat(server.acceptSignal(hooks.get(1))).isFalse();
@@ -98,7 +96,6 @@ class ServerTest {
 
   @Test
   void remembers_after_a_stop_that_it_has_started() {
-    var server = new Server("x");
     assertThat(server.hasEverStarted()).isFalse();
     server.started();
     server.stopping();
@@ -110,19 +107,13 @@ class ServerTest {
   }
 
   @Test
-  void a_repeated_start_does_not_reset_the_uptime() {
-    var server = new Server("x");
+  void only_a_start_after_a_stop_resets_the_uptime() {
     server.started();
-    var before = awaitSomeUptime(server);
+    // Long enough to tell two starts apart on any machine.
+    long before = await().until(server::uptimeNanos, nanos -> nanos >= 50_000_000);
     server.started();
     assertThat(server.uptimeNanos()).isGreaterThanOrEqualTo(before);
-  }
 
-  @Test
-  void a_start_after_a_stop_resets_the_uptime() {
-    var server = new Server("x");
-    server.started();
-    var before = awaitSomeUptime(server);
     server.stopping();
     server.started();
     assertThat(server.uptimeNanos()).isLessThan(before);
@@ -130,13 +121,5 @@ class ServerTest {
 
   private static List<Hook> hooks(String captures) {
     return OneServer.profile("\"capture\": { %s }".formatted(captures)).hooks();
-  }
-
-  /** Waits long enough to tell two starts apart on any machine. */
-  private static long awaitSomeUptime(Server server) {
-    while (server.uptimeNanos() < 50_000_000) {
-      Thread.onSpinWait();
-    }
-    return server.uptimeNanos();
   }
 }

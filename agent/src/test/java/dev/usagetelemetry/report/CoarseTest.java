@@ -28,14 +28,7 @@ class CoarseTest {
     "49, 20",
     "999, 500",
     "1000, 1000",
-    "9223372036854775807, 5000000000000000000"
-  })
-  void rounds_counts_down_to_steps_of_1_2_5(long exact, long coarse) {
-    assertThat(Coarse.roundDown(exact)).isEqualTo(coarse);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
+    "9223372036854775807, 5000000000000000000",
     "-1, -1",
     "-2, -2",
     "-3, -5",
@@ -46,8 +39,8 @@ class CoarseTest {
     "-5000000000000000001, -9223372036854775808",
     "-9223372036854775808, -9223372036854775808"
   })
-  void rounds_negative_numbers_down(long exact, long coarse) {
-    assertThat(Coarse.roundDownNegative(exact)).isEqualTo(coarse);
+  void rounds_numbers_down_to_steps_of_1_2_5(long exact, long coarse) {
+    assertThat(Coarse.of("offset", new Value.Whole(exact))).isEqualTo(new Value.Whole(coarse));
   }
 
   @Test

@@ -102,33 +102,17 @@ class ReadingRunnerTest {
     await().until(() -> runner.collect(readings, leftOut).equals(Map.of("cluster", 2)));
   }
 
+  /** {@code AgentThreadTest} has the traits of such a thread. */
   @Test
-  void reads_on_a_low_priority_daemon_thread_that_ends() {
-    var reader = new CompletableFuture<Thread>();
-    var traits = new CompletableFuture<String>();
-    var hostsOwn = new InheritableThreadLocal<String>();
-    hostsOwn.set("the server's");
-    readings.put(
-        "cluster",
-        () -> {
-          var thread = Thread.currentThread();
-          reader.complete(thread);
-          traits.complete(
-              "%s, daemon %s, priority %d, loader %s, inherits %s"
-                  .formatted(
-                      thread.getName(),
-                      thread.isDaemon(),
-                      thread.getPriority(),
-                      thread.getContextClassLoader(),
-                      hostsOwn.get()));
-          return 1;
-        });
-    collect(LONG, LONG);
+  void reads_on_a_thread_of_the_agent_that_ends() {
+    var runner = new ReadingRunner(LONG, LONG, SwallowedErrors.discarding());
+    Callable<Thread> reading = Thread::currentThread;
 
-    await().until(() -> !reader.join().isAlive());
-    assertThat(traits)
-        .isCompletedWithValue(
-            "usage-telemetry-reader, daemon true, priority 1, loader null, inherits null");
+    var reader = runner.collect(Map.of("cluster", reading), leftOut).get("cluster");
+
+    assertThat(reader).isInstanceOf(AgentThread.class);
+    assertThat(reader.getName()).isEqualTo("usage-telemetry-reader");
+    await().until(() -> !reader.isAlive());
   }
 
   @Test

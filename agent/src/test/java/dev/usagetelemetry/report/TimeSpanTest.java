@@ -40,15 +40,12 @@ class TimeSpanTest {
     "PT1H, 01:00:00",
     "P400D, 400.00:00:00",
     "PT-0.5S, -00:00:00.5000000",
+    // fractions of a tick are dropped
+    "PT0.000000099S, 00:00:00",
+    "PT0.000000199S, 00:00:00.0000001",
   })
   void converts_a_duration(Duration duration, String expected) {
     assertThat(TimeSpan.of(duration)).hasToString(expected);
-  }
-
-  @Test
-  void drops_fractions_of_a_tick() {
-    assertThat(TimeSpan.of(Duration.ofNanos(99))).hasToString("00:00:00");
-    assertThat(TimeSpan.of(Duration.ofNanos(199))).hasToString("00:00:00.0000001");
   }
 
   @Test

@@ -20,6 +20,7 @@ class RetryAfterTest {
     "'Thursday, 01-Jan-26 00:00:30 GMT', 30",
     "'Thu Jan  1 00:00:30 2026', 30",
     "'Sat Jan 10 00:00:00 2026', 777600",
+    "'Fri, 01 Jan 2027 00:00:00 GMT', 31536000",
     "'Sunday, 06-Nov-94 08:49:37 GMT', 0"
   })
   void accepts_seconds_or_a_date(String value, long seconds) {
@@ -40,11 +41,5 @@ class RetryAfterTest {
       assertThat(RetryAfter.addJitter(600, random)).isBetween(600L, 750L);
       assertThat(RetryAfter.addJitter(Long.MAX_VALUE, random)).isEqualTo(Long.MAX_VALUE);
     }
-  }
-
-  @Test
-  void accepts_a_date_a_year_ahead() {
-    assertThat(RetryAfter.seconds("Fri, 01 Jan 2027 00:00:00 GMT", Sending.CLOCK))
-        .hasValue(365L * 24 * 3600);
   }
 }
