@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.instrument.AgentThread;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -68,7 +68,6 @@ class ElementsTest {
   @Test
   void cancellation_stops_at_the_next_element() {
     var taken = new AtomicInteger();
-    var failed = new CompletableFuture<String>();
     Supplier<Integer> next =
         () -> {
           if (taken.incrementAndGet() == 10) {
@@ -76,17 +75,11 @@ class ElementsTest {
           }
           return 1;
         };
-    AgentThread.of(
-            "usage-telemetry-test",
-            () -> {
-              try {
-                elements.of((Iterable<Integer>) () -> Stream.generate(next).iterator());
-              } catch (ReadingFailed ended) {
-                failed.complete(ended.getMessage());
-              }
-            })
-        .start();
-    assertThat(failed).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("took too long");
+    Iterable<Integer> endless = () -> Stream.generate(next).iterator();
+    var reading = new FutureTask<>(() -> elements.of(endless));
+    AgentThread.of("usage-telemetry-test", reading).start();
+    assertThatThrownBy(() -> reading.get(30, TimeUnit.SECONDS))
+        .hasCause(new ReadingFailed("took too long"));
     assertThat(taken).hasValue(10);
   }
 }

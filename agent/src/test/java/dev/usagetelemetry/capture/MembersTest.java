@@ -3,7 +3,6 @@ package dev.usagetelemetry.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.nio.CharBuffer;
 import java.nio.file.Files;
@@ -105,11 +104,9 @@ class MembersTest {
     var layer = serverModuleLayer(folder);
     var module = layer.layer().findModule("example.server").orElseThrow();
     var type = layer.layer().findLoader("example.server").loadClass("example.server.Node");
-    var constructor = type.getMethod("make");
-    assertThat(constructor.getDeclaringClass().getModule()).isSameAs(module);
+    assertThat(type.getModule()).isSameAs(module);
 
-    var closed = new Members(opened::add);
-    assertThat(closed.staticField(type, "state")).isNull();
+    assertThat(members.staticField(type, "state")).isNull();
     assertThat(opened).containsExactly(type);
 
     var opening =
@@ -132,7 +129,6 @@ class MembersTest {
         public class Node {
           private static String state = "up";
           private static int secret() { return 42; }
-          public static Node make() { return new Node(); }
         }
         """);
     var classes = folder.resolve("classes");
@@ -142,11 +138,8 @@ class MembersTest {
     assertThat(status).isZero();
     var boot = ModuleLayer.boot();
     var configuration =
-        Configuration.resolve(
-            ModuleFinder.of(classes),
-            List.of(boot.configuration()),
-            ModuleFinder.of(),
-            Set.of("example.server"));
+        boot.configuration()
+            .resolve(ModuleFinder.of(classes), ModuleFinder.of(), Set.of("example.server"));
     return ModuleLayer.defineModulesWithOneLoader(configuration, List.of(boot), null);
   }
 }

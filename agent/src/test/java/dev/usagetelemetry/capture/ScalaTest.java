@@ -11,14 +11,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Reads Scala's collections and options, with its library in a separate class loader. */
 class ScalaTest {
 
-  private static URLClassLoader scala;
+  @AutoClose private static URLClassLoader scala;
 
   private final Members members = new Members(type -> {});
   private final Elements elements = new Elements(members);
@@ -31,11 +31,6 @@ class ScalaTest {
               new URL[] {jars.findFirst().orElseThrow().toUri().toURL()},
               ClassLoader.getPlatformClassLoader());
     }
-  }
-
-  @AfterAll
-  static void close() throws IOException {
-    scala.close();
   }
 
   @Test

@@ -20,6 +20,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.SetSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -87,26 +88,23 @@ class AudienceTest {
   }
 
   @Test
+  @SetSystemProperty(key = "least.level", value = "WARN")
   void respects_a_global_log4j_filter() throws Exception {
-    System.setProperty("least.level", "WARN");
     try (var log4j = new LoggingFramework("log4j2", folder)) {
       assertThat(reach(logger(log4j, LogRoute.LOGGER))).isEqualTo(Reach.NOBODY);
-    } finally {
-      System.clearProperty("least.level");
     }
   }
 
   @Test
+  @SetSystemProperty(
+      key = "log4j2.contextSelector",
+      value = "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector")
   void an_asynchronous_log4j_logger_counts_like_any_other() throws Exception {
-    var selector = "log4j2.contextSelector";
-    System.setProperty(selector, "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector");
     try (var log4j = new LoggingFramework("log4j2", folder)) {
       var logger = Reflected.field(logger(log4j, LogRoute.LOGGER), "logger");
       assertThat(logger.getClass().getSimpleName()).isEqualTo("AsyncLogger");
       assertThat(reach(logger)).isEqualTo(Reach.LOG);
       assertThat(reach(logger(log4j, "alone"))).isEqualTo(Reach.NOBODY);
-    } finally {
-      System.clearProperty(selector);
     }
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BriefThreadLogTest {
@@ -45,7 +45,7 @@ class BriefThreadLogTest {
 
   @Test
   void skips_a_blocked_log_until_it_is_free() throws Exception {
-    var blocked = new CountDownLatch(1);
+    var blocked = new CompletableFuture<Reach>();
     List<String> begun = new ArrayList<>();
     List<Thread> writers = new ArrayList<>();
     var log =
@@ -53,8 +53,7 @@ class BriefThreadLogTest {
             text -> {
               begun.add(text);
               writers.add(Thread.currentThread());
-              awaitQuietly(blocked);
-              return Reach.LOG;
+              return blocked.join();
             },
             Duration.ofMillis(50));
 
@@ -62,16 +61,8 @@ class BriefThreadLogTest {
     assertThat(log.write("two")).isEqualTo(Reach.NOBODY);
     assertThat(begun).containsExactly("one");
 
-    blocked.countDown();
+    blocked.complete(Reach.LOG);
     writers.get(0).join();
     assertThat(log.write("three")).isEqualTo(Reach.LOG);
-  }
-
-  private static void awaitQuietly(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException unexpected) {
-      throw new IllegalStateException(unexpected);
-    }
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.entry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.settings.Key;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,11 +36,8 @@ class EarlyArgumentsTest {
 
   /** Premain has its own list, so that not every JVM has to load the class that reads settings. */
   @Test
-  void premain_knows_every_setting() throws Exception {
-    var all = Class.forName("dev.usagetelemetry.settings.Key").getDeclaredField("ALL");
-    all.setAccessible(true);
-
-    assertThat(Dormant.SETTINGS).containsExactlyInAnyOrder((String[]) all.get(null));
+  void premain_knows_every_setting() {
+    assertThat(Dormant.SETTINGS).containsExactlyInAnyOrderElementsOf(Key.all());
   }
 
   @ParameterizedTest

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +22,6 @@ class PresenceTest {
   void createFolders() throws IOException {
     setPermissions(folder, "rwxr-xr-x");
     closed = Files.createDirectory(folder.resolve("closed"));
-  }
-
-  @AfterEach
-  void makeFolderDeletable() throws IOException {
-    setPermissions(closed, "rwxr-xr-x");
   }
 
   @Test

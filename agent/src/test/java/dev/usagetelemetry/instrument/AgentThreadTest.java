@@ -4,22 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.CopyingLoader;
 import java.lang.ref.WeakReference;
-import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class AgentThreadTest {
 
-  private static final InheritableThreadLocal<String> OF_THE_SERVER =
-      new InheritableThreadLocal<>();
-
   /** Web application code that is on the stack when the agent creates a thread. */
-  public static final class Caller implements UnaryOperator<Object> {
-    @Override
-    public Object apply(Object makesThread) {
-      return Objects.requireNonNull(((Supplier<?>) makesThread).get());
+  public static final class Caller {
+    public static Thread call(Supplier<Thread> makesThread) {
+      return makesThread.get();
     }
   }
 
@@ -42,15 +37,9 @@ class AgentThreadTest {
 
   private static Woken createdByWebApplication() throws Exception {
     var application = new CopyingLoader(AgentThreadTest.class.getClassLoader());
-    @SuppressWarnings("unchecked") // Caller is a UnaryOperator<Object>
-    UnaryOperator<Object> caller =
-        application
-            .copy(Caller.class)
-            .asSubclass(UnaryOperator.class)
-            .getConstructor()
-            .newInstance();
+    var caller = application.copy(Caller.class).getMethod("call", Supplier.class);
     Supplier<Thread> makesThread = () -> AgentThread.of("usage-telemetry-test", () -> {});
-    return new Woken((Thread) caller.apply(makesThread), new WeakReference<>(application));
+    return new Woken((Thread) caller.invoke(null, makesThread), new WeakReference<>(application));
   }
 
   @Test
@@ -65,16 +54,11 @@ class AgentThreadTest {
 
   @Test
   void inherits_no_thread_locals() throws Exception {
-    OF_THE_SERVER.set("a request");
-    var inherited = new AtomicReference<String>();
-    var thread =
-        AgentThread.of(
-            "usage-telemetry-test", () -> inherited.set(String.valueOf(OF_THE_SERVER.get())));
-    thread.start();
-    thread.join();
-    OF_THE_SERVER.remove();
-
-    assertThat(inherited.get()).isEqualTo("null");
+    var ofTheServer = new InheritableThreadLocal<String>();
+    ofTheServer.set("a request");
+    var inherited = new FutureTask<>(ofTheServer::get);
+    AgentThread.of("usage-telemetry-test", inherited).start();
+    assertThat(inherited.get()).isNull();
   }
 
   /**

@@ -1,9 +1,8 @@
 package dev.usagetelemetry.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class MethodNamesTest {
@@ -64,15 +63,9 @@ class MethodNamesTest {
   /** They compute what they return, so no field of the same name tells that they read. */
   @Test
   void two_hundred_accessors_of_real_servers_read() throws Exception {
-    try (var in = Objects.requireNonNull(getClass().getResourceAsStream("/accessors.txt"))) {
-      assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines())
-          .hasSize(200)
-          .allSatisfy(
-              accessor -> {
-                var method = accessor.substring(accessor.indexOf('#') + 1);
-                assertThat(MethodNames.acts(method, 0)).as(accessor).isFalse();
-              });
-    }
+    assertThat(contentOf(getClass().getResource("/accessors.txt")).lines())
+        .hasSize(200)
+        .noneMatch(accessor -> MethodNames.acts(accessor.substring(accessor.indexOf('#') + 1), 0));
   }
 
   @Test

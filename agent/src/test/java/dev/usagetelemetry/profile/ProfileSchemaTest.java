@@ -1,6 +1,7 @@
 package dev.usagetelemetry.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -9,7 +10,6 @@ import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,12 +25,8 @@ class ProfileSchemaTest {
 
   private static final JsonNode SCHEMA = JSON.readTree(text("/profile.schema.json"));
 
-  static List<String> builtIn() throws IOException {
-    return BuiltInProfiles.ids();
-  }
-
   @ParameterizedTest
-  @MethodSource("builtIn")
+  @MethodSource("dev.usagetelemetry.profile.BuiltInProfiles#ids")
   void a_built_in_profile_is_valid(String id) throws IOException {
     assertThat(errors(BuiltInProfiles.text(id))).isEmpty();
   }
@@ -74,10 +70,6 @@ class ProfileSchemaTest {
   }
 
   private static String text(String resource) {
-    try (var in = Objects.requireNonNull(ProfileSchemaTest.class.getResourceAsStream(resource))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new java.io.UncheckedIOException(unreadable);
-    }
+    return contentOf(ProfileSchemaTest.class.getResource(resource), StandardCharsets.UTF_8);
   }
 }

@@ -87,7 +87,6 @@ class CanaryTest {
   }
 
   private void read(int servers) throws Exception {
-    var made = 0;
     var values = 0;
     for (var run = 0; run < servers; run++) {
       canaries.clear();
@@ -95,12 +94,10 @@ class CanaryTest {
       var profile = profile();
       var reporter = reporter(profile, server);
       var report = reporter.report(run % 10 == 0);
-      made++;
       values += report.message().parts().size();
       var said = MessageJson.compact(report.message()) + report.leftOut() + report.absent();
       assertThat(canariesIn(said)).as("%s", profile).isEmpty();
     }
-    assertThat(made).isEqualTo(servers);
     assertThat(values).as("parts that the messages had").isGreaterThan(servers);
   }
 
@@ -135,12 +132,8 @@ class CanaryTest {
         () -> 1_000_000_000,
         Clock.systemUTC(),
         new Detail(
-            random(server) ? Precision.EXACT : Precision.COARSE, Ids.PERIOD, server.name, false),
+            server.flag ? Precision.EXACT : Precision.COARSE, Ids.PERIOD, server.name, false),
         SwallowedErrors.discarding());
-  }
-
-  private static boolean random(Node server) {
-    return server.flag;
   }
 
   private Profile profile() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -181,11 +182,7 @@ class FleetPrivacyTest {
   }
 
   private static int pick(int[] values, int[] weights, Random random) {
-    var total = 0;
-    for (var weight : weights) {
-      total += weight;
-    }
-    var at = random.nextInt(total);
+    var at = random.nextInt(IntStream.of(weights).sum());
     for (var i = 0; ; i++) {
       at -= weights[i];
       if (at < 0) {

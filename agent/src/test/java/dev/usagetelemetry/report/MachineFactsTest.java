@@ -11,11 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MachineFactsTest {
 
-  private final File directory;
-
-  MachineFactsTest(@TempDir File directory) {
-    this.directory = directory;
-  }
+  @TempDir File directory;
 
   @Test
   void this_machine_has_all_facts_in_the_order_of_the_reference() {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,9 +75,9 @@ class MessageJsonTest {
             new Value.Token("Leader"),
             new Value.Pseudonym(new UUID(0xABCDEF, 0)),
             new Value.Uptime(new TimeSpan(1)));
-    assertThat(values.stream().map(Value::getClass))
+    assertThat(values.stream().<Class<?>>map(Value::getClass))
         .as("all kinds that there are")
-        .containsExactlyInAnyOrderElementsOf(kindsOf(Value.class));
+        .containsExactlyInAnyOrder(Value.class.getPermittedSubclasses());
 
     assertThat(values.stream().map(value -> MessageJson.compact(new Message(Map.of("key", value)))))
         .containsExactly(
@@ -103,11 +102,5 @@ class MessageJsonTest {
   @Test
   void writes_a_message_without_parts() {
     assertThat(MessageJson.compact(new Message(Map.of()))).isEqualTo("{}");
-  }
-
-  private static <T> List<Class<? extends T>> kindsOf(Class<T> sealed) {
-    return Stream.of(sealed.getPermittedSubclasses())
-        .<Class<? extends T>>map(kind -> kind.asSubclass(sealed))
-        .toList();
   }
 }

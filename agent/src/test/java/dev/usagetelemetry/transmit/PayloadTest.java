@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads each format with the library of its specification. */
@@ -51,7 +51,8 @@ class PayloadTest {
     var record = resource.getScopeLogs(0).getLogRecords(0);
     assertThat(record.getEventName()).isEqualTo("dev.usagetelemetry.message");
     assertThat(record.getTimeUnixNano()).isEqualTo(TIME.getEpochSecond() * 1_000_000_000L);
-    assertThat(value(record.getBody())).isEqualTo(value(JsonMapper.shared().readTree(MESSAGE)));
+    var json = JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
+    assertThat(value(record.getBody())).isEqualTo(json.readValue(MESSAGE, Object.class));
   }
 
   /**
@@ -186,14 +187,5 @@ class PayloadTest {
       case INT_VALUE -> any.getIntValue();
       default -> throw new AssertionError(any.getValueCase());
     };
-  }
-
-  private static Object value(JsonNode node) {
-    return node.isObject()
-        ? node.properties().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, pair -> value(pair.getValue())))
-        : node.isBoolean()
-            ? node.booleanValue()
-            : node.isIntegralNumber() ? node.longValue() : node.stringValue();
   }
 }

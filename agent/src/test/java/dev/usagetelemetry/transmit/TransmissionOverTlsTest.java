@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -156,14 +157,13 @@ class TransmissionOverTlsTest {
   }
 
   @Test
+  @RestoreSystemProperties
   void reports_a_trust_store_without_certificates(@TempDir Path folder) throws Exception {
     System.setProperty(
         "javax.net.ssl.trustStore", TestTls.trustStore(folder, TestTls.HERE).toString());
     try (var server = overTls(TestTls.HERE)) {
       assertThat(Sending.MESSAGE.to(server.urlOverTls()))
           .isEqualTo(Sending.failed("this JVM has no trusted certificates"));
-    } finally {
-      System.clearProperty("javax.net.ssl.trustStore");
     }
   }
 

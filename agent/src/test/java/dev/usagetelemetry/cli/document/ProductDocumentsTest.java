@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
@@ -10,14 +11,12 @@ import dev.usagetelemetry.cli.CommandRun;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.NamedProfile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,11 +172,6 @@ class ProductDocumentsTest {
   /** From the library of the specification, so that nothing is fetched. */
   private static String ofCycloneDx(String id) {
     var file = id.substring(id.lastIndexOf('/'));
-    try (var in =
-        Objects.requireNonNull(ProductDocumentsTest.class.getResourceAsStream(file), id)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return contentOf(ProductDocumentsTest.class.getResource(file), StandardCharsets.UTF_8);
   }
 }

@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,17 +25,12 @@ class MessageReceiverTest {
 
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
   private final Path file;
-  private final MessageReceiver receiver;
+  @AutoClose private final MessageReceiver receiver;
 
   MessageReceiverTest(@TempDir Path folder) throws Exception {
     file = folder.resolve("messages.json");
     var sink = new MessageSink(new PrintWriter(printed, true, UTF_8), file);
     receiver = MessageReceiver.start(0, sink);
-  }
-
-  @AfterEach
-  void stop() {
-    receiver.close();
   }
 
   @Test
