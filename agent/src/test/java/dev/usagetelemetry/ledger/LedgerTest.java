@@ -280,6 +280,15 @@ class LedgerTest {
   }
 
   @Test
+  void writes_to_a_ledger_that_the_host_only_reads() throws Exception {
+    append(1, FULL);
+    try (var reader = Files.newBufferedReader(file())) {
+      append(1, FULL);
+      assertThat(reader.lines()).hasSize(2);
+    }
+  }
+
+  @Test
   void does_not_write_to_a_rotating_log_that_is_empty_or_missing() throws Exception {
     var older = Files.writeString(folder.resolve("ledger.json.1"), "INFO started\n");
     assertLeftAlone();
