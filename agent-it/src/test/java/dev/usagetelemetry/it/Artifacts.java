@@ -26,11 +26,6 @@ public final class Artifacts {
     return fetch(name, "copy-dependencies", Dependencies.of(coordinates), "").resolve("lib");
   }
 
-  /** A distribution that is published as a {@code tar.gz}. */
-  static Path distribution(String group, String artifact, String version) throws IOException {
-    return distribution(group, artifact, version, "tar.gz", "");
-  }
-
   /**
    * A distribution, unpacked.
    *

@@ -10,6 +10,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -104,6 +105,11 @@ public final class CollectorJar implements AutoCloseable {
     try (var in = URI.create(url() + path).toURL().openStream()) {
       return new String(in.readAllBytes(), UTF_8);
     }
+  }
+
+  public static String messageOfANewNode() {
+    return "{\"version\":\"4.4.0\",\"uptime\":\"01:00:00\",\"cluster\":{\"nodeId\":\"%s\"}}"
+        .formatted(UUID.randomUUID());
   }
 
   /** Posts a message; returns the status of the answer, or 0 if no answer came. */

@@ -172,40 +172,17 @@ class RealPeersIT {
 
   /** Self-signed, and trusted by the server's JVM. */
   private void certificate(String name, String alternativeName) throws IOException {
-    succeed(
-        "/usr/bin/openssl",
-        "req",
-        "-x509",
-        "-newkey",
-        "ec",
-        "-pkeyopt",
-        "ec_paramgen_curve:prime256v1",
-        "-nodes",
-        "-days",
-        "2",
-        "-subj",
-        "/CN=test",
-        "-addext",
-        "subjectAltName=" + alternativeName,
-        "-keyout",
-        directory.resolve(name + ".key").toString(),
-        "-out",
-        directory.resolve(name + ".pem").toString());
-    succeed(
-        Built.jdk().resolve("bin/keytool").toString(),
-        "-importcert",
-        "-noprompt",
-        "-alias",
-        name,
-        "-file",
-        directory.resolve(name + ".pem").toString(),
-        "-keystore",
-        directory.resolve("trusted.p12").toString(),
-        "-storepass",
-        PASSWORD);
-  }
-
-  private void succeed(String program, String... arguments) throws IOException {
-    new JavaCommand(directory).program(Path.of(program), arguments).succeed(Duration.ofSeconds(30));
+    var pem = directory.resolve(name + ".pem").toString();
+    new JavaCommand(directory)
+        .program(Path.of("/usr/bin/openssl"), "req", "-x509", "-nodes", "-days", "2")
+        .argument("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1")
+        .argument("-subj", "/CN=test", "-addext", "subjectAltName=" + alternativeName)
+        .argument("-keyout", directory.resolve(name + ".key").toString(), "-out", pem)
+        .succeed(Duration.ofSeconds(30));
+    new JavaCommand(directory)
+        .program(Built.jdk().resolve("bin/keytool"), "-importcert", "-noprompt")
+        .argument("-alias", name, "-file", pem, "-storepass", PASSWORD)
+        .argument("-keystore", directory.resolve("trusted.p12").toString())
+        .succeed(Duration.ofSeconds(30));
   }
 }

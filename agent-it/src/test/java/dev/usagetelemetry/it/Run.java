@@ -23,7 +23,7 @@ public record Run(String version, int feature, Path jdk) {
 
   /**
    * Each version that this run tests, on the JDK under test, and also on the other one that the
-   * list of versions names, if it is installed.
+   * list of versions names.
    */
   public static List<Run> allOf(String server) throws IOException {
     var runs = new ArrayList<Run>();
@@ -31,10 +31,7 @@ public record Run(String version, int feature, Path jdk) {
       runs.add(of(version));
       var other = TestedVersions.otherJdk(server, version);
       if (other.isPresent() && other.get() != Built.jdkFeatureRelease()) {
-        Jdk.of(other.get())
-            .ifPresentOrElse(
-                jdk -> runs.add(new Run(version, other.get(), jdk)),
-                () -> System.out.printf("Skipped: %s on another JDK, not installed%n", server));
+        runs.add(of(version).within(other.get(), other.get()));
       }
     }
     return runs;

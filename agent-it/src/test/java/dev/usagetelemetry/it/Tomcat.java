@@ -22,7 +22,7 @@ public final class Tomcat implements RealServer {
   }
 
   public static Path home(String version) throws IOException {
-    return Artifacts.distribution("org.apache.tomcat", "tomcat", version);
+    return Artifacts.distribution("org.apache.tomcat", "tomcat", version, "tar.gz", "");
   }
 
   @Override

@@ -41,14 +41,15 @@ class OptOutVariableTest {
   }
 
   @Test
-  void also_accepts_the_variables_of_the_id() throws Exception {
+  void also_accepts_the_variables_of_the_id_and_of_the_usual_name() throws Exception {
     for (var id : BuiltInProfiles.ids()) {
       var profile = BuiltInProfiles.read(id);
-      var ofTheId = new ArrayList<String>();
-      ProductVariables.addNamed(id, ofTheId);
+      var named = new ArrayList<String>();
+      ProductVariables.addNamed(id, named);
+      ProductVariables.addNamed(profile.head().product(), named);
       assertThat(ProductVariables.of(profile.head()))
           .contains(disclosed(profile, ""))
-          .containsAll(ofTheId);
+          .containsAll(named);
     }
   }
 

@@ -30,12 +30,14 @@ class ReplacedValuesTest {
   }
 
   @Test
-  void a_file_that_another_one_overrules_gives_no_value() throws Exception {
+  void a_file_that_another_one_overrules_gives_no_value_but_can_ask_and_decline() throws Exception {
     var overruled = Files.writeString(folder.resolve("a.properties"), ENDPOINT);
     jvm.variable("USAGE_TELEMETRY_CONFIG", overruled.toString());
     assertThat(consentFor("kafka")).isInstanceOf(Consent.Granted.class);
     jvm.arguments = "config=" + Files.writeString(folder.resolve("b.properties"), "company=B");
     assertThat(consentFor("kafka")).isInstanceOf(Consent.NoEndpoint.class);
+    Files.writeString(overruled, "consent=opt-in\noptin=false\n");
+    assertThat(consentFor("kafka").describe()).startsWith("not opted in, since you have declined");
   }
 
   @ParameterizedTest
@@ -49,13 +51,6 @@ class ReplacedValuesTest {
   void an_option_without_a_value_opts_out_although_a_later_one_says_false() throws Exception {
     jvm.process.options.add("-Dusage.telemetry.optout");
     jvm.process.properties.put("usage.telemetry.optout", "false");
-    assertThat(consentFor("kafka")).isInstanceOf(Consent.OptedOut.class);
-  }
-
-  @Test
-  void the_usual_name_of_a_renamed_product_still_opts_out() throws Exception {
-    jvm.arguments = "product=Acme Streams";
-    jvm.variable("APACHE_KAFKA_TELEMETRY_OPTOUT", "true");
     assertThat(consentFor("kafka")).isInstanceOf(Consent.OptedOut.class);
   }
 

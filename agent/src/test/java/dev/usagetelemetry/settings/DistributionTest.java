@@ -29,16 +29,6 @@ class DistributionTest {
         .containsExactly("consent in the distribution's defaults (defaults.properties, line 3)");
   }
 
-  @Test
-  void an_overridden_file_can_still_require_and_decline_an_opt_in() throws Exception {
-    var replaced = Files.writeString(folder.resolve("image"), "consent=opt-in\noptin=false\n");
-    var used = Files.writeString(folder.resolve("operator"), "company=operator\n");
-    process.variables.put("USAGE_TELEMETRY_CONFIG", replaced.toString());
-    var said = read("config=" + used, "# nothing").said();
-    assertThat(said.all("consent")).extracting(Statement::value).containsExactly("opt-in");
-    assertThat(said.all("optin")).extracting(Statement::value).containsExactly("false");
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -220,6 +220,8 @@ class SettingsReaderTest {
           more-information=javascript:alert(1) | setting more-information in the agent's arguments is not an http or https URL
           endpoint=http://example.org/ | setting endpoint in the agent's arguments must be https, since its host is not localhost, 127.x.x.x or [::1]
           endpoint=https://a:secret@example.org/ | setting endpoint in the agent's arguments must not contain a user name or password
+          product=Kafka,p4ss/word | setting (not a name) in the agent's arguments has no value; write key=value,key=value (a value with a comma can be set as a system property, in the environment or in the configuration file)
+          'product=a\nb'       | setting product in the agent's arguments contains a control character
           format=xml            | setting format in the agent's arguments is not json, otlp or cloudevents, but "xml"
           headers=X=s3cret      | setting headers in the agent's arguments could be read by others; set it in the environment or in a file
           spread=24h            | setting spread in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "24h"
@@ -229,15 +231,6 @@ class SettingsReaderTest {
     assertThatExceptionOfType(BadSetting.class)
         .isThrownBy(() -> read(arguments))
         .withMessage(message);
-  }
-
-  @Test
-  void does_not_repeat_a_malformed_argument() {
-    assertThatExceptionOfType(BadSetting.class)
-        .isThrownBy(() -> read("product=Kafka,p4ss/word"))
-        .withMessageStartingWith(
-            "setting (not a name) in the agent's arguments has no value; write"
-                + " key=value,key=value");
   }
 
   @Test
@@ -259,15 +252,6 @@ class SettingsReaderTest {
         .withMessageStartingWith(
             "setting colour in the configuration file (agent.properties, line 1) is not known, valid"
                 + " here: ");
-  }
-
-  @Test
-  void rejects_control_characters() {
-    process.properties.put("usage.telemetry.product", "a\nb");
-
-    assertThatExceptionOfType(BadSetting.class)
-        .isThrownBy(() -> read(null))
-        .withMessage("setting product in the system properties contains a control character");
   }
 
   @Test

@@ -115,18 +115,10 @@ final class OddContainers {
   }
 
   Iterable<Integer> whoseNextIsMissing() {
-    return () ->
-        new Iterator<>() {
-          @Override
-          public boolean hasNext() {
-            return true;
-          }
-
-          @Override
-          public Integer next() {
-            throw new NoSuchElementException();
-          }
-        };
+    return Stuck.endless(
+        () -> {
+          throw new NoSuchElementException();
+        });
   }
 
   Map<String, Integer> mapWithoutEntries() {

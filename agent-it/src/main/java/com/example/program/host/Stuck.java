@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** Getters that hang, each in a different way. */
 final class Stuck {
@@ -71,23 +72,24 @@ final class Stuck {
   }
 
   Iterable<Integer> whoseNextWaits() {
-    return () ->
-        new Iterator<>() {
-          @Override
-          public boolean hasNext() {
-            return true;
-          }
-
-          @Override
-          public Integer next() {
-            waitForEver();
-            return 1;
-          }
-        };
+    return endless(
+        () -> {
+          waitForEver();
+          return 1;
+        });
   }
 
   /** Has more than a million elements, and takes 1 ms for each. */
   Iterable<Integer> slowly() {
+    return endless(
+        () -> {
+          LockSupport.parkNanos(1_000_000);
+          return 1;
+        });
+  }
+
+  /** Always has another element. */
+  static Iterable<Integer> endless(Supplier<Integer> next) {
     return () ->
         new Iterator<>() {
           @Override
@@ -97,8 +99,7 @@ final class Stuck {
 
           @Override
           public Integer next() {
-            LockSupport.parkNanos(1_000_000);
-            return 1;
+            return next.get();
           }
         };
   }

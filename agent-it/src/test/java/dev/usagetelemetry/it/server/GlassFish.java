@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.JavaProcess;
 import dev.usagetelemetry.it.Network;
@@ -86,12 +84,10 @@ final class GlassFish extends LoggedServer {
 
   /** Requests a page, as a new user in its network. */
   void visit(String path) throws IOException {
-    var result =
-        network
-            .join(new JavaCommand(directory()))
-            .program(Path.of("curl"), "--fail", "http://127.0.0.1:" + ports.get(0) + path)
-            .run(Duration.ofMinutes(1));
-    assertThat(result.exit()).as(result.err()).isZero();
+    network
+        .join(new JavaCommand(directory()))
+        .program(Path.of("curl"), "--fail", "http://127.0.0.1:" + ports.get(0) + path)
+        .succeed(Duration.ofMinutes(1));
   }
 
   /**

@@ -62,13 +62,9 @@ final class Hadoop extends LoggedServer {
   }
 
   private void format(String classPath) throws IOException {
-    var result =
-        new JavaCommand(directory())
-            .main(classPath, "org.apache.hadoop." + NAME_NODE, "-format", "-nonInteractive")
-            .run(Duration.ofMinutes(1));
-    if (result.exit() != 0) {
-      throw new IOException("The name node cannot be formatted: " + result.err());
-    }
+    new JavaCommand(directory())
+        .main(classPath, "org.apache.hadoop." + NAME_NODE, "-format", "-nonInteractive")
+        .succeed(Duration.ofMinutes(1));
   }
 
   /** The URL of the file system. */

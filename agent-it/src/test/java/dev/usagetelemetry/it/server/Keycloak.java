@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.ClientSources;
 import dev.usagetelemetry.it.JavaCommand;
@@ -141,11 +140,9 @@ final class Keycloak extends LoggedServer {
 
   /** Runs a command of the administrators' command line. */
   void administer(String... arguments) throws IOException {
-    var result =
-        script(new JavaCommand(home), "kcadm.sh", arguments)
-            .argument("--config", home.resolve("kcadm.config").toString())
-            .run(TO_ADMINISTER);
-    assertThat(result.exit()).as(result.err()).isZero();
+    script(new JavaCommand(home), "kcadm.sh", arguments)
+        .argument("--config", home.resolve("kcadm.config").toString())
+        .succeed(TO_ADMINISTER);
   }
 
   void logIn() throws IOException {

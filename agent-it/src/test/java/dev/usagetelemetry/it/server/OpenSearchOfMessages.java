@@ -62,12 +62,8 @@ final class OpenSearchOfMessages {
   /** The figures of the page that a collector publishes from it. */
   String figures() throws Exception {
     var page = directory.resolve("page-of-opensearch");
-    var result =
-        command("publish", "--min-group=1", "--to", page.toString(), "--from")
-            .run(Duration.ofMinutes(1));
-    if (result.exit() != 0) {
-      throw new IOException(result.err());
-    }
+    command("publish", "--min-group=1", "--to", page.toString(), "--from")
+        .succeed(Duration.ofMinutes(1));
     return Files.readString(page.resolve("figures.json"));
   }
 

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import static dev.usagetelemetry.it.CollectorJar.messageOfANewNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.CollectorJar;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,9 +52,7 @@ class ScaleOutIT {
         first.kill();
         send(first, second);
         broker.kill();
-        assertThat(second.post("kafka", message(UUID.randomUUID())))
-            .as("without a broker")
-            .isEqualTo(503);
+        assertThat(second.post("kafka", messageOfANewNode())).as("without a broker").isEqualTo(503);
 
         try (var engineAgain = search.launch();
             var brokerAgain = kafka.start("");
@@ -89,7 +87,7 @@ class ScaleOutIT {
   /** Sends each message until one of the intakes answers 204, as a load balancer would. */
   private void send(CollectorJar first, CollectorJar second) {
     for (var sent = 0; sent < AT_A_TIME; sent++) {
-      var message = message(UUID.randomUUID());
+      var message = messageOfANewNode();
       Wait.until(
           () ->
               List.of(first, second).stream()
@@ -112,11 +110,5 @@ class ScaleOutIT {
         .valueStream()
         .mapToInt(product -> product.path("nodes").asInt())
         .sum();
-  }
-
-  private static String message(UUID node) {
-    return "{\"version\":\"4.4.0\",\"uptime\":\"01:00:00\",\"cluster\":{\"nodeId\":\""
-        + node
-        + "\"}}";
   }
 }

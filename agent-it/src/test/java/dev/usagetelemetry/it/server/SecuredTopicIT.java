@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
 import static dev.usagetelemetry.it.Certificate.PASSWORD;
+import static dev.usagetelemetry.it.CollectorJar.messageOfANewNode;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -71,7 +71,7 @@ class SecuredTopicIT {
       try (var intake = CollectorJar.startIntake(directory, topic, "--command-config=" + writer);
           var store = CollectorJar.startStore(directory, topic, "--command-config=" + reader)) {
         for (var node = 0; node < 3; node++) {
-          assertThat(intake.post("kafka", message())).isEqualTo(204);
+          assertThat(intake.post("kafka", messageOfANewNode())).isEqualTo(204);
         }
         awaitRead(admin);
         assertThat(Files.readString(store.publish())).contains("3 nodes on ");
@@ -82,13 +82,13 @@ class SecuredTopicIT {
               directory,
               topic,
               "--command-config=" + write("token", withToken(kafka, keys, tokens)))) {
-        assertThat(intake.post("kafka", message())).as("with OAuth").isEqualTo(204);
+        assertThat(intake.post("kafka", messageOfANewNode())).as("with OAuth").isEqualTo(204);
       }
       var wrong = client(kafka, keys, "PLAIN", "writer");
       wrong.put("sasl.jaas.config", login("PLAIN", "writer").replace(PASSWORD, "guessed"));
       try (var refused =
           CollectorJar.startIntake(directory, topic, "--command-config=" + write("wrong", wrong))) {
-        assertThat(refused.post("kafka", message())).isEqualTo(503);
+        assertThat(refused.post("kafka", messageOfANewNode())).isEqualTo(503);
       }
       assertThat(broker.isAlive()).isTrue();
     }
@@ -226,10 +226,5 @@ class SecuredTopicIT {
     settings.forEach((key, value) -> lines.add(key + "=" + value));
     lines.removeIf(line -> line.startsWith("bootstrap.servers"));
     return Files.write(directory.resolve(name + ".properties"), lines);
-  }
-
-  private static String message() {
-    return "{\"version\":\"4.4.0\",\"uptime\":\"01:00:00\",\"cluster\":{\"nodeId\":\"%s\"}}"
-        .formatted(UUID.randomUUID());
   }
 }
