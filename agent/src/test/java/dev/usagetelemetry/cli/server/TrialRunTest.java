@@ -32,7 +32,7 @@ class TrialRunTest {
             () ->
                 run(
                     """
-                    echo 'Usage telemetry stays off: profile Å.json:2: expected a key'
+                    printf 'Usage telemetry stays off: profile \\303\\205.json:2: expected a key\\n'
                     exec sleep 50
                     """))
         .hasMessageStartingWith("the agent stays off in the process that the command started")
