@@ -20,7 +20,7 @@ final class Running implements AutoCloseable {
   private final Path folder;
   private final Visitor visitor;
   private final JavaProcess process;
-  private final long begin = System.nanoTime();
+  private final long begin;
 
   /** Starts a host in a folder. */
   Running(Host host, Path folder, CommandChange change) throws IOException {
@@ -32,6 +32,7 @@ final class Running implements AutoCloseable {
     var command = new JavaCommand(folder).under("env", "--default-signal=HUP,INT");
     change.applyTo(command, folder);
     process = host.complete(command, folder, port).start();
+    begin = System.nanoTime();
   }
 
   JavaProcess process() {
