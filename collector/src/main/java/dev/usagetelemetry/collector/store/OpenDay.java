@@ -8,9 +8,14 @@ import org.duckdb.DuckDBConnection;
 /** The messages of a day that is not packed yet: one table in the day's own DuckDB file. */
 final class OpenDay implements AutoCloseable {
 
+  /**
+   * Left to choose, DuckDB tries each compression on up to 122,880 bodies at a checkpoint, and runs
+   * out of memory with those of clusters.
+   */
   private static final String TABLE =
       "CREATE TABLE IF NOT EXISTS messages"
-          + " (product VARCHAR NOT NULL, node UUID NOT NULL, body VARCHAR NOT NULL)";
+          + " (product VARCHAR NOT NULL, node UUID NOT NULL,"
+          + " body VARCHAR NOT NULL USING COMPRESSION zstd)";
 
   /** A file without it is older, and has this format. */
   private static final String FORMAT = "CREATE TABLE IF NOT EXISTS format AS SELECT 1 AS number";

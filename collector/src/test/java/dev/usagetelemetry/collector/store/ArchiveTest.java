@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
@@ -14,6 +15,7 @@ import java.time.LocalDate;
 import java.time.Period;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +60,21 @@ class ArchiveTest {
     clock.turn(Duration.ofSeconds(3601));
     expiry.remove(TODAY, Period.ofDays(9));
     assertThat(data.packedDays("kafka")).hasSize(9);
+  }
+
+  @Test
+  void a_day_holds_more_messages_of_clusters_than_fit_in_memory(@TempDir Path folder)
+      throws Exception {
+    try (var day = OpenDay.open(DataFolder.in(folder), TODAY)) {
+      var messages =
+          Stream.generate(UUID::randomUUID)
+              .map(node -> new StoredMessage("kafka", node, (node + ":Follower,").repeat(55)))
+              .iterator();
+      for (var group = 0; group < 220; group++) {
+        assertThatNoException()
+            .isThrownBy(() -> day.append(Stream.generate(messages::next).limit(500).toList()));
+      }
+    }
   }
 
   @Test
