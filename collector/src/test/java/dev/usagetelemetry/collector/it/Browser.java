@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
@@ -86,6 +87,7 @@ final class Browser {
     }
     options.add(page.toString());
     chromium(log, log, options.toArray(String[]::new));
+    assertThat(to).isNotEmptyFile();
   }
 
   private void chromium(Path out, Path err, String... options)

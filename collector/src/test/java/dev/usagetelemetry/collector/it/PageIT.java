@@ -220,8 +220,5 @@ class PageIT {
     browser.screenshot(page, 1280, 2400, false, to.resolve("desktop.png"));
     browser.screenshot(page, 390, 2400, false, to.resolve("phone.png"));
     browser.screenshot(page, 1280, 2400, true, to.resolve("desktop-dark.png"));
-    for (var name : List.of("desktop.png", "phone.png", "desktop-dark.png")) {
-      assertThat(to.resolve(name)).isNotEmptyFile();
-    }
   }
 }

@@ -67,12 +67,8 @@ class ReleasedDaysIT {
       for (var from : files.filter(Files::isRegularFile).toList()) {
         var to = data.resolve(stored.relativize(from).toString().replace(".gz", ""));
         Files.createDirectories(to.getParent());
-        if (from.toString().endsWith(".gz")) {
-          try (var in = new GZIPInputStream(Files.newInputStream(from))) {
-            Files.copy(in, to);
-          }
-        } else {
-          Files.copy(from, to);
+        try (var in = Files.newInputStream(from)) {
+          Files.copy(from.toString().endsWith(".gz") ? new GZIPInputStream(in) : in, to);
         }
       }
     }
