@@ -5,9 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the nodes that no id tells apart after a restart, as parts of installations. Only how long
@@ -15,25 +13,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class NamelessNodes {
 
-  /** On each day: all, those in their first day, and those in their second one. */
   private static final String DAYS =
       """
-      SELECT day, sum(1.0 / %1$s), coalesce(sum(1.0 / %1$s) FILTER (uptime < 86400), 0),
-        coalesce(sum(1.0 / %1$s) FILTER (uptime BETWEEN 86400 AND 172799), 0)
-      FROM days WHERE NOT %2$s AND day BETWEEN DATE %3$s AND DATE %4$s GROUP BY 1
+      SELECT day, sum(part), sum(if(age = 0, part, 0)), sum(if(age = 1, part, 0)),
+        sum(if(age = 2, part, 0))
+      FROM (SELECT day, 1.0 / %s AS part, uptime // 86400 AS age
+        FROM days WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
+      GROUP BY 1
       """;
 
   /**
-   * On one day.
-   *
-   * @param passing of those seen, the ones that had just started and were gone on the next day
+   * The first report takes an hour. So a restart after a report gives a second one on that day only
+   * if both fall into its first 23 hours.
    */
-  private record OnDay(double seen, double passing) {
+  private static final double IN_TIME = Math.pow(23.0 / 24, 2);
 
-    static final OnDay NOTHING = new OnDay(0, 0);
+  /** The reports of all processes, and of those in their first, second and third day. */
+  private record Ages(double all, double first, double second, double third) {
+
+    Ages plus(Ages other) {
+      return new Ages(
+          all + other.all, first + other.first, second + other.second, third + other.third);
+    }
   }
 
-  private final Map<LocalDate, OnDay> days = new HashMap<>();
+  private final Map<LocalDate, Ages> days = new HashMap<>();
+  private final Ages total;
 
   NamelessNodes(Connection connection, NodeIdentity identity, DaySpan data) throws SQLException {
     var rows =
@@ -44,35 +49,54 @@ final class NamelessNodes {
                 identity.isNamed(),
                 DuckDb.quoteLiteral(data.from()),
                 DuckDb.quoteLiteral(data.to())));
-    var staying = staying(rows);
-    // Half of the restarted nodes have already reported on the same day. A node that stays after a
-    // start was there before; of those that are gone on the next day, half may be tests.
-    var twice = rows.size() == 1 ? 0 : staying / 2 + (1 - staying) / 4;
     for (var row : rows) {
-      var started = Rows.real(row.get(2));
+      var sums = row.stream().skip(1).mapToDouble(Rows::real).toArray();
       days.put(
           LocalDate.parse(String.valueOf(row.get(0))),
-          new OnDay(Rows.real(row.get(1)) - started * twice, started * (1 - staying)));
+          new Ages(sums[0], sums[1], sums[2], sums[3]));
     }
-  }
-
-  /** The part of nodes that are still there on the day after their start. */
-  private static double staying(List<List<@Nullable Object>> rows) {
-    var started = rows.stream().mapToDouble(row -> Rows.real(row.get(2))).sum();
-    var stayed = rows.stream().mapToDouble(row -> Rows.real(row.get(3))).sum();
-    return started == 0 ? 0 : Math.min(1, stayed / started);
+    this.total = days.values().stream().reduce(new Ages(0, 0, 0, 0), Ages::plus);
   }
 
   double on(LocalDate day) {
-    return days.getOrDefault(day, OnDay.NOTHING).seen();
+    var ages = days.get(day);
+    if (ages == null) {
+      return 0;
+    }
+    return days.size() == 1 ? ages.all() : ages.all() - twice(day, ages);
+  }
+
+  /**
+   * Those that reported before and after a restart. A process that ends in its second day belongs
+   * to a node that restarts daily, so it had a successor on that day. Of the starts that last, half
+   * came after the day's report. Tests are in neither group. Where the following days are missing,
+   * the average of all days stands in for them.
+   */
+  private double twice(LocalDate day, Ages ages) {
+    var daily = ages.second() - third(day.plusDays(1), ages.second(), total.second());
+    var lasting = third(day.plusDays(2), ages.first(), total.first());
+    return IN_TIME * Math.min(ages.first(), Math.max(0, daily) + lasting / 2);
+  }
+
+  /** How many of some processes reached their third day, which is this one. */
+  private double third(LocalDate day, double processes, double onAllDays) {
+    var ages = days.get(day);
+    return ages == null ? processes * share(total.third(), onAllDays) : ages.third();
+  }
+
+  private static double share(double part, double all) {
+    return all == 0 ? 0 : Math.min(1, part / all);
   }
 
   /** The most that there can be: each start that does not last is a new installation. */
   double atMostIn(DaySpan span) {
+    var passing = 1 - share(total.second(), total.first());
     var all = 0.0;
     for (var day : span.eachDay()) {
-      var next = days.getOrDefault(day.from(), OnDay.NOTHING);
-      all = Math.max(all + next.passing(), next.seen());
+      var ages = days.get(day.from());
+      if (ages != null) {
+        all = Math.max(all + ages.first() * passing, on(day.from()));
+      }
     }
     return all;
   }

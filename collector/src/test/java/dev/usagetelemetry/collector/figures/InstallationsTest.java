@@ -27,9 +27,6 @@ class InstallationsTest {
   private static final int NODES = 3_000;
   private static final Percentage CLOSE = withPercentage(2);
 
-  /** Without an id, a node that has started again looks like two on that day. */
-  private static final Percentage CLOSE_WITHOUT_IDS = withPercentage(2.5);
-
   /** All ids change on this day. */
   private static final LocalDate CHANGE = LocalDate.of(2027, 3, 3);
 
@@ -74,7 +71,7 @@ class InstallationsTest {
 
     void isCloseOrInRange() {
       if (span.days() == 1) {
-        assertThat(estimate.atLeast()).isCloseTo(truth, CLOSE_WITHOUT_IDS);
+        assertThat(estimate.atLeast()).isCloseTo(truth, CLOSE);
       } else {
         assertThat(truth).isBetween(estimate.atLeast(), estimate.atMost());
       }
