@@ -14,10 +14,9 @@ SELECT product, since, series, number::BIGINT AS number
 FROM trends WHERE chart = 'installations.weeks' ORDER BY ALL
 
 -- versions: Which versions do the nodes run?
-SELECT product, series AS version, number::BIGINT AS nodes,
-  round(100 * number / sum(number) OVER (PARTITION BY product), 1) AS percent
-FROM trends JOIN products USING (product)
-WHERE chart = 'versions' AND since = day ORDER BY product, nodes DESC
+SELECT product, value AS version, nodes,
+  round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1) AS percent, installations
+FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
 
 -- java: Which versions of Java do the nodes run?
 SELECT product, value AS java, nodes, installations

@@ -38,6 +38,11 @@ final class FigureOptions {
               + " and Java version.")
   private List<String> crossed = List.of();
 
+  @Option(
+      names = "--with-tests",
+      description = "Count nodes in the shares that were seen for only some hours.")
+  private boolean withTests;
+
   PublicationPolicy policy(Products products) throws IOException {
     if (crossed.size() > MOST_CROSSED) {
       throw new IllegalArgumentException("--cross takes up to %d fields".formatted(MOST_CROSSED));
@@ -49,6 +54,6 @@ final class FigureOptions {
         throw new IllegalArgumentException("--cross: no product has a field " + field);
       }
     }
-    return PublicationPolicy.of(minGroup, versions, products, crossed);
+    return PublicationPolicy.of(minGroup, versions, products, crossed, withTests);
   }
 }

@@ -37,6 +37,18 @@ record Division(String id, String title, String about, List<Group> groups) {
         : Set.of(id);
   }
 
+  /** The number of a node's group, as SQL: from 1, or 0 if it meets no condition. */
+  String groupNumber() {
+    var sql = new StringBuilder("CASE WHEN false THEN 0");
+    for (var group = 0; group < groups.size(); group++) {
+      if (!groups.get(group).condition().isEmpty()) {
+        sql.append(" WHEN ").append(groups.get(group).condition());
+        sql.append(" THEN ").append(group + 1);
+      }
+    }
+    return sql + " ELSE 0 END::BIGINT";
+  }
+
   /** Whether each node is in one group. If not, no group has a condition. */
   boolean hasEachNodeOnce() {
     return groups.stream().filter(group -> group.condition().isEmpty()).count() <= 1;

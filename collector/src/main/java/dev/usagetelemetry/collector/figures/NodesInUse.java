@@ -4,8 +4,8 @@ import dev.usagetelemetry.collector.store.DuckDb;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Separates the nodes in use from tests, which are seen on one day only and never up for a day.
@@ -25,51 +25,68 @@ final class NodesInUse {
         AND node IN (SELECT node FROM %3$s WHERE uptime < 86400)
       """;
 
-  private static final String VIEW = "CREATE OR REPLACE VIEW %s AS SELECT * FROM %s WHERE %s";
+  private static final String IN_USE =
+      "(coalesce(uptime >= 86400 OR (%s) IS TRUE, true) OR node IN (FROM seen_again_%s))";
+
+  private static final String COUNTS =
+      "SELECT %1$s, count(*) FILTER (%2$s), count(*) FILTER (NOT %2$s) FROM %3$s GROUP BY 1";
 
   private final Connection connection;
-  private final String everybody;
-  private final int least;
+  private final VersionCounts versions;
+  private final PublicationPolicy policy;
+  private final DaySpan data;
 
-  /**
-   * Reads a view.
-   *
-   * @param everybody has all nodes of a day
-   */
-  NodesInUse(Connection connection, String everybody, int least) {
+  NodesInUse(
+      Connection connection, VersionCounts versions, PublicationPolicy policy, DaySpan data) {
     this.connection = connection;
-    this.everybody = everybody;
-    this.least = least;
+    this.versions = versions;
+    this.policy = policy;
+    this.data = data;
   }
 
   /**
-   * Makes a view of them. It has everybody if there is no other day, or if there are so few tests
-   * that a reader could tell them apart.
+   * Makes a view of them. It has everybody if there is no other day, and all who run a new release:
+   * they cannot have been up for long.
    *
-   * @param releases of the last days: all nodes that run them are young
+   * @param everybody a view with all nodes of the day
    * @return how many tests were left out
    */
-  long select(String view, DaySpan data, LocalDate day, List<Release> releases)
-      throws SQLException {
+  long select(String view, String everybody, LocalDate day) throws SQLException {
     try (var statement = connection.createStatement()) {
+      var all = "CREATE OR REPLACE VIEW %s AS FROM %s".formatted(view, everybody);
+      statement.execute(all);
+      if (policy.withTests() || data.days() == 1) {
+        return 0;
+      }
       statement.execute(SEEN_AGAIN.formatted(DuckDb.quoteLiteral(day), AROUND, everybody));
-      var isNew =
-          releases.stream()
-              .map(release -> DuckDb.quoteLiteral(release.version()))
-              .collect(Collectors.joining(", "));
-      var inUse =
-          "(coalesce(uptime >= 86400, true) OR node IN (FROM seen_again_%s)".formatted(everybody)
-              + (isNew.isEmpty() ? ")" : " OR ltrim(version, 'vV') IN (" + isNew + "))");
-      var counts =
-          Rows.of(
-                  connection,
-                  "SELECT count(*) FILTER (%1$s), count(*) FILTER (NOT %1$s) FROM %2$s"
-                      .formatted(inUse, everybody))
-              .get(0);
-      var tests = Rows.number(counts.get(1));
-      var isApart = data.days() > 1 && tests >= least && Rows.number(counts.get(0)) >= least;
-      statement.execute(VIEW.formatted(view, everybody, isApart ? inUse : "true"));
-      return isApart ? tests : 0;
+      var inUse = IN_USE.formatted(versions.isNewOn(day), everybody);
+      var version = versions.division(versions.on(day)).groupNumber();
+      var groups = count(COUNTS.formatted(version, inUse, everybody));
+      var apart = groups.stream().filter(this::canBeApart).toList();
+      if (apart.isEmpty() || groups.stream().allMatch(group -> group.inUse() == 0)) {
+        return 0;
+      }
+      var numbers = apart.stream().map(Counted::number).toList();
+      statement.execute("%s WHERE %s OR (%s) NOT IN %s".formatted(all, inUse, version, numbers));
+      return apart.stream().mapToLong(Counted::tests).sum();
     }
+  }
+
+  /** The nodes of one group of versions. */
+  private record Counted(long number, long inUse, long tests) {}
+
+  private List<Counted> count(String sql) throws SQLException {
+    var groups = new ArrayList<Counted>();
+    for (var row : Rows.of(connection, sql)) {
+      groups.add(
+          new Counted(Rows.number(row.get(0)), Rows.number(row.get(1)), Rows.number(row.get(2))));
+    }
+    return groups;
+  }
+
+  /** The versions over time count everybody, so a reader can compute both parts of each. */
+  private boolean canBeApart(Counted group) {
+    var least = Math.max(1, policy.minGroup());
+    return group.tests() >= least && (group.inUse() == 0 || group.inUse() >= least);
   }
 }

@@ -89,24 +89,11 @@ final class Overlaps {
     for (var from = 0; from < divisions.size(); from += IN_A_COLUMN) {
       var packed = new ArrayList<String>();
       for (var at = from; at < Math.min(from + IN_A_COLUMN, divisions.size()); at++) {
-        packed.add("((" + number(divisions.get(at)) + ") << " + (at - from) * BITS + ")");
+        packed.add("((" + divisions.get(at).groupNumber() + ") << " + (at - from) * BITS + ")");
       }
       columns.add(String.join(" | ", packed));
     }
     return "SELECT " + String.join(", ", columns) + " FROM ";
-  }
-
-  /** The number of a node's group, from 1; 0 if it meets no condition. */
-  private static String number(Division division) {
-    var sql = new StringBuilder("CASE WHEN false THEN 0");
-    var groups = division.groups();
-    for (var group = 0; group < groups.size(); group++) {
-      if (!groups.get(group).condition().isEmpty()) {
-        sql.append(" WHEN ").append(groups.get(group).condition());
-        sql.append(" THEN ").append(group + 1);
-      }
-    }
-    return sql + " ELSE 0 END::BIGINT";
   }
 
   private int read(ResultSet rows) throws SQLException {

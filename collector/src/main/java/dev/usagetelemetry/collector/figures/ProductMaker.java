@@ -76,22 +76,23 @@ final class ProductMaker {
     var charts = new ArrayList<Chart>();
     charts.add(new TrendCharts(connection, product, policy).nodes());
     var versions = new VersionCounts(connection, product, policy);
-    var releases = policy.releases(product.id(), versions.newestFirst());
-    var ofVersions = new VersionCharts(versions, releases, day, policy);
+    var inUse = new NodesInUse(connection, versions, policy, days);
+    var tests = inUse.select("day", "everybody", day);
+    var versionsInUse = VersionsInUse.of(connection, versions, day, part);
+    var ofVersions = new VersionCharts(versions, versionsInUse, policy);
     var changes = new ArrayList<String>();
     if (product.field("version").isPresent()) {
       changes.addAll(VanishedNodes.words(connection, product, identity, days, policy));
       charts.add(TrendCharts.versions(versions));
-      charts.addAll(ofVersions.charts(versions.installations(connection, part, day)));
+      charts.addAll(ofVersions.charts());
       headlines.addAll(ofVersions.headlines());
     }
     charts.addAll(installations.charts());
-    var inUse = new NodesInUse(connection, "everybody", least);
-    var tests = inUse.select("day", days, day, ofVersions.latest());
-    var ofDay = new DayCharts(connection, product, policy, day, versions.division(day));
+    var ofDay =
+        new DayCharts(connection, product, policy, day, versions.division(versionsInUse.groups()));
     charts.addAll(ofDay.charts(part));
     installations.change().ifPresent(changes::add);
-    changes.addAll(changes(ofDay, part));
+    changes.addAll(changes(ofDay, inUse, part));
     return Optional.of(
         new ProductFigures(
             product.id(),
@@ -105,14 +106,13 @@ final class ProductMaker {
             ofDay.crosses()));
   }
 
-  private List<String> changes(DayCharts ofDay, String part) throws SQLException {
+  private List<String> changes(DayCharts ofDay, NodesInUse inUse, String part) throws SQLException {
     var before = days.to().minusDays(MONTH);
     if (of(before).isEmpty()) {
       return List.of();
     }
     view("everybody_before", of(before));
-    var inUse = new NodesInUse(connection, "everybody_before", policy.minGroup());
-    var unused = inUse.select("before", days, before, List.of());
+    var unused = inUse.select("before", "everybody_before", before);
     return ofDay.changesSince("before", part);
   }
 

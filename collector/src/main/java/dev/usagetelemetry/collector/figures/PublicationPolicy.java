@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param minGroup how many nodes a group needs to be shown
  * @param versions those that are shown by name; null for all
  * @param crossed the fields to show by version, size, environment and Java version
+ * @param withTests whether the shares count tests too
  */
 public record PublicationPolicy(
-    int minGroup, @Nullable ReleasedVersions versions, List<String> crossed) {
+    int minGroup, @Nullable ReleasedVersions versions, List<String> crossed, boolean withTests) {
 
-  /** Without crossed fields. */
+  /** Without crossed fields and tests. */
   public PublicationPolicy(int minGroup, @Nullable ReleasedVersions versions) {
-    this(minGroup, versions, List.of());
+    this(minGroup, versions, List.of(), false);
   }
 
   /**
@@ -27,10 +28,10 @@ public record PublicationPolicy(
    * @param file null for no list
    */
   public static PublicationPolicy of(
-      int minGroup, @Nullable Path file, Products products, List<String> crossed)
+      int minGroup, @Nullable Path file, Products products, List<String> crossed, boolean withTests)
       throws IOException {
     return new PublicationPolicy(
-        minGroup, file == null ? null : ReleasedVersions.in(file, products), crossed);
+        minGroup, file == null ? null : ReleasedVersions.in(file, products), crossed, withTests);
   }
 
   boolean isCrossed(String field) {

@@ -75,16 +75,9 @@ final class SubtractionGuard {
     var both = overlaps.both(measure, first, a, second, b);
     var ofA = overlaps.in(measure, first, a);
     var ofB = overlaps.in(measure, second, b);
-    return (ofA - both < NONE && isSmall(shown(second, b) - both))
-        || (ofB - both < NONE && isSmall(shown(first, a) - both))
+    return (ofA - both < NONE && isSmall(ofB - both))
+        || (ofB - both < NONE && isSmall(ofA - both))
         || (both < NONE && isSmall(all - ofA - ofB));
-  }
-
-  /** Tests are left out of most charts, but not out of the one of versions. */
-  private double shown(int division, int group) {
-    return measure == Measure.NODES
-        ? divisions.get(division).groups().get(group).cell().nodes()
-        : overlaps.in(measure, division, group);
   }
 
   private boolean hasNoCondition(int division, int group) {

@@ -55,7 +55,7 @@ final class TrendCharts {
     return new Chart(
         "versions",
         "Versions over time",
-        "Which versions the nodes ran each day. Rare versions are in \"other\".",
+        "Which versions the nodes ran each day, tests included. Rare versions are in \"other\".",
         Kind.STACK,
         header,
         rows);

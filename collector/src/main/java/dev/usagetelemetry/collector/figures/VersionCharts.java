@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,29 +19,24 @@ final class VersionCharts {
 
   private static final int LATEST = 3;
   private static final int SOON = 90;
-  private static final int NEW = 7;
 
   /** A curve of more days says nothing about how fast a release spreads. */
   private static final int LONGEST = 180;
 
   private final VersionCounts versions;
+  private final VersionsInUse inUse;
   private final List<Release> releases;
   private final LocalDate day;
   private final PublicationPolicy policy;
   private final long nodes;
 
-  /**
-   * The versions of a day.
-   *
-   * @param releases the newest first
-   */
-  VersionCharts(
-      VersionCounts versions, List<Release> releases, LocalDate day, PublicationPolicy policy) {
+  VersionCharts(VersionCounts versions, VersionsInUse inUse, PublicationPolicy policy) {
     this.versions = versions;
-    this.releases = releases;
-    this.day = day;
+    this.inUse = inUse;
+    this.releases = versions.releases();
+    this.day = inUse.day();
     this.policy = policy;
-    this.nodes = versions.on(day).stream().mapToLong(Cell::nodes).sum();
+    this.nodes = inUse.nodes();
   }
 
   List<Headline> headlines() {
@@ -84,13 +78,13 @@ final class VersionCharts {
   }
 
   private long percent(List<Release> of) {
-    return Math.min(100, Math.round(100.0 * policy.rounded(versions.nodes(day, of)) / nodes));
+    return Math.min(100, Math.round(100.0 * policy.rounded(inUse.nodes(of)) / nodes));
   }
 
   /** How old the version is that half of the nodes are newer than; empty if it is not known. */
   private Optional<Long> medianAge() {
     for (var end = 1; end <= releases.size(); end++) {
-      if (2 * versions.nodes(day, releases.subList(0, end)) >= nodes) {
+      if (2 * inUse.nodes(releases.subList(0, end)) >= nodes) {
         return Optional.ofNullable(releases.get(end - 1).date())
             .map(date -> ChronoUnit.DAYS.between(date, day));
       }
@@ -98,26 +92,14 @@ final class VersionCharts {
     return Optional.empty();
   }
 
-  /** Those that came out in the last days, so that all nodes that run them have just started. */
-  List<Release> latest() {
-    return releases.stream()
-        .filter(release -> release.date() != null && release.date().isAfter(day.minusDays(NEW)))
-        .toList();
-  }
-
-  /**
-   * The charts.
-   *
-   * @param installations of the day by version
-   */
-  List<Chart> charts(Map<String, Double> installations) {
+  List<Chart> charts() {
     var shown = versions.names();
     var dated =
         releases.stream()
             .filter(release -> release.date() != null && shown.contains(release.version()))
             .toList();
     var charts = new ArrayList<Chart>();
-    charts.add(now(installations));
+    charts.add(now());
     if (!dated.isEmpty()) {
       charts.add(spread(dated));
     }
@@ -125,22 +107,22 @@ final class VersionCharts {
   }
 
   /** The versions of the day in their own order. */
-  private Chart now(Map<String, Double> installations) {
+  private Chart now() {
     var rows = new ArrayList<List<@Nullable Object>>();
     var numbers = new ArrayList<Long>();
     var others =
         Stream.of(Grouping.OTHER, Division.ABSENT).map(label -> new Release(label, null, null));
     for (var release : Stream.concat(releases.stream(), others).toList()) {
-      var shown = Cell.shown(versions.on(day), release.version());
+      var shown = Cell.shown(inUse.groups(), release.version());
       if (shown != null) {
         rows.add(row(release, shown));
-        numbers.add(Math.round(installations.getOrDefault(release.version(), 0.0)));
+        numbers.add(Math.round(inUse.installations().getOrDefault(release.version(), 0.0)));
       }
     }
     return new Chart(
         "version",
         "Versions",
-        "The newest first. %,d nodes on %s, tests included.".formatted(nodes, day),
+        "The newest first. %,d nodes on %s.".formatted(nodes, day),
         Kind.BARS,
         List.of("value", "nodes", "percent", "released", "support ends"),
         rows,
@@ -175,7 +157,7 @@ final class VersionCharts {
     return new Chart(
         "versions.spread",
         "How fast releases spread",
-        "Percent of the nodes that ran a version, by the days since its release.",
+        "Percent of all nodes, tests included, that ran a version, by the days since its release.",
         Kind.CURVE,
         header,
         rows);

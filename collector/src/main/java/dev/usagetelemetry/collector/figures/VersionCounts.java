@@ -7,15 +7,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many nodes ran each version on each day. Everything that is shown about versions comes from
@@ -28,22 +29,26 @@ final class VersionCounts {
   /** The latest ones are shown even if only a few nodes run them yet. */
   private static final int LATEST = 3;
 
+  /** For how many days a release is new. */
+  private static final int NEW = 7;
+
+  private final Product product;
+  private final PublicationPolicy policy;
   private final List<String> names;
   private final Map<LocalDate, List<Cell>> days = new TreeMap<>();
-  private final Map<LocalDate, Map<String, Long>> counts = new TreeMap<>();
+  private final NavigableMap<LocalDate, Map<String, Long>> counts = new TreeMap<>();
 
   /** What messages say for each shown version: {@code v4.4.0} and {@code 4.4.0} are one. */
   private final Map<String, Set<String>> texts = new TreeMap<>();
 
   VersionCounts(Connection connection, Product product, PublicationPolicy policy)
       throws SQLException {
+    this.product = product;
+    this.policy = policy;
     var sql = "SELECT day, version, count(*) FROM days GROUP BY 1, 2 ORDER BY 1";
     for (var row : Rows.of(connection, sql)) {
       var version = row.get(1);
-      var name =
-          version == null
-              ? Division.ABSENT
-              : policy.shownVersion(product.id(), String.valueOf(version));
+      var name = nameOf(version);
       counts
           .computeIfAbsent(LocalDate.parse(String.valueOf(row.get(0))), none -> new TreeMap<>())
           .merge(name, Rows.number(row.get(2)), Long::sum);
@@ -112,12 +117,11 @@ final class VersionCounts {
     return all;
   }
 
-  /** The versions alone, the newest first. */
-  List<String> newestFirst() {
-    return names.stream()
-        .filter(VersionCounts::isVersion)
-        .sorted(new VersionOrder().reversed())
-        .toList();
+  /** The newest first. */
+  List<Release> releases() {
+    var shown =
+        names.stream().filter(VersionCounts::isVersion).sorted(new VersionOrder().reversed());
+    return policy.releases(product.id(), shown.toList());
   }
 
   /** The groups of each day. */
@@ -129,41 +133,35 @@ final class VersionCounts {
     return days.getOrDefault(day, List.of());
   }
 
-  /** The nodes with any of these versions; too exact to be shown. */
-  long nodes(LocalDate day, List<Release> releases) {
-    var ofDay = counts.getOrDefault(day, Map.of());
-    return releases.stream().mapToLong(each -> ofDay.getOrDefault(each.version(), 0L)).sum();
+  /** The name for what a message says. */
+  String nameOf(@Nullable Object version) {
+    return version == null
+        ? Division.ABSENT
+        : policy.shownVersion(product.id(), String.valueOf(version));
   }
 
-  /**
-   * The installations of the last day by version. A cluster with two versions counts as a part of
-   * each.
-   *
-   * @param part of an installation that a node is, as SQL
-   */
-  Map<String, Double> installations(Connection connection, String part, LocalDate day)
-      throws SQLException {
-    var installations = new HashMap<String, Double>();
-    var sql = "SELECT version, sum(%s) FROM everybody GROUP BY 1".formatted(part);
-    for (var row : Rows.of(connection, sql)) {
-      var name = row.get(0) == null ? Division.ABSENT : nameOf(String.valueOf(row.get(0)));
-      var shown = Cell.shown(on(day), name) == null ? Grouping.OTHER : name;
-      installations.merge(shown, Rows.real(row.get(1)), Double::sum);
+  /** Whether a node runs a release in its first days, as SQL. */
+  String isNewOn(LocalDate day) {
+    return releases().stream()
+        .filter(release -> texts.containsKey(release.version()))
+        .filter(release -> cameAfter(release, day.minusDays(NEW)))
+        .map(release -> " OR " + condition(release.version()))
+        .collect(Collectors.joining("", "false", ""));
+  }
+
+  /** Without a date, it came when it was first seen, unless it was there from the beginning. */
+  private boolean cameAfter(Release release, LocalDate day) {
+    if (release.date() != null) {
+      return release.date().isAfter(day);
     }
-    return installations;
+    var until = day.isBefore(counts.firstKey()) ? counts.firstKey() : day;
+    return counts.headMap(until, true).values().stream()
+        .noneMatch(seen -> seen.containsKey(release.version()));
   }
 
-  private String nameOf(String text) {
-    return texts.entrySet().stream()
-        .filter(name -> name.getValue().contains(text))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse(Grouping.OTHER);
-  }
-
-  /** The nodes of a day by version, as the charts show them. */
-  Division division(LocalDate day) {
-    var groups = on(day).stream().map(cell -> new Group(cell, condition(cell.label()))).toList();
+  /** Divides nodes into these groups of versions. */
+  Division division(List<Cell> cells) {
+    var groups = cells.stream().map(cell -> new Group(cell, condition(cell.label()))).toList();
     return new Division("version", "Version", "", groups);
   }
 

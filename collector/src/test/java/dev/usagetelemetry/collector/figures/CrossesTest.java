@@ -62,7 +62,7 @@ class CrossesTest {
       statement.execute(
           "CREATE VIEW day AS SELECT i < 55 AS flag, CASE WHEN i < 50 THEN 2 ELSE 1 END AS version FROM range(100) t(i)");
       var divisions = List.of(VERSION, FLAG);
-      var policy = new PublicationPolicy(least, null, List.of(field));
+      var policy = new PublicationPolicy(least, null, List.of(field), false);
       return new Crosses(policy, divisions, Overlaps.of(connection, "day", divisions, "1"))
           .charts();
     }

@@ -1,61 +1,74 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests who counts as in use on the second of two days. */
 class NodesInUseTest {
 
   private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
-  private static final DaySpan DAYS = DaySpan.until(DAY, 2);
 
-  /** Two were up for a day, two have restarted, one is a test, and one a test of a new release. */
+  /** Version 1.0 has two tests, 1.1 has one, and 1.2 was never seen before. */
   private static final String MESSAGES =
       """
       CREATE TABLE days AS SELECT DATE '2026-11-27' AS day, * FROM (VALUES
-          ('long', 90000, '1.0'), ('longer', 900000, '1.0'), ('restarted', 3600, '1.0'),
-          ('updated', 3600, '1.1'), ('test', 3600, '1.0'), ('early test', 3600, 'v1.1'))
+          ('long', 90000, '1.0'), ('restarted', 3600, '1.0'), ('test', 3600, '1.0'),
+          ('trial', 3600, 'v1.0'), ('longer', 900000, '1.1'), ('updated', 3600, '1.1'),
+          ('rare test', 3600, '1.1'), ('early', 3600, 'v1.2'), ('keen', 3600, '1.2'))
         t(node, uptime, version)
       UNION ALL SELECT DATE '2026-11-26', * FROM (VALUES
-          ('restarted', 90000, '1.0'), ('updated', 90000, '1.0'), ('gone', 3600, '1.0'))
+          ('restarted', 90000, '1.0'), ('updated', 90000, '1.0'), ('gone', 3600, '1.1'));
+      CREATE VIEW everybody AS FROM days WHERE day = DATE '2026-11-27'
       """;
 
   @TempDir Path folder;
 
-  @Test
-  void a_node_that_was_seen_once_for_some_hours_is_a_test() throws Exception {
-    assertThat(inUse(DAYS, 1, List.of())).containsExactly("long", "longer", "restarted", "updated");
-  }
-
-  @Test
-  void everybody_counts_who_runs_a_new_release() throws Exception {
-    assertThat(inUse(DAYS, 1, List.of(new Release("1.1", DAY, null)))).contains("early test");
-  }
-
-  @Test
-  void everybody_counts_if_there_is_no_other_day_or_the_tests_are_too_few_to_be_apart()
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "those seen once for some hours, 2, 1, false, , rare test+test+trial, 1.0=2 1.1=2 1.2=2",
+    "not too few of one version, 2, 2, false, , test+trial, 1.0=2 1.1=3 1.2=2",
+    "not of a new release, 2, 1, false, 1.0 2026-11-21, early+keen+rare test, 1.0=4 other=2",
+    "all after a week, 2, 2, false, 1.0 2026-11-20, early+keen+rare test+test+trial, 1.0=2 other=2",
+    "none without another day, 1, 1, false, , '', 1.0=4 1.1=3 1.2=2",
+    "none if the vendor wants them, 2, 1, true, , '', 1.0=4 1.1=3 1.2=2"
+  })
+  void shares_leave_out_tests(
+      String which,
+      int days,
+      int least,
+      boolean withTests,
+      String release,
+      String tests,
+      String shares)
       throws Exception {
-    assertThat(inUse(DaySpan.day(DAY), 1, List.of())).hasSize(6);
-    assertThat(inUse(DAYS, 3, List.of())).hasSize(6);
-  }
-
-  private List<String> inUse(DaySpan data, int least, List<Release> releases) throws SQLException {
+    var products = Products.with(List.of());
+    var list =
+        release == null ? null : Files.writeString(folder.resolve("list"), "kafka " + release);
+    var policy = PublicationPolicy.of(least, list, products, List.of(), withTests);
     try (var connection = DuckDb.inMemory(folder);
         var statement = connection.createStatement()) {
       statement.execute(MESSAGES);
-      statement.execute(
-          "CREATE VIEW everybody AS SELECT * FROM days WHERE day = DATE '2026-11-27'");
-      var tests = new NodesInUse(connection, "everybody", least).select("day", data, DAY, releases);
-      var nodes = Rows.of(connection, "SELECT node FROM day ORDER BY 1");
-      assertThat(nodes.size() + tests).isEqualTo(6);
-      return nodes.stream().map(row -> String.valueOf(row.get(0))).toList();
+      var versions = new VersionCounts(connection, products.named("kafka"), policy);
+      var inUse = new NodesInUse(connection, versions, policy, DaySpan.until(DAY, days));
+      var count = inUse.select("day", "everybody", DAY);
+      var left = Rows.of(connection, "FROM everybody EXCEPT FROM day ORDER BY node");
+      assertThat(left).hasSize((int) count);
+      assertThat(left.stream().map(row -> (String) row.get(1)).collect(joining("+")))
+          .as(which)
+          .isEqualTo(tests);
+      assertThat(VersionsInUse.of(connection, versions, DAY, "1").groups())
+          .map(group -> group.label() + "=" + group.nodes())
+          .containsExactlyInAnyOrder(shares.split(" "));
     }
   }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class VersionChartsTest {
             kafka 4.1.1 2026-02-01 2027-02-01
             kafka 3.9.1 2025-11-27 2026-11-27
             """);
-    var policy = PublicationPolicy.of(1, file, products, List.of());
+    var policy = PublicationPolicy.of(1, file, products, List.of(), false);
     try (var connection = DuckDb.inMemory(folder);
         var statement = connection.createStatement()) {
       statement.execute(
@@ -47,8 +46,9 @@ class VersionChartsTest {
             unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '5', '5'])
           """);
       var versions = new VersionCounts(connection, kafka, policy);
-      var releases = policy.releases("kafka", versions.newestFirst());
-      charts = new VersionCharts(versions, releases, DAY, policy);
+      statement.execute("CREATE VIEW day AS FROM days WHERE day = DATE '2026-11-27'");
+      charts =
+          new VersionCharts(versions, VersionsInUse.of(connection, versions, DAY, "1"), policy);
     }
   }
 
@@ -66,7 +66,7 @@ class VersionChartsTest {
 
   @Test
   void a_version_has_one_name_and_the_newest_comes_first() {
-    var now = charts.charts(Map.of("4.4.0", 2.0)).get(0);
+    var now = charts.charts().get(0);
     assertThat(now.rows())
         .extracting(row -> row.get(0), row -> row.get(1))
         .containsExactly(
@@ -79,7 +79,7 @@ class VersionChartsTest {
 
   @Test
   void a_release_spreads_from_its_first_day() {
-    var spread = charts.charts(Map.of()).get(1);
+    var spread = charts.charts().get(1);
     assertThat(spread.columns()).startsWith("days since release", "4.4.0", "4.3.1");
     assertThat(spread.rows().get(0)).startsWith(0, 10.0);
     assertThat(spread.rows().get(1)).startsWith(1, 20.0);

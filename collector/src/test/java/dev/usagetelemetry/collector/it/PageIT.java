@@ -152,10 +152,7 @@ class PageIT {
           assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(LEAST);
         }
         if (chart.path("kind").stringValue().equals("BARS")) {
-          var isOfEverybody = chart.path("id").stringValue().equals("version");
-          assertThat(sum)
-              .as("all nodes are in %s", chart.path("id"))
-              .isEqualTo(isOfEverybody ? nodes : nodes - tests);
+          assertThat(sum).as("all nodes are in %s", chart.path("id")).isEqualTo(nodes - tests);
         }
       }
     }

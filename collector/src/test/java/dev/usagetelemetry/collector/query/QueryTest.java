@@ -136,7 +136,7 @@ class QueryTest {
   }
 
   private static ResultTable ask(String sql, int minGroup) throws Exception {
-    var policy = new PublicationPolicy(minGroup, null, List.of("configuration.insecure"));
+    var policy = new PublicationPolicy(minGroup, null, List.of("configuration.insecure"), false);
     var maker = new FiguresMaker(data, products, policy);
     var query = new Query(data.scratch(), products, maker, TODAY, minGroup == 1);
     return new Archive(data, products).read(TODAY, null, files -> query.answer(sql, files));
