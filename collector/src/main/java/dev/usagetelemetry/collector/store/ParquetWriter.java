@@ -32,13 +32,16 @@ final class ParquetWriter {
           FROM messages WHERE product = %s GROUP BY node
         ),
         rows AS (SELECT DATE %s AS day, node, %s FROM newest)
-        SELECT * FROM rows %s ORDER BY node
+        FROM (SELECT * FROM rows %s) ORDER BY %s
       ) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE 122880,
         KV_METADATA {format: '1'})
       """;
 
   private static final String OLDER =
       "UNION ALL BY NAME SELECT * FROM read_parquet(%s) WHERE node NOT IN (SELECT node FROM rows)";
+
+  /** The members of a cluster list the same ids, which take far less space side by side. */
+  private static final String BY_CLUSTER = "list_min(map_keys(gossip)), node";
 
   private final DataFolder data;
   private final Products products;
@@ -115,6 +118,7 @@ final class ParquetWriter {
                 DuckDb.quoteLiteral(day),
                 Columns.select(product),
                 older,
+                product.field("gossip").isPresent() ? BY_CLUSTER : "node",
                 DuckDb.quoteLiteral(incomplete)));
       }
       try (var written = FileChannel.open(incomplete, StandardOpenOption.WRITE)) {

@@ -8,45 +8,53 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Measures the disk space of a fleet, and the time and memory for its page, at three sizes. It
+ * Measures the disk space of a fleet, and the time and memory for its page, at several sizes. It
  * takes some minutes, so it runs only by name; {@link LoadIT} measures the intake.
  */
 class ScaleBenchmark {
 
+  private static final String TEN_CROSSES =
+      "--cross=uptime,gossip,configuration.insecure,configuration.clusterSize,connections.count,"
+          + "environment.coreCount,environment.totalMemory,environment.isContainer,"
+          + "environment.javaVersion,persistentSubscriptions.count";
+
   @TempDir Path temporary;
 
   @ParameterizedTest
-  @CsvSource({"100000, 3, 30", "1000000, 3, 30", "1000000, 30, 300"})
-  void a_message_takes_80_bytes_and_a_page_1_GB_and_no_more_time_than_its_size_explains(
-      int nodes, int days, int mostSeconds) throws Exception {
+  @ValueSource(ints = {100_000, 1_000_000})
+  void a_node_takes_80_bytes_a_day_and_a_page_1_GB_and_no_more_time_than_its_size_explains(
+      int nodes) throws Exception {
     var data = temporary.resolve("data");
     RunningCollector.command("fleet", "--nodes", String.valueOf(nodes), "--to", data.toString());
-    var bytes = size(data);
-    System.out.printf("storage: %,d messages take %.1f MB%n", nodes, bytes / 1e6);
+    System.out.printf("a day of %,d nodes takes %.1f MB%n", nodes, size(data) / 1e6);
+    assertThat(size(data)).isLessThanOrEqualTo(80L * nodes);
 
-    repeatTheDay(data, days);
+    repeatTheDay(data, 3);
+    var seconds = publish("3 days", data);
+    assertThat(seconds).isLessThanOrEqualTo(30);
+    assertThat(publish("3 days with ten crosses", data, TEN_CROSSES)).isLessThan(2 * seconds);
+    repeatTheDay(data, 30);
+    assertThat(publish("30 days", data)).isLessThan(10 * seconds);
+  }
+
+  /** Makes the page, and returns the seconds that it took. */
+  private double publish(String what, Path data, String... options) throws Exception {
     var log = temporary.resolve("publish.log");
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var command = new ArrayList<>(List.of(java, "-Xmx256m", "-jar", RunningCollector.JAR));
+    command.addAll(List.of("publish", "--data=" + data, "--to=" + temporary.resolve("page")));
+    command.addAll(List.of(options));
     var begin = System.nanoTime();
     var process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-jar",
-                RunningCollector.JAR,
-                "publish",
-                "--data",
-                data.toString(),
-                "--to",
-                temporary.resolve("page").toString())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     var memory = 0L;
     var processor = Duration.ZERO;
     while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
@@ -56,21 +64,20 @@ class ScaleBenchmark {
     var seconds = (System.nanoTime() - begin) / 1e9;
     assertThat(process.waitFor()).as(Files.readString(log)).isZero();
     System.out.printf(
-        "page: %,d messages in %.1f s, %.1f s of processor time, %,d MB%n",
-        (long) nodes * days, seconds, processor.toMillis() / 1000.0, memory / 1000);
+        "the page of %s: %.1f s, %.1f s of processor time, %,d MB%n",
+        what, seconds, processor.toMillis() / 1000.0, memory / 1000);
 
-    assertThat(bytes).isLessThanOrEqualTo(80L * nodes);
     assertThat(memory).isLessThanOrEqualTo(1_000_000);
-    assertThat(seconds).isLessThanOrEqualTo(mostSeconds);
+    return seconds;
   }
 
-  /** Adds days before the only one, with the same messages. */
+  /** Adds days before the last one, with the same messages. */
   private static void repeatTheDay(Path data, int days) throws Exception {
     try (var connection = DuckDb.inMemory(data.resolve(".scratch"));
         var statement = connection.createStatement();
         var files = Files.newDirectoryStream(data, "[a-z]*")) {
       for (var product : files) {
-        var packed = only(product);
+        var packed = last(product);
         var day = LocalDate.parse(packed.getFileName().toString().replace(".parquet", ""));
         for (var before = 1; before < days; before++) {
           var date = day.minusDays(before);
@@ -85,9 +92,9 @@ class ScaleBenchmark {
     }
   }
 
-  private static Path only(Path folder) throws IOException {
+  private static Path last(Path folder) throws IOException {
     try (var files = Files.list(folder)) {
-      return files.findFirst().orElseThrow();
+      return files.max(Path::compareTo).orElseThrow();
     }
   }
 
