@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.file.OpenFiles;
+import dev.usagetelemetry.file.UnusableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,6 +56,14 @@ public final class Ledger {
    *     then the file has no part of the entry
    */
   public void append(Entry entry) throws IOException {
+    try {
+      appendNow(entry);
+    } catch (UnusableFile perhapsMovedWhileItWasRead) {
+      appendNow(entry);
+    }
+  }
+
+  private void appendNow(Entry entry) throws IOException {
     if (OpenFiles.isStandardStream(files.file().toFile())) {
       throw new NotALedger();
     }

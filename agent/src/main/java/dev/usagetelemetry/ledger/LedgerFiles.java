@@ -149,8 +149,8 @@ public record LedgerFiles(Path file, long full) {
     return lines;
   }
 
-  boolean isFull() throws IOException {
-    return isThere(file) && Files.size(file) >= full;
+  boolean isFull() {
+    return file.toFile().length() >= full;
   }
 
   /**
