@@ -42,10 +42,15 @@ public final class CollectorJar implements AutoCloseable {
   /** Starts a collector that stores nothing, and puts messages into a topic. */
   public static CollectorJar startIntake(Path directory, String topic, String... options)
       throws IOException {
+    return startIntake(directory, 0, topic, options);
+  }
+
+  static CollectorJar startIntake(Path directory, int port, String topic, String... options)
+      throws IOException {
     return started(
         LISTENING,
         directory,
-        words(options, "intake", "--port=0", "--per-address=0", "--to", topic));
+        words(options, "intake", "--port=" + port, "--per-address=0", "--to", topic));
   }
 
   /** Starts a collector that stores the messages of a topic. */
@@ -114,8 +119,12 @@ public final class CollectorJar implements AutoCloseable {
 
   /** Posts a message; returns the status of the answer, or 0 if no answer came. */
   public int post(String product, String message) {
+    return post(URI.create(url() + product), message);
+  }
+
+  static int post(URI to, String message) {
     try {
-      var connection = (HttpURLConnection) URI.create(url() + product).toURL().openConnection();
+      var connection = (HttpURLConnection) to.toURL().openConnection();
       connection.setReadTimeout(20_000);
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/json; charset=utf-8");
@@ -134,6 +143,12 @@ public final class CollectorJar implements AutoCloseable {
   /** Sends SIGKILL. */
   public void kill() {
     process.kill();
+  }
+
+  /** Sends SIGTERM, and returns the exit status. */
+  int stop() {
+    process.terminate();
+    return process.awaitExit(Duration.ZERO);
   }
 
   /** Stops it, and writes the page as a file. */

@@ -40,7 +40,10 @@ class RealPeersIT {
     certificate("ours", "DNS:telemetry_svc.example");
     var hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 telemetry_svc.example\n");
     try (var nginx =
-            nginx(virtualHost("other", "_"), virtualHost("ours", "telemetry_svc.example"));
+            Nginx.start(
+                directory,
+                virtualHost("other", "_"),
+                virtualHost("ours", "telemetry_svc.example"));
         var server =
             send(
                 "https://telemetry_svc.example:" + port + "/t",
@@ -69,7 +72,7 @@ class RealPeersIT {
             BasicAuth bob p4ss
             """
                 .formatted(proxyPort, directory.resolve("tinyproxy.log"), port));
-    try (var nginx = nginx(virtualHost("ours", "_"));
+    try (var nginx = Nginx.start(directory, virtualHost("ours", "_"));
         var tinyproxy = run("/usr/bin/tinyproxy", "-d", "-c", configuration.toString());
         var server =
             send(
@@ -130,31 +133,6 @@ class RealPeersIT {
 
   private JavaProcess run(String program, String... arguments) throws IOException {
     return new JavaCommand(directory).program(Path.of(program), arguments).start();
-  }
-
-  private JavaProcess nginx(String... hosts) throws IOException {
-    var configuration =
-        Files.writeString(
-            directory.resolve("nginx.conf"),
-            """
-            user root;
-            daemon off;
-            pid %1$s/nginx.pid;
-            error_log %1$s/error.log;
-            events {}
-            http {
-              log_format names '$ssl_server_name $status';
-              access_log %1$s/access.log names;
-              client_body_temp_path %1$s/body;
-              proxy_temp_path %1$s/proxy;
-              fastcgi_temp_path %1$s/fastcgi;
-              uwsgi_temp_path %1$s/uwsgi;
-              scgi_temp_path %1$s/scgi;
-              %2$s
-            }
-            """
-                .formatted(directory, String.join("\n", hosts)));
-    return run("/usr/sbin/nginx", "-c", configuration.toString());
   }
 
   private String virtualHost(String certificate, String name) {
