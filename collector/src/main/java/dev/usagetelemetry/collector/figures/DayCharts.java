@@ -19,9 +19,16 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The charts of one day, which divide its nodes by each field. */
 final class DayCharts {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DayCharts.class);
+
+  /** Each chart is compared with each other one, so the cost grows with the square of this. */
+  private static final int MOST_FIELDS = 300;
 
   private static final Set<String> SURROUNDINGS =
       Set.of("environment.isContainer", "environment.isKubernetes");
@@ -115,12 +122,26 @@ final class DayCharts {
     if (present.containsAll(SURROUNDINGS)) {
       all.add(divisions.surroundings());
     }
-    for (var field : product.fields()) {
+    for (var field : fields()) {
       if (present.contains(field.column())) {
         division(field).filter(Division::isInformative).ifPresent(all::add);
       }
     }
     return all;
+  }
+
+  /** The first fields of the schema, and those that the vendor has named. */
+  private List<SchemaField> fields() {
+    var all = product.fields();
+    if (all.size() > MOST_FIELDS) {
+      LOG.warn(
+          "{} has {} fields. The page shows the first {}, and those that --cross names.",
+          product.id(),
+          all.size(),
+          MOST_FIELDS);
+    }
+    var named = all.stream().skip(MOST_FIELDS).filter(field -> policy.isCrossed(field.column()));
+    return Stream.concat(all.stream().limit(MOST_FIELDS), named).toList();
   }
 
   private List<@Nullable Long> installations(Overlaps overlaps, int at, Division division) {

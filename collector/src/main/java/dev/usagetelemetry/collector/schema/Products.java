@@ -47,7 +47,8 @@ public final class Products {
     try {
       return SchemaReader.read(schema.id(), TextFile.read(schema.file()));
     } catch (RuntimeException unusable) {
-      throw new IllegalArgumentException(schema.file() + " is not a message schema", unusable);
+      throw new IllegalArgumentException(
+          schema.file() + " is not a message schema: " + unusable.getMessage(), unusable);
     }
   }
 

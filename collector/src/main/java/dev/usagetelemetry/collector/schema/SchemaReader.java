@@ -29,7 +29,7 @@ final class SchemaReader {
   static Product read(String id, String text) {
     var document = JsonMapper.shared().readTree(text);
     if (!document.path("properties").isObject()) {
-      throw new IllegalArgumentException("is not a JSON Schema with properties");
+      throw new IllegalArgumentException("it has no \"properties\"");
     }
     var fields = new ArrayList<SchemaField>();
     collect(document, List.of(), fields);

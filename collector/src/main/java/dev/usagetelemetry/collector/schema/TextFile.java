@@ -20,14 +20,27 @@ public final class TextFile {
 
   private static final Charset WESTERN = Charset.forName("windows-1252");
   private static final char MARK = '\ufeff';
+  private static final int MOST_MIB = 16;
 
   private TextFile() {}
 
   /** The text, without a byte order mark. */
   public static String read(Path file) throws IOException {
-    var bytes = Files.readAllBytes(file);
-    var text = decode(bytes);
+    var text = decode(bytes(file));
     return text.isEmpty() || text.charAt(0) != MARK ? text : text.substring(1);
+  }
+
+  private static byte[] bytes(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IOException(file + " is a folder");
+    }
+    try (var in = Files.newInputStream(file)) {
+      var bytes = in.readNBytes(MOST_MIB << 20);
+      if (in.read() >= 0) {
+        throw new IOException("%s is larger than %d MiB".formatted(file, MOST_MIB));
+      }
+      return bytes;
+    }
   }
 
   private static String decode(byte[] bytes) {

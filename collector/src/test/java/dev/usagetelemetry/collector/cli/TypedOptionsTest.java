@@ -86,7 +86,10 @@ class TypedOptionsTest {
     assertThat(refusal(1, "run", "--data", data, "--schema", schema))
         .contains("does not name its product", "my-server=");
     assertThat(refusal(1, "run", "--data", data, "--schema", "hsqldb=" + schema))
-        .contains("is not a message schema");
+        .contains("is not a message schema: it has no \"properties\"");
+    Files.write(Path.of(schema), new byte[(16 << 20) + 1]);
+    assertThat(refusal(1, "run", "--data", data, "--schema", "hsqldb=" + schema))
+        .contains("schema.json is larger than 16 MiB");
     assertThat(refusal(1, "run", "--data", data, "--schema", folder + "/none.json"))
         .contains("none.json does not exist");
   }

@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,17 +63,29 @@ class ExtremeValuesTest {
         {"type": "object", "properties": {%s: {"type": "string"},
           "configuration": {"type": "object", "properties": {"active": {"type": "boolean"}}}}}
         """;
-    var file = Files.writeString(folder.resolve("quiet.json"), schema.formatted(field));
-    var products = Products.with(List.of(file));
-    var data = DataFolder.in(folder.resolve("data"));
-    var message = "{\"configuration\": {\"active\": true}}";
-    try (var store = DayFiles.withoutExpiry(data, products)) {
-      store.store(DAY, List.of(new StoredMessage("quiet", UUID.randomUUID(), message)));
-    }
+    assertThat(charts(schema.formatted(field), "{\"configuration\": {\"active\": true}}"))
+        .contains("configuration.active");
+  }
 
-    assertThat(shown(data, products))
-        .singleElement()
-        .satisfies(told -> assertThat(told.charts()).extracting(Chart::id).isNotEmpty());
+  @Test
+  @Tag("full")
+  void showsTheFirstFieldsOfAVeryWideSchema() throws Exception {
+    var schema = JsonMapper.shared().createObjectNode();
+    var message = schema.deepCopy();
+    for (var field = 1; field <= 400; field++) {
+      schema.withObjectProperty("properties").putObject("f" + field).put("type", "boolean");
+      message.put("f" + field, true);
+    }
+    assertThat(charts(schema.toString(), message.toString())).contains("f1").endsWith("f300");
+  }
+
+  private List<String> charts(String schema, String message) throws Exception {
+    var products = Products.with(List.of(Files.writeString(folder.resolve("own.json"), schema)));
+    var data = DataFolder.in(folder.resolve("data"));
+    try (var store = DayFiles.withoutExpiry(data, products)) {
+      store.store(DAY, List.of(new StoredMessage("own", UUID.randomUUID(), message)));
+    }
+    return shown(data, products).get(0).charts().stream().map(Chart::id).toList();
   }
 
   private static List<ProductFigures> shown(DataFolder data, Products products) throws Exception {
