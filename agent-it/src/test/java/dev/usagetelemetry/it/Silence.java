@@ -15,6 +15,10 @@ public record Silence(Path directory) {
 
   private static final Duration TOOL = Duration.ofSeconds(60);
 
+  /** A program with a hole in its class path fails alike with any agent, and proves nothing. */
+  private static final String NOT_LOADED =
+      "NoClassDefFoundError|UnsupportedClassVersionError|Could not find or load main class";
+
   /** Adds a program to a command. */
   public interface Program {
     JavaCommand addTo(JavaCommand command) throws IOException;
@@ -36,13 +40,19 @@ public record Silence(Path directory) {
     }
   }
 
+  /** For a tool that asks a server. It must get {@code answer}: two failures are the same, too. */
+  public void assertSameAnswer(String line, String answer, Tools tools) throws IOException {
+    assertThat(compare(line, command -> tools.addTo(command, line), true)).contains(answer);
+  }
+
   /** Ignores standard error, for a program that starts a server: the disclosure is there. */
   public void assertSameResultExceptStandardError(String what, Program program) throws IOException {
     compare(what, program, false);
   }
 
-  private void compare(String what, Program program, boolean withErrors) throws IOException {
+  private String compare(String what, Program program, boolean withErrors) throws IOException {
     var without = program.addTo(new JavaCommand(directory)).run(TOOL);
+    assertThat(without.out() + without.err()).as(what).doesNotContainPattern(NOT_LOADED);
     var with = program.addTo(new JavaCommand(directory)).agent("").run(TOOL);
     assertThat(with.exit()).as(what).isEqualTo(without.exit());
     assertThat(normalize(with.out())).as(what).isEqualTo(normalize(without.out()));
@@ -51,6 +61,7 @@ public record Silence(Path directory) {
           .as(what)
           .isEqualTo(normalize(without.errOfTheProgram()));
     }
+    return with.out() + with.errOfTheProgram();
   }
 
   /** Replaces texts that differ between any two runs: times, process ids, addresses of objects. */

@@ -51,6 +51,8 @@ final class Flink extends LoggedServer {
 
   @Override
   public JavaCommand tool(JavaCommand command, String line) throws IOException {
+    // Without this file, the command line ends before it reads its arguments.
+    Files.writeString(directory().resolve("config.yaml"), "parallelism.default: 1\n");
     return super.tool(command.variable("FLINK_CONF_DIR", directory().toString()), line);
   }
 

@@ -1,9 +1,11 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.Artifacts;
 import dev.usagetelemetry.it.ClientProgram;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Ports;
 import dev.usagetelemetry.it.Run;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +48,10 @@ final class Hazelcast extends LoggedServer {
     return command
         .option("-Dhazelcast.logging.type=none")
         .mainLine(
-            classPath(),
+            classPath()
+                + File.pathSeparator
+                + Artifacts.classPath(
+                    "hazelcast-cli", "info.picocli:picocli:4.7.6", "org.jline:jline-reader:3.26.2"),
             "com.hazelcast.client.console.HazelcastCommandLine -t %s@127.0.0.1:%d %s"
                 .formatted(CLUSTER, port, words));
   }

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.Silence;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Hazelcast members, alone and in a cluster of three, and the command line of its clients. */
@@ -39,7 +38,8 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
           "{projections: {totalCount: 0}, structures: {mapCount: 1}, listeners: {count: 0}}");
     }
     node.awaitNext("{clients: {count: 0}}");
-    Silence.in(directory).assertSameResults(List.of("cluster", "list-jobs"), node.server()::tool);
+    Silence.in(directory).assertSameAnswer("cluster", "State: ACTIVE", node.server()::tool);
+    Silence.in(directory).assertSameAnswer("list-jobs", "STATUS", node.server()::tool);
   }
 
   @Test

@@ -91,6 +91,7 @@ final class Infinispan extends LoggedServer {
         Artifacts.classPath(
             "infinispan-cli-" + version(),
             "org.infinispan:infinispan-cli-client:" + version(),
+            "org.infinispan:infinispan-core:" + version(),
             "org.openjdk.jmh:jmh-core:1.37"),
         "org.infinispan.cli.commands.CLI -c http://127.0.0.1:" + endpoint + " " + words);
   }

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it.server;
 import dev.usagetelemetry.it.Run;
 import dev.usagetelemetry.it.Silence;
 import java.nio.file.Files;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Infinispan servers alone, as two nodes, and from their own loader; also their tools. */
@@ -40,8 +39,8 @@ class InfinispanIT extends ServerTrial<Infinispan> {
       node.awaitNext("{caches: {count: 2, persistentCount: 0}, listeners: {count: 0}}");
     }
     node.awaitNext("{connections: {count: 0}}");
-    var script = Files.writeString(directory.resolve("script"), "stats\nls caches\n");
-    Silence.in(directory).assertSameResults(List.of("CLI -f " + script), node.server()::tool);
+    var script = Files.writeString(directory.resolve("script"), "describe caches/PLANTED-d\n");
+    Silence.in(directory).assertSameAnswer("CLI -f " + script, "NON_XA", node.server()::tool);
   }
 
   @Test

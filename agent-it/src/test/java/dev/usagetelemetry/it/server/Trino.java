@@ -63,6 +63,13 @@ final class Trino extends LoggedServer {
         .main(classPath() + ":" + main(), "TrinoMain", version());
   }
 
+  @Override
+  public JavaCommand tool(JavaCommand command, String line) throws IOException {
+    // The client has a version of its own here: it talks to no server.
+    var client = Artifacts.classPath("trino-cli", "io.trino:trino-cli:476:executable");
+    return command.on(run().jdk()).mainLine(client, "io.trino.cli.Trino " + line);
+  }
+
   private Path main() throws IOException {
     return ClientSources.compile(
         run().jdk(), classPath(), "trino/TrinoMain.java", directory().resolve("main"));
