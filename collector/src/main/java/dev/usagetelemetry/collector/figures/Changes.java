@@ -39,6 +39,9 @@ final class Changes {
 
   /** The sentences, about the largest change first; one at most for each division. */
   List<String> words(List<Division> divisions) {
+    if (Math.min(before.all(Measure.NODES), now.all(Measure.NODES)) < policy.minGroup()) {
+      return List.of();
+    }
     return divisions.stream()
         .flatMap(
             division ->

@@ -30,6 +30,10 @@ final class DayCharts {
   /** Each chart is compared with each other one, so the cost grows with the square of this. */
   private static final int MOST_FIELDS = 300;
 
+  /** All products have these, at the end of their schemas, and crosses need them. */
+  private static final Set<String> COMMON =
+      Set.of("version", "uptime", "environment", "gossip", "components");
+
   private static final Set<String> SURROUNDINGS =
       Set.of("environment.isContainer", "environment.isKubernetes");
 
@@ -98,12 +102,8 @@ final class DayCharts {
     return Stream.concat(Stream.of(versions), shown.stream()).toList();
   }
 
-  /**
-   * What has changed since another day, in words.
-   *
-   * @param before has the nodes of that day
-   */
-  List<String> changesSince(String before, String part) throws SQLException {
+  /** What has changed from the nodes of one view to those of another, in words. */
+  List<String> changes(String before, String after, String part) throws SQLException {
     // A field that is new in the schema has not changed.
     var columns = DuckDb.columns(connection, before).keySet();
     var comparable =
@@ -112,7 +112,8 @@ final class DayCharts {
             .filter(each -> columns.containsAll(each.columns()))
             .toList();
     var then = Overlaps.ofSingles(connection, before, comparable, part);
-    return new Changes(policy, then, requireNonNull(now)).words(comparable);
+    var later = Overlaps.ofSingles(connection, after, comparable, part);
+    return new Changes(policy, then, later).words(comparable);
   }
 
   private List<Division> divisions() throws SQLException {
@@ -130,18 +131,22 @@ final class DayCharts {
     return all;
   }
 
-  /** The first fields of the schema, and those that the vendor has named. */
+  /** The first fields of the schema, the common ones, and those that the vendor has named. */
   private List<SchemaField> fields() {
     var all = product.fields();
     if (all.size() > MOST_FIELDS) {
       LOG.warn(
-          "{} has {} fields. The page shows the first {}, and those that --cross names.",
+          "{} has {} fields. The page shows the first {}, the common ones, and those that --cross names.",
           product.id(),
           all.size(),
           MOST_FIELDS);
     }
-    var named = all.stream().skip(MOST_FIELDS).filter(field -> policy.isCrossed(field.column()));
-    return Stream.concat(all.stream().limit(MOST_FIELDS), named).toList();
+    var others =
+        all.stream()
+            .skip(MOST_FIELDS)
+            .filter(
+                field -> COMMON.contains(field.path().get(0)) || policy.isCrossed(field.column()));
+    return Stream.concat(all.stream().limit(MOST_FIELDS), others).toList();
   }
 
   private List<@Nullable Long> installations(Overlaps overlaps, int at, Division division) {

@@ -72,6 +72,19 @@ final class NodesInUse {
     }
   }
 
+  /**
+   * Makes a view to compare with another day's. It makes no exception for a version: tests that
+   * count on one day only would look like a change. So its numbers must be published rounded.
+   */
+  void selectComparable(String view, String everybody, LocalDate day) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(SEEN_AGAIN.formatted(DuckDb.quoteLiteral(day), AROUND, everybody));
+      var inUse = IN_USE.formatted(policy.withTests(), everybody);
+      statement.execute(
+          "CREATE OR REPLACE VIEW %s AS FROM %s WHERE %s".formatted(view, everybody, inUse));
+    }
+  }
+
   /** The nodes of one group of versions. */
   private record Counted(long number, long inUse, long tests) {}
 

@@ -112,8 +112,9 @@ final class ProductMaker {
       return List.of();
     }
     view("everybody_before", of(before));
-    var unused = inUse.select("before", "everybody_before", before);
-    return ofDay.changesSince("before", part);
+    inUse.selectComparable("earlier", "everybody_before", before);
+    inUse.selectComparable("later", "everybody", days.to());
+    return ofDay.changes("earlier", "later", part);
   }
 
   private List<Path> of(LocalDate day) {

@@ -69,14 +69,22 @@ class ExtremeValuesTest {
 
   @Test
   @Tag("full")
-  void showsTheFirstFieldsOfAVeryWideSchema() throws Exception {
+  void showsTheFirstAndTheCommonFieldsOfAVeryWideSchema() throws Exception {
     var schema = JsonMapper.shared().createObjectNode();
     var message = schema.deepCopy();
     for (var field = 1; field <= 400; field++) {
       schema.withObjectProperty("properties").putObject("f" + field).put("type", "boolean");
       message.put("f" + field, true);
     }
-    assertThat(charts(schema.toString(), message.toString())).contains("f1").endsWith("f300");
+    schema
+        .withObject("/properties/environment")
+        .put("type", "object")
+        .withObject("/properties/coreCount")
+        .put("type", "integer");
+    message.putObject("environment").put("coreCount", 2);
+    assertThat(charts(schema.toString(), message.toString()))
+        .contains("f1")
+        .endsWith("f300", "environment.coreCount");
   }
 
   private List<String> charts(String schema, String message) throws Exception {

@@ -69,6 +69,10 @@ class NodesInUseTest {
       assertThat(VersionsInUse.of(connection, versions, DAY, "1").groups())
           .map(group -> group.label() + "=" + group.nodes())
           .containsExactlyInAnyOrder(shares.split(" "));
+      inUse.selectComparable("compared", "everybody", DAY);
+      assertThat(Rows.of(connection, "FROM compared"))
+          .as("a comparison of days makes no exception")
+          .hasSize(withTests ? 9 : 4);
     }
   }
 }
