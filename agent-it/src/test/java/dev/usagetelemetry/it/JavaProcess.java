@@ -154,8 +154,10 @@ public final class JavaProcess implements AutoCloseable {
   }
 
   private static void destroyAll(Process process) {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    // The parent goes first, or it may replace a child, as nginx does.
+    var descendants = process.descendants().toList();
     process.destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
   }
 
   private static void forget(Thread reaper) {

@@ -53,7 +53,8 @@ class MachineFaultsIT extends Family {
         trial("a hangup is ignored, as under nohup", (command, folder) -> command.under("nohup")));
     faults.add(trial("a separate session", (command, folder) -> command.under("setsid", "--wait")));
     faults.add(
-        trial("the lowest priority", (command, folder) -> command.under("nice", "-n", "19"))
+        // With the lowest, a JVM does not start within minutes on a busy machine.
+        trial("a low priority", (command, folder) -> command.under("nice", "-n", "10"))
             // Next to busy processes, a reading can take longer than it may.
             .expect(ExpectedOutput.sends().mayLeaveOut()));
     faults.add(

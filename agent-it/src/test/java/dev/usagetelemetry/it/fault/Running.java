@@ -42,7 +42,7 @@ final class Running implements AutoCloseable {
   /** Waits until a server answers a visitor. A program that is not a server need not answer. */
   void awaitServing() {
     if (host.serves()) {
-      // A host with the lowest priority gets a hundredth of a busy processor, and needs minutes.
+      // A host with a low priority gets little of a busy processor, and may need minutes.
       Wait.until("the host serves", () -> !process.isAlive() || visitor.isServed());
       assertThat(process.isAlive()).as("the host runs: " + process.console()).isTrue();
     }
