@@ -30,7 +30,7 @@ final class DayCharts {
   /** Each chart is compared with each other one, so the cost grows with the square of this. */
   private static final int MOST_FIELDS = 300;
 
-  /** All products have these, at the end of their schemas, and crosses need them. */
+  /** Fields that products share. In a wide schema, they may come after the limit. */
   private static final Set<String> COMMON =
       Set.of("version", "uptime", "environment", "gossip", "components");
 
