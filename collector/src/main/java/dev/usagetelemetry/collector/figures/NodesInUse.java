@@ -5,7 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Separates the nodes in use from tests, which are seen on one day only and never up for a day.
@@ -26,7 +28,7 @@ final class NodesInUse {
       """;
 
   private static final String IN_USE =
-      "(coalesce(uptime >= 86400 OR (%s) IS TRUE, true) OR node IN (FROM seen_again_%s))";
+      "(coalesce(uptime >= 86400, true) OR node IN (FROM seen_again_%s))";
 
   private static final String COUNTS =
       "SELECT %1$s, count(*) FILTER (%2$s), count(*) FILTER (NOT %2$s) FROM %3$s GROUP BY 1";
@@ -35,6 +37,9 @@ final class NodesInUse {
   private final VersionCounts versions;
   private final PublicationPolicy policy;
   private final DaySpan data;
+
+  /** The views whose nodes were looked for on other days. That reads up to 60 files. */
+  private final Set<String> searched = new HashSet<>();
 
   NodesInUse(
       Connection connection, VersionCounts versions, PublicationPolicy policy, DaySpan data) {
@@ -58,8 +63,7 @@ final class NodesInUse {
       if (policy.withTests() || data.days() == 1) {
         return 0;
       }
-      statement.execute(SEEN_AGAIN.formatted(DuckDb.quoteLiteral(day), AROUND, everybody));
-      var inUse = IN_USE.formatted(versions.isNewOn(day), everybody);
+      var inUse = "(%s OR (%s) IS TRUE)".formatted(inUse(everybody, day), versions.isNewOn(day));
       var version = versions.division(versions.on(day)).groupNumber();
       var groups = count(COUNTS.formatted(version, inUse, everybody));
       var apart = groups.stream().filter(this::canBeApart).toList();
@@ -78,11 +82,20 @@ final class NodesInUse {
    */
   void selectComparable(String view, String everybody, LocalDate day) throws SQLException {
     try (var statement = connection.createStatement()) {
-      statement.execute(SEEN_AGAIN.formatted(DuckDb.quoteLiteral(day), AROUND, everybody));
-      var inUse = IN_USE.formatted(policy.withTests(), everybody);
+      var inUse = policy.withTests() ? "true" : inUse(everybody, day);
       statement.execute(
           "CREATE OR REPLACE VIEW %s AS FROM %s WHERE %s".formatted(view, everybody, inUse));
     }
+  }
+
+  /** Whether a node of a day's view is in use, as SQL. */
+  private String inUse(String everybody, LocalDate day) throws SQLException {
+    if (searched.add(everybody)) {
+      try (var statement = connection.createStatement()) {
+        statement.execute(SEEN_AGAIN.formatted(DuckDb.quoteLiteral(day), AROUND, everybody));
+      }
+    }
+    return IN_USE.formatted(everybody);
   }
 
   /** The nodes of one group of versions. */
