@@ -3,10 +3,12 @@ package dev.usagetelemetry.collector.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.schema.Products;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,13 @@ class TypedOptionsTest {
         .contains(option)
         .contains("'" + value + "' is not " + allowed);
     assertThat(data).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--with-tests, true", "--min-group=1, false"})
+  void tests_are_in_the_shares_only_on_request(String option, boolean counted) throws Exception {
+    var options = CommandLine.populateCommand(new FigureOptions(), option);
+    assertThat(options.policy(Products.with(List.of())).withTests()).isEqualTo(counted);
   }
 
   @Test

@@ -40,15 +40,22 @@ class ChangesTest {
 
   @Test
   void a_share_is_never_down_from_a_smaller_one() throws Exception {
-    assertThat(changes(200, 400, "CASE WHEN flag THEN 0.01 ELSE 1 END")).isEmpty();
+    assertThat(changes(200, 400, "CASE WHEN flag THEN 0.01 ELSE 1 END", 20)).isEmpty();
+  }
+
+  @Test
+  void nothing_is_said_about_fewer_nodes_than_the_smallest_group() throws Exception {
+    assertThat(changes(0, 1000, "1", 1000))
+        .containsExactly("Flag yes: 100% of the nodes, up from 0%");
+    assertThat(changes(0, 1000, "1", 1001)).isEmpty();
   }
 
   private List<String> changes(int before, int now) throws SQLException {
-    return changes(before, now, "1");
+    return changes(before, now, "1", 20);
   }
 
   /** Compares two days of a thousand nodes. Each was alone, and now is this part of a cluster. */
-  private List<String> changes(int before, int now, String part) throws SQLException {
+  private List<String> changes(int before, int now, String part, int least) throws SQLException {
     try (var connection = DuckDb.inMemory(folder);
         var statement = connection.createStatement()) {
       statement.execute(
@@ -56,7 +63,7 @@ class ChangesTest {
       statement.execute(
           "CREATE VIEW now AS SELECT i < %d AS flag FROM range(1000) t(i)".formatted(now));
       return new Changes(
-              new PublicationPolicy(20, null),
+              new PublicationPolicy(least, null),
               Overlaps.ofSingles(connection, "before", List.of(FLAG), "1"),
               Overlaps.ofSingles(connection, "now", List.of(FLAG), part))
           .words(List.of(FLAG));
