@@ -18,7 +18,7 @@ class SparkApplication {
             .set("spark.cores.max", "1");
     try (var spark = new JavaSparkContext(configuration)) {
       spark.parallelize(List.of(1, 2, 3)).count();
-      Thread.sleep(120_000);
+      Thread.sleep(600_000);
     }
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 
 /** Checks rules that hold for every server with the agent. */
@@ -73,9 +72,9 @@ public final class AgentPromises {
     Planted.assertNotIn(preview.err() + explained.out() + explained.err());
   }
 
-  /** SIGTERM ends it, as without an agent. */
+  /** SIGTERM ends it. The faults compare how fast, with a host without the agent. */
   public static void assertEndsCleanly(JavaProcess process) {
-    assertThat(process.terminate()).isLessThan(Duration.ofSeconds(30));
+    process.terminate();
     assertThat(OurLines.disclosures(process.console())).as("on the console").isEqualTo(1);
   }
 }

@@ -2,7 +2,6 @@ package dev.usagetelemetry.it;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,14 +13,12 @@ import java.util.stream.Stream;
  */
 public record AgentTool(Path directory, Path jar) {
 
-  private static final Duration AT_MOST = Duration.ofMinutes(4);
-
   public static AgentTool in(Path directory) {
     return new AgentTool(directory, Built.agent());
   }
 
   public JavaCommand.Result run(String... arguments) throws IOException {
-    return command(arguments).run(AT_MOST);
+    return command(arguments).run();
   }
 
   /**
@@ -35,7 +32,7 @@ public record AgentTool(Path directory, Path jar) {
     var words =
         Stream.of(line.strip().split("\\s+", -1))
             .map(word -> word.contains("%s") ? word.formatted(next.next()) : word);
-    return command(words.toArray(String[]::new)).succeed(AT_MOST).out();
+    return command(words.toArray(String[]::new)).succeed().out();
   }
 
   /** The command, to add to it before it runs. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,7 +91,7 @@ class AsynchronousStartIT {
       assertThat(message.at("/configuration/workerCount").asInt()).isEqualTo(8);
       assertThat(message.at("/configuration/slow").asBoolean(true)).isFalse();
       process.say("end");
-      assertThat(process.awaitExit(Duration.ofSeconds(30))).isZero();
+      assertThat(process.awaitExit()).isZero();
     }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Tag("any-jdk")
 class BrandIT {
-
-  private static final Duration SHORT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -62,7 +59,7 @@ class BrandIT {
     return new JavaCommand(directory)
         .option("-Xlog:class+load", "-javaagent:" + jar)
         .example("HelloWorld")
-        .run(SHORT)
+        .run()
         .out()
         .lines()
         .filter(line -> line.contains("dev.usagetelemetry."))
@@ -118,10 +115,10 @@ class BrandIT {
             .argument("--keystore", Certificate.createIn(directory).toString())
             .argument("--alias", "x", "--storepass-env", "STOREPASS")
             .variable("STOREPASS", Certificate.PASSWORD)
-            .succeed(SHORT);
+            .succeed();
     assertThat(signed.out()).endsWith("; signed with the key x\n");
     assertThat(verify(jar)).contains("jar verified.");
-    assertThat(new JavaCommand(directory).agent(jar, "").jar(jar, "version").run(SHORT).out())
+    assertThat(new JavaCommand(directory).agent(jar, "").jar(jar, "version").run().out())
         .startsWith("Usage Telemetry Agent ");
 
     var again = directory.resolve("again.jar");
@@ -132,7 +129,7 @@ class BrandIT {
   private String verify(Path signed) throws Exception {
     return new JavaCommand(directory)
         .program(Built.jdk().resolve("bin/jarsigner"), "-verify", signed.toString())
-        .run(SHORT)
+        .run()
         .out();
   }
 }

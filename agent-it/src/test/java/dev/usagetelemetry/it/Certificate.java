@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.time.Duration;
 import java.util.Base64;
 
 /** A certificate for servers with TLS. */
@@ -23,7 +22,7 @@ public final class Certificate {
         .argument("-alias", "x", "-dname", "CN=PLANTED-host", "-ext", "SAN=ip:127.0.0.1")
         .argument("-storetype", "PKCS12", "-keystore", file.toString())
         .argument("-storepass", PASSWORD)
-        .succeed(Duration.ofSeconds(30));
+        .succeed();
     return file;
   }
 

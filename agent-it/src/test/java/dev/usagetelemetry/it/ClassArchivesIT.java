@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -21,9 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassArchivesIT {
 
   private static final int WITH_CACHES = 25;
-
-  /** Writing an archive takes seconds, and more on a busy machine. */
-  private static final Duration TO_WRITE = Duration.ofMinutes(2);
 
   @TempDir Path directory;
 
@@ -51,7 +47,7 @@ class ClassArchivesIT {
     }
     try (var process = new EmbeddedServer(directory).start(command)) {
       process.jvm().destroy();
-      process.awaitExit(TO_WRITE);
+      process.awaitExit();
     }
   }
 

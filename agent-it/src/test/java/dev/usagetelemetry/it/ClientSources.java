@@ -3,7 +3,6 @@ package dev.usagetelemetry.it;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** Compiles sources of {@code src/test/clients} for the class path of a server. */
 public final class ClientSources {
@@ -31,7 +30,7 @@ public final class ClientSources {
             "-processorpath",
             classPath,
             Built.clients().resolve(source).toString())
-        .succeed(Duration.ofSeconds(60));
+        .succeed();
     return classes;
   }
 }

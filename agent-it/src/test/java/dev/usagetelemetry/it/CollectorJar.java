@@ -2,14 +2,11 @@ package dev.usagetelemetry.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -89,8 +86,7 @@ public final class CollectorJar implements AutoCloseable {
 
   /** Returns when this many messages are stored. Reads the metrics, since the page is cached. */
   public void awaitMessages(int messages) {
-    await("messages in the collector")
-        .atMost(90, SECONDS)
+    Wait.patiently("messages in the collector")
         .pollInterval(200, MILLISECONDS)
         .until(
             () ->
@@ -148,7 +144,7 @@ public final class CollectorJar implements AutoCloseable {
   /** Sends SIGTERM, and returns the exit status. */
   int stop() {
     process.terminate();
-    return process.awaitExit(Duration.ZERO);
+    return process.awaitExit();
   }
 
   /** Stops it, and writes the page as a file. */
@@ -157,7 +153,7 @@ public final class CollectorJar implements AutoCloseable {
     var page = directory.resolve("page");
     command(directory, "publish", "--min-group=1", "--data", messages(directory))
         .argument("--to", page.toString())
-        .succeed(Duration.ofMinutes(1));
+        .succeed();
     return page.resolve("index.html");
   }
 

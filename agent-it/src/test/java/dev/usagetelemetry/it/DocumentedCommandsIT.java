@@ -1,8 +1,6 @@
 package dev.usagetelemetry.it;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +61,7 @@ class DocumentedCommandsIT {
           last = Optional.of(block);
         }
       }
-      await().atMost(20, SECONDS).until(() -> Files.size(directory.resolve("messages.jsonl")) > 0);
+      Wait.until(() -> Files.size(directory.resolve("messages.jsonl")) > 0);
     }
     assertThat(notSeen).as("no longer in a document").isEmpty();
   }

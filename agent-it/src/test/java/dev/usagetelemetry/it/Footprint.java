@@ -19,8 +19,6 @@ import tools.jackson.databind.JsonNode;
  */
 public record Footprint(long classes, double metaspaceKb) {
 
-  private static final Duration SHORT = Duration.ofSeconds(30);
-
   private static final Pattern BOTH_USED = Pattern.compile("Both: +([0-9.]+) KB used");
 
   /** Long enough for what the agent's thread does right after the start. */
@@ -41,8 +39,7 @@ public record Footprint(long classes, double metaspaceKb) {
   public static Footprint of(JavaProcess process) throws IOException {
     // A busy JVM sometimes gives jcmd an empty answer.
     var metaspace =
-        Awaitility.await("the metaspace of a JVM")
-            .atMost(SHORT)
+        Wait.patiently("the metaspace of a JVM")
             .until(
                 () -> process.tool("jcmd", process.pidOfJvm(), "VM.metaspace", "basic", "scale=KB"),
                 text -> BOTH_USED.matcher(text).find());

@@ -27,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class FootprintIT {
 
-  private static final Duration SHORT = Duration.ofSeconds(30);
-
   /**
    * Odd, for the median. One pair says little: on an idle machine, Tomcat took 1,300 to 2,060 ms of
    * processor time in seven runs on JDK 25, and single pairs gave 0.84 to 1.65 times.
@@ -259,7 +257,7 @@ class FootprintIT {
             .main(
                 Built.jar("event-store.jar") + ":" + Built.jar("example-programs.jar"),
                 "com.example.program.HelloWorld")
-            .succeed(SHORT);
+            .succeed();
     assertThat(result.out()).isEqualTo("Hello, world\n");
     assertThat(result.errOfTheProgram()).isEmpty();
   }
@@ -323,7 +321,7 @@ class FootprintIT {
 
   private static String loadedClasses(JavaCommand command) throws IOException {
     return command
-        .run(SHORT)
+        .run()
         .out()
         .lines()
         .filter(line -> line.contains("[class,load]"))

@@ -1,14 +1,10 @@
 package dev.usagetelemetry.it;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,8 +60,7 @@ class InvalidInputIT {
   @ParameterizedTest
   @ValueSource(strings = {"first-report=soon", "endpoint=:::", "console=perhaps"})
   void reports_an_invalid_value_in_servers_but_not_in_tools(String setting) throws Exception {
-    var tool =
-        new JavaCommand(directory).example("HelloWorld").agent(setting).run(Duration.ofMinutes(1));
+    var tool = new JavaCommand(directory).example("HelloWorld").agent(setting).run();
     assertThat(tool.errOfTheProgram()).isEmpty();
     var server = new EmbeddedServer(directory);
     try (var process = server.start(server.command(setting))) {
@@ -78,11 +73,7 @@ class InvalidInputIT {
 
   @Test
   void reports_a_misspelled_key_even_in_tools() throws Exception {
-    var tool =
-        new JavaCommand(directory)
-            .example("HelloWorld")
-            .agent("profile=/a.json")
-            .run(Duration.ofMinutes(1));
+    var tool = new JavaCommand(directory).example("HelloWorld").agent("profile=/a.json").run();
     assertThat(tool.errOfTheProgram()).startsWith(OFF).contains("profile").hasLineCount(1);
   }
 
@@ -132,10 +123,8 @@ class InvalidInputIT {
         store.start(store.command("first-report=PT0.1S,interval=PT1S,profiles=" + profile))) {
       var leftOut = "Usage telemetry: left out because they could not be read: " + said + "\n";
       awaitLog(store, leftOut);
-      await("the second cycle")
-          .atMost(30, SECONDS)
-          .pollInterval(100, MILLISECONDS)
-          .until(() -> store.log().contains("\"good\": 29") && isLoggedTwice(store));
+      Wait.until(
+          "the second cycle", () -> store.log().contains("\"good\": 29") && isLoggedTwice(store));
       assertThat(store.log()).doesNotContain("\"value\"", "\tat ");
       assertServesAndStops(process);
     }
@@ -173,17 +162,13 @@ class InvalidInputIT {
   }
 
   private static void awaitLog(EventStore store, String text) {
-    await()
-        .atMost(30, SECONDS)
-        .pollInterval(100, MILLISECONDS)
-        .ignoreExceptions()
-        .until(() -> store.log().contains(text));
+    Wait.until(text, () -> store.log().contains(text));
   }
 
   private static void assertServesAndStops(JavaProcess process) throws IOException {
     process.say("project start another");
     process.awaitOnConsole("done");
     process.say("stop");
-    assertThat(process.awaitExit(Duration.ofSeconds(30))).isZero();
+    assertThat(process.awaitExit()).isZero();
   }
 }

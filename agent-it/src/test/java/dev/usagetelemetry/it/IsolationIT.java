@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,7 @@ class IsolationIT {
       var message = receiver.awaitAny();
       assertThat(message.at("/environment/totalMemory").asLong()).isPositive();
       process.say("stop");
-      process.awaitExit(Duration.ofSeconds(30));
+      process.awaitExit();
       assertThat(process.out()).isEqualTo("started\nno class of the agent\n");
       assertThat(process.err()).doesNotContain("SLF4J");
     }
@@ -185,7 +184,7 @@ class IsolationIT {
             modules,
             sources.resolveSibling("module-info.java").toString(),
             sources.resolve("Host.java").toString())
-        .succeed(Duration.ofMinutes(1));
+        .succeed();
     return classes;
   }
 }

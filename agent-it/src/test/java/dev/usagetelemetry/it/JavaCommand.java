@@ -29,6 +29,7 @@ public final class JavaCommand {
   private final List<String> prefix = new ArrayList<>();
   private boolean keepsLedger;
   private boolean quick = true;
+  private Duration patience = Wait.PATIENCE;
   private Path executable = Built.jdk().resolve("bin/java");
 
   /**
@@ -75,6 +76,12 @@ public final class JavaCommand {
   /** Uses the JVM's default compilers and collector, for measurements. */
   public JavaCommand withJvmDefaults() {
     quick = false;
+    return this;
+  }
+
+  /** For a command whose time depends on more than this machine, such as a download. */
+  JavaCommand waitingUpTo(Duration atMost) {
+    patience = atMost;
     return this;
   }
 
@@ -178,15 +185,15 @@ public final class JavaCommand {
   }
 
   /** Runs the command to its end. */
-  public Result run(Duration atMost) throws IOException {
+  public Result run() throws IOException {
     try (var process = start()) {
-      return new Result(process.awaitExit(atMost), process.out(), process.err());
+      return new Result(process.awaitExit(patience), process.out(), process.err());
     }
   }
 
   /** Runs a command that must succeed. */
-  public Result succeed(Duration atMost) throws IOException {
-    var result = run(atMost);
+  public Result succeed() throws IOException {
+    var result = run();
     if (result.exit() != 0) {
       throw new IOException("%s %s ended with %s".formatted(executable, program, result));
     }

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,9 +16,6 @@ import java.util.stream.Stream;
 public final class JavaProcess implements AutoCloseable {
 
   static final String LEDGER = "ledger.json";
-
-  private static final Duration TO_START = Duration.ofMinutes(2);
-  private static final Duration TO_STOP = Duration.ofSeconds(30);
 
   private final Process process;
   private final Path out;
@@ -64,7 +60,7 @@ public final class JavaProcess implements AutoCloseable {
     var java = Path.of(jvm().info().command().orElseThrow());
     return new JavaCommand(Built.target().resolve("tools"))
         .program(java.resolveSibling(name), arguments)
-        .run(TO_STOP)
+        .run()
         .out();
   }
 
@@ -105,8 +101,7 @@ public final class JavaProcess implements AutoCloseable {
    * @param lookingEvery the polling interval
    */
   public void awaitOnConsole(String text, Duration lookingEvery) {
-    await("\"" + text + "\" on the console")
-        .atMost(TO_START)
+    Wait.patiently("\"" + text + "\" on the console")
         .pollDelay(Duration.ZERO)
         .pollInterval(lookingEvery)
         .until(() -> !isAlive() || console().contains(text));
@@ -126,17 +121,22 @@ public final class JavaProcess implements AutoCloseable {
   public Duration terminate() {
     var begin = System.nanoTime();
     process.destroy();
-    awaitExit(TO_STOP);
+    awaitExit();
     return Duration.ofNanos(System.nanoTime() - begin);
   }
 
   /** Sends SIGKILL to the process and its descendants, as if the machine failed. */
   public void kill() {
     destroyAll(process);
-    awaitExit(TO_STOP);
+    awaitExit();
   }
 
-  public int awaitExit(Duration atMost) {
+  /** Returns the exit status. */
+  public int awaitExit() {
+    return awaitExit(Wait.PATIENCE);
+  }
+
+  int awaitExit(Duration atMost) {
     try {
       if (!process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new AssertionError("The process did not end: " + console());

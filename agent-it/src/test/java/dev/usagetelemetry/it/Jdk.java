@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Finds the JDKs on this machine, and their versions. */
@@ -21,7 +20,7 @@ public final class Jdk {
     var found =
         new JavaCommand(Built.target())
             .program(Built.findJdk(), Integer.toString(feature))
-            .run(Duration.ofSeconds(10))
+            .run()
             .out()
             .strip();
     return found.isEmpty() ? Optional.empty() : Optional.of(Path.of(found));

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,8 +13,6 @@ public final class Kafka implements RealServer {
 
   /** A cluster id is 16 random bytes in base64; tests check that this one never leaves. */
   public static final String CLUSTER_ID = "PLANTEDclusterId0123aQ";
-
-  private static final Duration TOOL = Duration.ofSeconds(60);
 
   private final String version;
   private final Path directory;
@@ -196,7 +193,7 @@ public final class Kafka implements RealServer {
     if (standalone) {
       command.argument("--standalone");
     }
-    command.succeed(TOOL);
+    command.succeed();
   }
 
   /** The broker's jars, and the logging libraries that the distribution adds. */

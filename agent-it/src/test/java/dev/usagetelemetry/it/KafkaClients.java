@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +21,11 @@ public final class KafkaClients implements AutoCloseable {
   }
 
   public void createTopic(String name) throws Exception {
-    admin.createTopics(List.of(new NewTopic(name, 2, (short) 1))).all().get(30, SECONDS);
+    admin.createTopics(List.of(new NewTopic(name, 2, (short) 1))).all().get();
   }
 
   public void deleteTopic(String name) throws Exception {
-    admin.deleteTopics(List.of(name)).all().get(30, SECONDS);
+    admin.deleteTopics(List.of(name)).all().get();
   }
 
   /**
@@ -54,24 +52,27 @@ public final class KafkaClients implements AutoCloseable {
             "earliest");
     try (var consumer = new KafkaConsumer<String, String>(settings)) {
       consumer.subscribe(List.of(topic));
-      for (var i = 0; i < 100 && consumer.assignment().isEmpty(); i++) {
-        consumer.poll(Duration.ofMillis(200));
-      }
+      Wait.patiently("partitions for " + group)
+          .pollInSameThread()
+          .until(
+              () -> {
+                consumer.poll(Duration.ofMillis(200));
+                return !consumer.assignment().isEmpty();
+              });
       consumer.commitSync();
     }
   }
 
   /** Whether a group has read a topic to its end. */
   public boolean isRead(String topic, String group) throws Exception {
-    var read =
-        admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get(30, SECONDS);
+    var read = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
     for (var position : read.entrySet()) {
       var partition = position.getKey();
       var end =
           admin
               .listOffsets(Map.of(partition, OffsetSpec.latest()))
               .partitionResult(partition)
-              .get(30, SECONDS);
+              .get();
       if (position.getValue().offset() < end.offset()) {
         return false;
       }
@@ -80,7 +81,7 @@ public final class KafkaClients implements AutoCloseable {
   }
 
   public void deleteGroup(String group) throws Exception {
-    admin.deleteConsumerGroups(List.of(group)).all().get(30, SECONDS);
+    admin.deleteConsumerGroups(List.of(group)).all().get();
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.Comparator;
  */
 final class MavenCache {
 
-  private static final Duration AT_MOST = Duration.ofMinutes(8);
+  private static final Duration TO_DOWNLOAD = Duration.ofMinutes(8);
 
   private MavenCache() {}
 
@@ -64,6 +64,6 @@ final class MavenCache {
             .program(Path.of(System.getProperty("it.maven.home"), "bin", "mvn"), arguments)
             .argument("--batch-mode", "--quiet")
             .argument("-Dmaven.repo.local=" + System.getProperty("it.maven.repository"));
-    command.succeed(AT_MOST);
+    command.waitingUpTo(TO_DOWNLOAD).succeed();
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,7 +133,7 @@ class OptOutIT {
 
   private static void stop(JavaProcess process) throws IOException {
     process.say("stop");
-    process.awaitExit(Duration.ofSeconds(30));
+    process.awaitExit();
   }
 
   private static void awaitMessages(EventStore store, int messages) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +39,7 @@ class OtherAgentsIT {
         assertThat(message.at("/projections/totalCount").asInt()).isEqualTo(5);
         assertThat(process.err()).doesNotContain("Usage telemetry");
         process.say("stop");
-        assertThat(process.awaitExit(Duration.ofSeconds(30))).isZero();
+        assertThat(process.awaitExit()).isZero();
       }
     }
   }

@@ -1,13 +1,11 @@
 package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,12 +113,12 @@ class PreviewIT {
     var jar = Files.copy(Built.agent(), directory.resolve("agent.jar"));
     try (var other = sleeper().agent(jar, "").under(AS_NOBODY).start()) {
       other.awaitOnConsole("sleeping");
-      assertThat(preview(other, jar).run(Duration.ofMinutes(1)).err())
+      assertThat(preview(other, jar).run().err())
           .contains("The agent is running, but has seen no server that matches a profile.");
     }
     try (var ours = sleeper().agent("").start()) {
       ours.awaitOnConsole("sleeping");
-      var asked = preview(ours, jar).under(AS_NOBODY).run(Duration.ofMinutes(1));
+      var asked = preview(ours, jar).under(AS_NOBODY).run();
       assertThat(asked.err())
           .contains(
               "cannot be reached: it runs as another user; run this command as that user or as"
@@ -160,7 +158,7 @@ class PreviewIT {
                 "JVMTI.agent_load",
                 Built.agent().toString(),
                 "?preview:" + file)
-            .succeed(Duration.ofMinutes(1));
+            .succeed();
       }
     }
     assertThat(mine).hasContent("mine");
@@ -189,7 +187,7 @@ class PreviewIT {
   void previews_a_command_and_then_stops_it() throws Exception {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
-    var preview = underPreview(tomcat.script("run")).succeed(Duration.ofMinutes(3));
+    var preview = underPreview(tomcat.script("run")).succeed();
     var message = Receiver.parse(preview.out());
     assertThat(message.at("/webApplications/runningCount").asInt()).isEqualTo(1);
     assertThat(preview.err()).contains("cluster.memberCount: hosts.getCluster() has no value");
@@ -202,9 +200,7 @@ class PreviewIT {
     var profile = Files.writeString(directory.resolve("mine.json"), "{ \"ID\": \"mine\" }");
     var hello = new JavaCommand(directory).example("HelloWorld");
     var preview =
-        underPreview(hello)
-            .variable("USAGE_TELEMETRY_PROFILES", profile.toString())
-            .run(Duration.ofMinutes(3));
+        underPreview(hello).variable("USAGE_TELEMETRY_PROFILES", profile.toString()).run();
     assertThat(preview.exit()).isEqualTo(1);
     assertThat(preview.out()).isEmpty();
     assertThat(preview.err())
@@ -221,10 +217,10 @@ class PreviewIT {
   void stops_the_previewed_command_when_terminated() throws Exception {
     try (var preview = underPreview(sleeper()).start()) {
       var tool = ProcessHandle.of(preview.pid()).orElseThrow();
-      await().until(() -> tool.descendants().findAny().isPresent());
+      Wait.until(() -> tool.descendants().findAny().isPresent());
       var started = tool.descendants().toList();
       preview.terminate();
-      await().until(() -> started.stream().noneMatch(PreviewIT::isRunning));
+      Wait.until(() -> started.stream().noneMatch(PreviewIT::isRunning));
     }
   }
 
@@ -256,7 +252,7 @@ class PreviewIT {
             class Sleeper {
               public static void main(String[] args) throws Exception {
                 System.out.println("sleeping");
-                Thread.sleep(120_000);
+                Thread.sleep(600_000);
               }
             }
             """);

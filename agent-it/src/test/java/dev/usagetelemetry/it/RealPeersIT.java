@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -156,11 +155,11 @@ class RealPeersIT {
         .argument("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1")
         .argument("-subj", "/CN=test", "-addext", "subjectAltName=" + alternativeName)
         .argument("-keyout", directory.resolve(name + ".key").toString(), "-out", pem)
-        .succeed(Duration.ofSeconds(30));
+        .succeed();
     new JavaCommand(directory)
         .program(Built.jdk().resolve("bin/keytool"), "-importcert", "-noprompt")
         .argument("-alias", name, "-file", pem, "-storepass", PASSWORD)
         .argument("-keystore", directory.resolve("trusted.p12").toString())
-        .succeed(Duration.ofSeconds(30));
+        .succeed();
   }
 }

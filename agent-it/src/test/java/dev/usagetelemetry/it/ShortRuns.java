@@ -1,12 +1,9 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
-import java.time.Duration;
 
 /** Measures several runs of a short program, since the figure of one run is mostly noise. */
 public final class ShortRuns {
-
-  private static final Duration AT_MOST = Duration.ofMinutes(2);
 
   private static final String RUNS =
       "i=0; while [ $i -lt $0 ]; do \"$@\" > /dev/null; i=$((i + 1)); done; times";
@@ -19,7 +16,7 @@ public final class ShortRuns {
         command
             .under("sh", "-c", RUNS, Integer.toString(runs))
             .variable("LC_ALL", "C")
-            .run(AT_MOST)
+            .run()
             .out()
             .lines()
             .toList();

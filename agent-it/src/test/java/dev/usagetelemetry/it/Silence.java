@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -12,8 +11,6 @@ import java.util.List;
  * agent.
  */
 public record Silence(Path directory) {
-
-  private static final Duration TOOL = Duration.ofSeconds(60);
 
   /** A program with a hole in its class path fails alike with any agent, and proves nothing. */
   private static final String NOT_LOADED =
@@ -51,9 +48,9 @@ public record Silence(Path directory) {
   }
 
   private String compare(String what, Program program, boolean withErrors) throws IOException {
-    var without = program.addTo(new JavaCommand(directory)).run(TOOL);
+    var without = program.addTo(new JavaCommand(directory)).run();
     assertThat(without.out() + without.err()).as(what).doesNotContainPattern(NOT_LOADED);
-    var with = program.addTo(new JavaCommand(directory)).agent("").run(TOOL);
+    var with = program.addTo(new JavaCommand(directory)).agent("").run();
     assertThat(with.exit()).as(what).isEqualTo(without.exit());
     assertThat(normalize(with.out())).as(what).isEqualTo(normalize(without.out()));
     if (withErrors) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The agent does not change the output or the exit status of other programs in a server's image.
  */
 class SilenceIT {
-
-  private static final Duration TOOL = Duration.ofSeconds(60);
 
   /** JDK tools that open a window, serve forever, or wait for one that does. */
   private static final Set<String> DO_NOT_TERMINATE =
@@ -46,7 +43,7 @@ class SilenceIT {
                 Kafka.classPath(TestedVersions.newest("kafka")),
                 "kafka.tools.StorageTool",
                 "random-uuid")
-            .succeed(TOOL);
+            .succeed();
     assertThat(result.out()).matches("[A-Za-z0-9_-]{22}\n");
     assertThat(result.errOfTheProgram()).isEmpty();
   }

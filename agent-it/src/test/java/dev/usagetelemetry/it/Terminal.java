@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +14,6 @@ import java.util.Optional;
  * names. A server runs until the next of its kind starts, or to the end.
  */
 public final class Terminal implements AutoCloseable {
-
-  private static final Duration AT_MOST = Duration.ofMinutes(4);
 
   /** The console text that shows that a server is up, by a part of its command. */
   private static final Map<String, String> SERVERS =
@@ -51,7 +48,7 @@ public final class Terminal implements AutoCloseable {
         return serve(kind, commands);
       }
     }
-    var result = shell(commands).run(AT_MOST);
+    var result = shell(commands).run();
     assertThat(result.exit()).as(commands + result.out() + result.err()).isZero();
     return result.out() + result.err();
   }

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,14 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class VerifyIT {
 
-  private static final Duration AT_MOST = Duration.ofMinutes(2);
-
   @TempDir Path directory;
 
   @Test
   void compares_a_server_with_and_without_the_agent() throws Exception {
     SystemCalls.assertStraceIsAvailable();
-    var result = eventStore(Built.agent(), "verify", "--seconds=6").succeed(AT_MOST);
+    var result = eventStore(Built.agent(), "verify", "--seconds=6").succeed();
     assertThat(result.out())
         .contains("messages were created, and none was sent")
         .contains("ok       no thread of the agent opened a connection, sent data")
@@ -37,11 +34,7 @@ class VerifyIT {
   void finds_no_additional_output_from_tomcat() throws Exception {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
-    var result =
-        tomcat
-            .script("run")
-            .underAgentTool("verify", "--seconds", "10")
-            .succeed(Duration.ofMinutes(3));
+    var result = tomcat.script("run").underAgentTool("verify", "--seconds", "10").succeed();
     assertThat(result.out()).contains("ok       standard error has no additional lines");
   }
 
@@ -56,7 +49,7 @@ class VerifyIT {
           eventStore(jar, "verify", "--seconds=6")
               .variable("TALKS_TO", port)
               .variable("TALKS_ON", thread)
-              .run(AT_MOST);
+              .run();
       assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
       assertThat(result.out())
           .contains("FAILED   only with the agent, the process contacted ")
@@ -68,7 +61,7 @@ class VerifyIT {
   void works_from_a_folder_with_a_blank_and_a_quote() throws Exception {
     var folder = Files.createDirectories(directory.resolve("O'Neil's agents"));
     var jar = Files.copy(Built.agent(), folder.resolve("agent.jar"));
-    var result = eventStore(jar, "preview", "--json").succeed(AT_MOST);
+    var result = eventStore(jar, "preview", "--json").succeed();
     assertThat(result.out()).contains("\"version\"");
   }
 
@@ -77,7 +70,7 @@ class VerifyIT {
     var result =
         eventStore(Built.agent(), "verify", "--seconds=6")
             .variable("PATH", directory.toString())
-            .run(AT_MOST);
+            .run();
     assertThat(result.out())
         .contains("skipped  connections and name lookups: strace is not available")
         .contains("5 of 6 checks passed.");
@@ -89,7 +82,7 @@ class VerifyIT {
         new JavaCommand(directory)
             .jar(Built.agent(), "version")
             .underAgentTool("verify", "--seconds", "6")
-            .run(AT_MOST);
+            .run();
     assertThat(result.exit()).isEqualTo(1);
     assertThat(result.err()).contains("the agent recognized no server within ");
   }

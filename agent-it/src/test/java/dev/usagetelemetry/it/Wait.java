@@ -1,14 +1,19 @@
 package dev.usagetelemetry.it;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.MINUTES;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** Waits for what must happen soon. On a busy machine, that can take a while. */
 public final class Wait {
+
+  /**
+   * The one limit for all that a test waits for. It ends a test that hangs, and proves nothing
+   * about speed: for that, compare with a run without the agent. A program whose end a test awaits
+   * must not end by itself within this time.
+   */
+  public static final Duration PATIENCE = Duration.ofMinutes(4);
 
   private Wait() {}
 
@@ -23,15 +28,20 @@ public final class Wait {
    * @param what is awaited, for the failure's message
    */
   public static void until(String what, Callable<Boolean> holds) {
-    Awaitility.await(what)
-        .atMost(4, MINUTES)
-        .pollInterval(50, MILLISECONDS)
-        .ignoreExceptions()
-        .until(holds);
+    patiently(what).ignoreExceptions().until(holds);
   }
 
-  /** Lets a few seconds pass, fewer than ten. */
+  /**
+   * For the other ways to wait: for a value, for an assertion, at another pace.
+   *
+   * @param what is awaited, for the failure's message
+   */
+  public static ConditionFactory patiently(String what) {
+    return Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(50));
+  }
+
+  /** Lets time pass, to see that nothing happens. */
   public static void pause(Duration duration) {
-    Awaitility.await().pollDelay(duration).until(() -> true);
+    patiently("a pause").pollDelay(duration).until(() -> true);
   }
 }

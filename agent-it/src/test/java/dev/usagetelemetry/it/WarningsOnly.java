@@ -1,14 +1,11 @@
 package dev.usagetelemetry.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
@@ -40,9 +37,7 @@ public record WarningsOnly(Path pipe, Process reader, Path shown) implements Aut
   /** Starts the reader, which waits for the server. */
   private static WarningsOnly in(Path directory) throws IOException {
     var pipe = directory.resolve("standard-error");
-    new JavaCommand(directory)
-        .program(Path.of("mkfifo"), pipe.toString())
-        .succeed(Duration.ofSeconds(10));
+    new JavaCommand(directory).program(Path.of("mkfifo"), pipe.toString()).succeed();
     var shown = directory.resolve("standard-error.txt");
     var reader = new ProcessBuilder("cat", pipe.toString()).redirectOutput(shown.toFile()).start();
     return new WarningsOnly(pipe, reader, shown);
@@ -73,8 +68,7 @@ public record WarningsOnly(Path pipe, Process reader, Path shown) implements Aut
 
   private void assertShown(Receiver receiver) {
     var message = Receiver.parse(receiver.bodies().get(0));
-    await("the disclosure and the message on standard error")
-        .atMost(5, SECONDS)
+    Wait.patiently("the disclosure and the message on standard error")
         .untilAsserted(
             () ->
                 assertThat(standardError())

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it.fault;
 import dev.usagetelemetry.it.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** The machine around a JVM: users, mounts, limits. */
 final class Machine {
@@ -53,6 +52,6 @@ final class Machine {
 
   /** Runs one of the machine's programs, which must succeed. */
   static void run(Path folder, String program, String... arguments) throws IOException {
-    new JavaCommand(folder).program(Path.of(program), arguments).succeed(Duration.ofSeconds(30));
+    new JavaCommand(folder).program(Path.of(program), arguments).succeed();
   }
 }

@@ -1,15 +1,13 @@
 package dev.usagetelemetry.it.fault;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.it.Built;
 import dev.usagetelemetry.it.OurLines;
 import dev.usagetelemetry.it.Receiver;
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,9 +20,6 @@ final class ReadCourse implements FaultSequence {
 
   /** The first one meets the faults; during the next ones, its readers are still stuck. */
   private static final int MESSAGES = 3;
-
-  /** The agent may take ten seconds for each message, and the machine may be busy. */
-  private static final Duration TO_ARRIVE = Duration.ofSeconds(150);
 
   private final List<Read> reads;
 
@@ -48,10 +43,9 @@ final class ReadCourse implements FaultSequence {
                 (command, folder) ->
                     command.option("-javaagent:" + Built.agent() + settings(folder, receiver)))) {
       running.awaitServing();
-      await("messages from a host with faulty objects")
-          .atMost(TO_ARRIVE)
-          .pollInterval(50, MILLISECONDS)
-          .until(() -> hasEnded(running) || receiver.bodies().size() >= MESSAGES);
+      Wait.until(
+          "messages from a host with faulty objects",
+          () -> hasEnded(running) || receiver.bodies().size() >= MESSAGES);
       var ended = running.end("/stop");
       ended.assertSameAs(control);
       assertThat(receiver.bodies())

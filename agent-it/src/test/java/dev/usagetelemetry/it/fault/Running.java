@@ -14,8 +14,6 @@ import java.time.Duration;
 /** A running host. */
 final class Running implements AutoCloseable {
 
-  private static final Duration TO_END = Duration.ofSeconds(30);
-
   private final Host host;
   private final Path folder;
   private final Visitor visitor;
@@ -63,7 +61,7 @@ final class Running implements AutoCloseable {
       } else if (host.serves()) {
         visitor.requestExit(ending);
       }
-      var status = process.awaitExit(TO_END);
+      var status = process.awaitExit();
       var took = Duration.ofNanos(System.nanoTime() - from);
       return new Ended(status, took, normalize(process.out()), process.err());
     }

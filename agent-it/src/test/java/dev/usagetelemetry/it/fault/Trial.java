@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.fault;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.usagetelemetry.it.Built;
 import dev.usagetelemetry.it.Footprint;
 import dev.usagetelemetry.it.JavaCommand;
@@ -22,8 +20,6 @@ import java.util.List;
 final class Trial implements FaultSequence {
 
   private static final int TIMES = 3;
-
-  private static final Duration TO_SEND = Duration.ofSeconds(40);
 
   /** Long enough for a report that is due after 0.3 s. */
   private static final Duration NOTHING_COMES = Duration.ofSeconds(1);
@@ -263,9 +259,8 @@ final class Trial implements FaultSequence {
       Wait.until(
           "a message that is shown", () -> !process.isAlive() || telling.isSaidIn(process.err()));
     } else {
-      await()
+      Wait.patiently("a message or a line")
           .pollDelay(NOTHING_COMES)
-          .atMost(TO_SEND)
           .until(
               () -> !process.isAlive() || telling.isClear(process.err(), receiver.bodies().size()));
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Silence;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +56,7 @@ class CassandraIT extends ServerTrial<Cassandra> {
     var running = List.of("version", "status -r", "describecluster", "getlogginglevels");
     Silence.in(directory).assertSameResults(running, node.server()::tool);
     var drain = node.server().tool(new JavaCommand(directory), "drain");
-    assertThat(drain.run(Duration.ofSeconds(60)).exit()).isZero();
+    assertThat(drain.run().exit()).isZero();
     node.awaitNext("{cluster: {nodeState: 'Shutdown'}}");
   }
 

@@ -9,7 +9,6 @@ import dev.usagetelemetry.it.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -87,7 +86,7 @@ final class GlassFish extends LoggedServer {
     network
         .join(new JavaCommand(directory()))
         .program(Path.of("curl"), "--fail", "http://127.0.0.1:" + ports.get(0) + path)
-        .succeed(Duration.ofMinutes(1));
+        .succeed();
   }
 
   /**

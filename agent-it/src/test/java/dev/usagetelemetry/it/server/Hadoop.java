@@ -7,7 +7,6 @@ import dev.usagetelemetry.it.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -64,7 +63,7 @@ final class Hadoop extends LoggedServer {
   private void format(String classPath) throws IOException {
     new JavaCommand(directory())
         .main(classPath, "org.apache.hadoop." + NAME_NODE, "-format", "-nonInteractive")
-        .succeed(Duration.ofMinutes(1));
+        .succeed();
   }
 
   /** The URL of the file system. */

@@ -2,18 +2,16 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 
 /** An HTTP client of a server, with persistent connections. */
 final class HttpUser {
-
-  private static final Duration TO_ANSWER = Duration.ofSeconds(60);
 
   private final HttpClient client;
   private final String base;
@@ -62,7 +60,7 @@ final class HttpUser {
 
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create(base + path))
-        .timeout(TO_ANSWER)
+        .timeout(Wait.PATIENCE)
         .header("Content-Type", "application/json");
   }
 

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it.server;
 import dev.usagetelemetry.it.AgentPromises;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Silence;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +52,7 @@ class IgniteIT extends ServerTrial<Ignite> {
     try (var node = RunningServer.start(Ignite.persistent(newest(), directory))) {
       node.awaitRole("persistent");
       var activate = "--set-state ACTIVE --yes";
-      node.server().tool(new JavaCommand(directory), activate).run(Duration.ofSeconds(60));
+      node.server().tool(new JavaCommand(directory), activate).run();
       node.awaitNext("{cluster: {clusterState: 'Active'}}");
       Silence.in(directory)
           .assertSameResults(

@@ -10,7 +10,6 @@ import dev.usagetelemetry.it.Receiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,7 +109,7 @@ class JourneysIT {
             .argument(server.classPath())
             .argument(server.arguments().toArray(String[]::new))
             .variable("USAGE_TELEMETRY_PROFILES", profile.toString())
-            .run(Duration.ofMinutes(2));
+            .run();
     assertThat(shown.exit()).as(shown.err()).isZero();
     return Receiver.parse(shown.out());
   }

@@ -1,13 +1,12 @@
 package dev.usagetelemetry.it.server;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.it.ClientSources;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Ports;
 import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -139,8 +138,7 @@ final class KafkaConnect extends LoggedServer {
             .build();
     var client = HttpClient.newHttpClient();
     var answer =
-        await()
-            .atMost(30, SECONDS)
+        Wait.patiently("a group that has formed")
             .pollInterval(500, MILLISECONDS)
             .until(
                 () -> client.send(request, BodyHandlers.ofString()),

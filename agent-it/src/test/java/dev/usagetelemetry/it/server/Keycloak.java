@@ -11,7 +11,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -23,9 +22,6 @@ final class Keycloak extends LoggedServer {
   private static final String PROVIDER = "PlantedListenerFactory";
   private static final String SERVICE =
       "META-INF/services/org.keycloak.events.EventListenerProviderFactory";
-
-  /** The administrators' command line starts a JVM for each command. */
-  private static final Duration TO_ADMINISTER = Duration.ofMinutes(1);
 
   private final Path home;
   private final boolean isBuilt;
@@ -142,7 +138,7 @@ final class Keycloak extends LoggedServer {
   void administer(String... arguments) throws IOException {
     script(new JavaCommand(home), "kcadm.sh", arguments)
         .argument("--config", home.resolve("kcadm.config").toString())
-        .succeed(TO_ADMINISTER);
+        .succeed();
   }
 
   void logIn() throws IOException {

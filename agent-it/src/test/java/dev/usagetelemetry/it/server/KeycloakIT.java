@@ -6,15 +6,12 @@ import dev.usagetelemetry.it.AgentPromises;
 import dev.usagetelemetry.it.Footprint;
 import dev.usagetelemetry.it.JavaCommand;
 import dev.usagetelemetry.it.Run;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keycloak alone, as two nodes that share a database, and its tools. */
 class KeycloakIT extends ServerTrial<Keycloak> {
-
-  private static final Duration TO_EXPORT = Duration.ofMinutes(2);
 
   KeycloakIT() {
     super(
@@ -46,7 +43,7 @@ class KeycloakIT extends ServerTrial<Keycloak> {
         server
             .script(new JavaCommand(directory), "kc.sh", "export", "--optimized", "--dir", export)
             .agent("")
-            .run(TO_EXPORT);
+            .run();
     assertThat(exported.exit()).as(exported.out() + exported.err()).isZero();
     assertThat(exported.out()).contains("Export finished").doesNotContain("Telemetry");
     assertThat(exported.errOfTheProgram()).isEmpty();

@@ -9,7 +9,6 @@ import dev.usagetelemetry.it.Receiver;
 import dev.usagetelemetry.it.WarningsOnly;
 import dev.usagetelemetry.it.WebArchive;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.Test;
  * {@code java.*}. If a server reports, woven code can reach the agent from there.
  */
 class OpenLibertyIT extends ServerTrial<OpenLiberty> {
-
-  private static final Duration LONG = Duration.ofMinutes(1);
 
   OpenLibertyIT() {
     super("open-liberty", "alone", 1, OpenLiberty::new);
@@ -66,13 +63,13 @@ class OpenLibertyIT extends ServerTrial<OpenLiberty> {
           server.prepare().resolve("jvm.options"),
           "-javaagent:%s=%s\n".formatted(Built.agent(), QuickSettings.reportingTo(receiver)));
       try {
-        var started = server.script("server", "start", OpenLiberty.NAME).run(LONG);
+        var started = server.script("server", "start", OpenLiberty.NAME).run();
         assertThat(started.exit()).as(started.out()).isZero();
         assertThat(started.out()).doesNotContain("Telemetry\n");
         assertThat(started.err()).isEmpty();
         receiver.awaitMatch(ExpectedMessage.of(server, "alone"));
       } finally {
-        var stopped = server.script("server", "stop", OpenLiberty.NAME).run(LONG);
+        var stopped = server.script("server", "stop", OpenLiberty.NAME).run();
         assertThat(stopped.exit()).as(stopped.out()).isZero();
         assertThat(stopped.out()).doesNotContain("Telemetry\n");
       }

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.Optional;
 
 /** An OpenSearch server for messages, set up with the commands in docs/receiving.md. */
@@ -62,8 +61,7 @@ final class OpenSearchOfMessages {
   /** The figures of the page that a collector publishes from it. */
   String figures() throws Exception {
     var page = directory.resolve("page-of-opensearch");
-    command("publish", "--min-group=1", "--to", page.toString(), "--from")
-        .succeed(Duration.ofMinutes(1));
+    command("publish", "--min-group=1", "--to", page.toString(), "--from").succeed();
     return Files.readString(page.resolve("figures.json"));
   }
 

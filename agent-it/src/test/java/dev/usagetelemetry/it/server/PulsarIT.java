@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it.server;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.awaitility.Awaitility.await;
+import dev.usagetelemetry.it.Wait;
 
 /** A standalone Apache Pulsar, in its own network. */
 class PulsarIT extends ServerTrial<Pulsar> {
@@ -16,8 +15,7 @@ class PulsarIT extends ServerTrial<Pulsar> {
   void use(RunningServer<Pulsar> node) throws Exception {
     try (var client = node.server().client()) {
       // Pulsar creates it a moment after it says that it is up.
-      await()
-          .atMost(60, SECONDS)
+      Wait.patiently("the default namespace")
           .untilAsserted(() -> client.execute("GET /admin/v2/namespaces/public/default"));
       client.execute("PUT " + TOPIC);
       client.execute("PUT " + TOPIC + "/subscription/PLANTED-one");

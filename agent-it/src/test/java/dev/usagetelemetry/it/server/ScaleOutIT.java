@@ -10,7 +10,6 @@ import dev.usagetelemetry.it.TestedVersions;
 import dev.usagetelemetry.it.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -78,7 +77,7 @@ class ScaleOutIT {
     var sent =
         CollectorJar.command(directory, "fleet", "--nodes=" + FLEET, "--days=1")
             .argument("--products=tomcat", "--to", intake.url())
-            .run(Duration.ofMinutes(1));
+            .run();
     var taken = TAKEN.matcher(sent.out());
     assertThat(taken.find()).as(sent.out()).isTrue();
     nodes += Integer.parseInt(taken.group(1));

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it.server;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
 import static dev.usagetelemetry.it.Certificate.PASSWORD;
 import static dev.usagetelemetry.it.CollectorJar.messageOfANewNode;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
@@ -164,13 +163,13 @@ class SecuredTopicIT {
   }
 
   private static void prepare(Admin admin) throws Exception {
-    admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1))).all().get(30, SECONDS);
+    admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1))).all().get();
     var iterations = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
     admin
         .alterUserScramCredentials(
             List.of(new UserScramCredentialUpsertion("reader", iterations, PASSWORD)))
         .all()
-        .get(30, SECONDS);
+        .get();
     var topic = new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL);
     var group = new ResourcePattern(ResourceType.GROUP, GROUP, PatternType.LITERAL);
     admin
@@ -181,7 +180,7 @@ class SecuredTopicIT {
                 right(topic, "reader", AclOperation.READ),
                 right(group, "reader", AclOperation.READ)))
         .all()
-        .get(30, SECONDS);
+        .get();
   }
 
   private static AclBinding right(ResourcePattern what, String user, AclOperation operation) {
@@ -195,7 +194,7 @@ class SecuredTopicIT {
             admin
                     .listConsumerGroupOffsets(GROUP)
                     .partitionsToOffsetAndMetadata()
-                    .get(30, SECONDS)
+                    .get()
                     .values()
                     .stream()
                     .mapToLong(position -> position.offset())

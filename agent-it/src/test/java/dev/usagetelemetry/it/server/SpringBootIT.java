@@ -7,7 +7,6 @@ import dev.usagetelemetry.it.Run;
 import dev.usagetelemetry.it.TestedVersions;
 import dev.usagetelemetry.it.WarningsOnly;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +123,7 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
   @Test
   void a_tool_has_run_and_ended_as_without_an_agent() throws Exception {
     var tool = server(newest(), directory).as("tool");
-    var result = tool.command().agent("").run(Duration.ofSeconds(60));
+    var result = tool.command().agent("").run();
     assertThat(result.exit()).isEqualTo(42);
     assertThat(result.out()).containsOnlyOnce("The answer is 42\n");
     assertThat(result.errOfTheProgram()).isEmpty();

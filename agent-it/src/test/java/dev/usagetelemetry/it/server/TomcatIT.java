@@ -10,7 +10,6 @@ import dev.usagetelemetry.it.Receiver;
 import dev.usagetelemetry.it.Tomcat;
 import dev.usagetelemetry.it.WarningsOnly;
 import dev.usagetelemetry.it.WebArchive;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,10 +104,10 @@ class TomcatIT extends ServerTrial<Tomcat> {
       server.awaitUp(process);
       receiver.awaitMatch(ExpectedMessage.of(server, "alone"));
       AgentPromises.assertPromisesKept(server, process, receiver);
-      var stop = server.script("stop").agent("").run(Duration.ofSeconds(60));
+      var stop = server.script("stop").agent("").run();
       assertThat(stop.exit()).isZero();
       assertThat(stop.out() + stop.err()).doesNotContainIgnoringCase("usage telemetry");
-      assertThat(process.awaitExit(Duration.ofSeconds(30))).isZero();
+      assertThat(process.awaitExit()).isZero();
     }
   }
 
