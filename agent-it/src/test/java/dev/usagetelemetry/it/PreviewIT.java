@@ -133,7 +133,7 @@ class PreviewIT {
   @Test
   void reports_unreachable_processes_without_disturbing_them() throws Exception {
     try (var closed = sleeper().option("-XX:+DisableAttachMechanism").start();
-        var noJvm = new JavaCommand(directory).program(Path.of("/bin/sleep"), "60").start()) {
+        var noJvm = new JavaCommand(directory).program(Path.of("/bin/sleep"), "600").start()) {
       closed.awaitOnConsole("sleeping");
       assertThat(tool().run("preview", closed.pidOfJvm()).err())
           .contains("cannot be reached: attaching is disabled by -XX:+Disable");

@@ -43,9 +43,8 @@ final class ReadCourse implements FaultSequence {
                 (command, folder) ->
                     command.option("-javaagent:" + Built.agent() + settings(folder, receiver)))) {
       running.awaitServing();
-      Wait.until(
-          "messages from a host with faulty objects",
-          () -> hasEnded(running) || receiver.bodies().size() >= MESSAGES);
+      Wait.patiently("messages from a host with faulty objects")
+          .until(() -> hasEnded(running) || receiver.bodies().size() >= MESSAGES);
       var ended = running.end("/stop");
       ended.assertSameAs(control);
       assertThat(receiver.bodies())

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
-/** Tests a trial run with a shell script in place of the server and its agent. */
+/**
+ * Tests a trial run with a shell script in place of the server and its agent. The scripts outlast
+ * the timeout, so a run has to end them.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TrialRunTest {
 
@@ -19,7 +22,7 @@ class TrialRunTest {
             """
             echo '{"message": {"a": 1}, "leftOut": {"b.c": "server.size() threw a.B"}}' \\
               > "$USAGE_TELEMETRY_LEDGER"
-            exec sleep 50
+            exec sleep 600
             """);
 
     assertThat(answer.at("/message/a").asInt()).isEqualTo(1);
@@ -33,7 +36,7 @@ class TrialRunTest {
                 run(
                     """
                     printf 'Usage telemetry stays off: profile \\303\\205.json:2: expected a key\\n'
-                    exec sleep 50
+                    exec sleep 600
                     """))
         .hasMessageStartingWith("the agent stays off in the process that the command started")
         .hasMessageEndingWith("\nUsage telemetry stays off: profile Å.json:2: expected a key");
