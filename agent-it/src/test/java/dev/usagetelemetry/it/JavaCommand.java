@@ -79,6 +79,11 @@ public final class JavaCommand {
     return this;
   }
 
+  /** Gives the quick compiler to the JVMs that a script starts. Each says so on standard error. */
+  JavaCommand withQuickJvms() {
+    return variable("JDK_JAVA_OPTIONS", QUICK_COMPILER);
+  }
+
   /** For a command whose time depends on more than this machine, such as a download. */
   JavaCommand waitingUpTo(Duration atMost) {
     patience = atMost;

@@ -64,6 +64,6 @@ final class MavenCache {
             .program(Path.of(System.getProperty("it.maven.home"), "bin", "mvn"), arguments)
             .argument("--batch-mode", "--quiet")
             .argument("-Dmaven.repo.local=" + System.getProperty("it.maven.repository"));
-    command.waitingUpTo(TO_DOWNLOAD).succeed();
+    command.withQuickJvms().waitingUpTo(TO_DOWNLOAD).succeed();
   }
 }

@@ -76,10 +76,11 @@ public final class Terminal implements AutoCloseable {
             .program(Path.of("/bin/bash"), "-e", "-c", commands)
             .variable("PATH", path)
             .variable("JAVA_HOME", Built.jdk().toString())
-            // Most commands end before the optimizing compiler has paid off.
-            .variable("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
-    // Maven needs the real network for its downloads.
-    return commands.startsWith("mvn ") ? shell : network.map(own -> own.join(shell)).orElse(shell);
+            .withQuickJvms();
+    // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
+    return commands.startsWith("mvn ")
+        ? shell.variable("JAVA_HOME", System.getProperty("java.home"))
+        : network.map(own -> own.join(shell)).orElse(shell);
   }
 
   @Override
