@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.OptInTrial;
+import dev.usagetelemetry.it.OurLines;
 import dev.usagetelemetry.it.Run;
 import dev.usagetelemetry.it.TestedVersions;
 import dev.usagetelemetry.it.WarningsOnly;
@@ -126,6 +127,10 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
     var result = tool.command().agent("").run();
     assertThat(result.exit()).isEqualTo(42);
     assertThat(result.out()).containsOnlyOnce("The answer is 42\n");
-    assertThat(result.errOfTheProgram()).isEmpty();
+    // It counts as started, so the disclosure comes unless its exit is faster.
+    var err = result.errOfTheProgram();
+    assertThat(OurLines.disclosures(err)).isLessThanOrEqualTo(1);
+    assertThat(OurLines.in(err)).hasSize((int) OurLines.disclosures(err));
+    assertThat(err.strip()).isEqualTo(String.join("", OurLines.in(err)));
   }
 }
