@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 
 /** Checks rules that hold for every server with the agent. */
@@ -72,9 +73,9 @@ public final class AgentPromises {
     Planted.assertNotIn(preview.err() + explained.out() + explained.err());
   }
 
-  /** SIGTERM ends it. The faults compare how fast, with a host without the agent. */
+  /** SIGTERM ends it, as without an agent. */
   public static void assertEndsCleanly(JavaProcess process) {
-    process.terminate();
+    assertThat(process.terminate()).isLessThan(Duration.ofSeconds(30));
     assertThat(OurLines.disclosures(process.console())).as("on the console").isEqualTo(1);
   }
 }
