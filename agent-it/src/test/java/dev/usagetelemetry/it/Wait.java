@@ -9,9 +9,8 @@ import org.awaitility.core.ConditionFactory;
 public final class Wait {
 
   /**
-   * The one limit for all that a test waits for. It ends a test that hangs, and proves nothing
-   * about speed: for that, compare with a run without the agent. A program whose end a test awaits
-   * must not end by itself within this time.
+   * Ends a test that hangs. It proves nothing about speed: for that, compare with a run without the
+   * agent. If a test checks that a program was stopped, the program must outlast this limit.
    */
   public static final Duration PATIENCE = Duration.ofMinutes(4);
 
@@ -40,7 +39,7 @@ public final class Wait {
     return Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(50));
   }
 
-  /** Lets time pass, to see that nothing happens. */
+  /** Lets time pass, less than {@link #PATIENCE}. */
   public static void pause(Duration duration) {
     patiently("a pause").pollDelay(duration).until(() -> true);
   }
