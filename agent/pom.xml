@@ -485,7 +485,7 @@
               </targetClasses>
               <targetTests>
                 <param>dev.usagetelemetry.report.GateTest</param>
-                <param>dev.usagetelemetry.compose.*Test</param>
+                <param>dev.usagetelemetry.wiring.*Test</param>
                 <param>dev.usagetelemetry.consent.*Test</param>
                 <param>dev.usagetelemetry.settings.*Test</param>
               </targetTests>

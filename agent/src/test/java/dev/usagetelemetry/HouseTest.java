@@ -43,13 +43,13 @@ class HouseTest {
           "report",
           "settings",
           "consent",
-          "disclose",
+          "logging",
           "transmit",
           "schedule",
           "ledger",
           "recognize",
-          "compose",
-          "answer",
+          "wiring",
+          "attach",
           "start",
           "cli");
 
@@ -61,7 +61,7 @@ class HouseTest {
 
   /** Linked only after the server has created its LogManager, which JulLogging checks first. */
   private static final String SPEAKS_TO_THE_LOG_MANAGER_OF_THE_SERVER =
-      ".*\\.disclose\\.Jul(Logging|Line|Audience)";
+      ".*\\.logging\\.Jul(Logging|Line|Audience)";
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -213,7 +213,7 @@ class HouseTest {
   @Test
   void nothing_makes_a_thread_but_as_a_guest() {
     noClasses()
-        .that(not(nameMatching(".*\\.AgentThread(\\$Making)?|.*\\.compose\\.Telemetry")))
+        .that(not(nameMatching(".*\\.AgentThread(\\$Making)?|.*\\.wiring\\.Telemetry")))
         .and(not(resideInAPackage(ROOT + "cli..")))
         .should()
         .callConstructorWhere(target(owner(assignableTo(Thread.class))))
@@ -237,7 +237,7 @@ class HouseTest {
     noClasses()
         .that(resideInAnyPackage(ROOT + "entry..", ROOT + "file..", ROOT + "instrument.."))
         .or(resideInAnyPackage(ROOT + "settings..", ROOT + "profile..", ROOT + "model.."))
-        .or(resideInAnyPackage(ROOT + "recognize..", ROOT + "compose..", ROOT + "answer.."))
+        .or(resideInAnyPackage(ROOT + "recognize..", ROOT + "wiring..", ROOT + "attach.."))
         .or(resideInAPackage(ROOT + "start.."))
         .and(not(nameMatching(RUNS_IN_THE_BUILD)))
         .and(not(nameMatching(ASKED_WHEN_THE_SERVER_HAS_LOGGED)))
@@ -253,7 +253,7 @@ class HouseTest {
   @Test
   void nothing_prints_on_standard_output_or_ends_the_jvm_but_the_command_line() {
     noClasses()
-        .that(not(nameMatching(".*\\.entry\\.Main|.*\\.disclose\\.Outlet(\\$.*)?")))
+        .that(not(nameMatching(".*\\.entry\\.Main|.*\\.logging\\.Outlet(\\$.*)?")))
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -65,7 +65,7 @@ class JmxAttributesIT {
       receiver.awaitNext(message -> true);
       var classes = process.tool("jcmd", process.pidOfJvm(), "GC.class_histogram");
       assertThat(classes)
-          .contains("dev.usagetelemetry.compose.TelemetryStatus")
+          .contains("dev.usagetelemetry.wiring.TelemetryStatus")
           .doesNotContain("com.sun.jmx.mbeanserver.JmxMBeanServer");
     }
   }

@@ -2,12 +2,12 @@ package dev.usagetelemetry.schedule;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.debug.SwallowedErrors;
-import dev.usagetelemetry.disclose.TelemetryLog;
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
+import dev.usagetelemetry.schedule.CycleListener.NotRecorded;
 import dev.usagetelemetry.schedule.CycleOutcome.Kind;
-import dev.usagetelemetry.schedule.Witness.NotRecorded;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import java.time.Duration;
@@ -34,28 +34,28 @@ final class Cycle {
   }
 
   private final Supplier<Consent> consents;
-  private final Courier courier;
+  private final MessageSender sender;
   private final RetryPlan retries;
   private final TelemetryLog log;
   private final Ticker ticker;
-  private final List<Witness> witnesses;
+  private final List<CycleListener> listeners;
   private final SwallowedErrors swallowed;
   private boolean saidToBeOver;
 
   Cycle(
       Supplier<Consent> consents,
-      Courier courier,
+      MessageSender sender,
       RetryPlan retries,
       TelemetryLog log,
       Ticker ticker,
-      List<Witness> witnesses,
+      List<CycleListener> listeners,
       SwallowedErrors swallowed) {
     this.consents = consents;
-    this.courier = courier;
+    this.sender = sender;
     this.retries = retries;
     this.log = log;
     this.ticker = ticker;
-    this.witnesses = witnesses;
+    this.listeners = listeners;
     this.swallowed = swallowed;
   }
 
@@ -69,13 +69,13 @@ final class Cycle {
       end(over);
       return;
     }
-    Report whole = courier.report();
+    Report whole = sender.report();
     // Ask again: creating the message can take 10 s, and an opt-out in that time counts.
     Consent consent = consents.get();
     Report report = whole.sending(consent::covers);
     Payload payload =
         consent instanceof Consent.Granted granted
-            ? courier.payload(granted, report)
+            ? sender.payload(granted, report)
             : new Payload(MessageJson.compact(report.message()));
     boolean shown =
         log.info(
@@ -89,7 +89,7 @@ final class Cycle {
       log.info("Usage telemetry: left out because they could not be read: " + reasons(report));
     }
     var ending = sendIfAllowed(consent, disclosed && shown, report, payload, pause);
-    notifyWitnesses(witness -> witness.ended(report, ending, consent));
+    notifyListeners(listener -> listener.ended(report, ending, consent));
   }
 
   private static String reasons(Report report) {
@@ -113,7 +113,7 @@ final class Cycle {
     } else if (!(consent instanceof Consent.Granted granted)) {
       return new CycleOutcome(withoutConsent(consent));
     } else {
-      notifyWitnesses(witness -> witness.sending(report, granted));
+      notifyListeners(listener -> listener.sending(report, granted));
       return send(report, granted, payload, pause);
     }
   }
@@ -129,11 +129,11 @@ final class Cycle {
     return consent instanceof Consent.Over ? Kind.OVER : Kind.FORBIDDEN;
   }
 
-  /** If one witness fails, for example on a full disk, the others still run. */
-  private void notifyWitnesses(Consumer<Witness> what) {
-    for (var witness : witnesses) {
+  /** If one listener fails, for example on a full disk, the others still run. */
+  private void notifyListeners(Consumer<CycleListener> what) {
+    for (var listener : listeners) {
       try {
-        what.accept(witness);
+        what.accept(listener);
       } catch (NotRecorded unwritten) {
         log.info("Usage telemetry: not recorded: " + unwritten.getMessage());
       } catch (RuntimeException failure) {
@@ -171,7 +171,7 @@ final class Cycle {
         log.info("Usage telemetry: no further attempt is made, " + now.because());
         return new CycleOutcome(withoutConsent(now));
       }
-      if (!(courier.send(granted, payload) instanceof Outcome.Failed failed)) {
+      if (!(sender.send(granted, payload) instanceof Outcome.Failed failed)) {
         return new CycleOutcome(Kind.SENT);
       }
       Duration sinceFirst = Duration.ofNanos(ticker.nanos() - first);
@@ -184,7 +184,7 @@ final class Cycle {
         return new CycleOutcome(Kind.FAILED, failed.reason());
       }
       next = ticker.nanos() + delay.get().toNanos();
-      notifyWitnesses(witness -> witness.retrying(report, failed.reason(), delay.get()));
+      notifyListeners(listener -> listener.retrying(report, failed.reason(), delay.get()));
     }
     return new CycleOutcome(Kind.STOPPED);
   }

@@ -4,7 +4,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
-import dev.usagetelemetry.disclose.TelemetryLog;
+import dev.usagetelemetry.logging.TelemetryLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +44,8 @@ public final class TelemetryLoop implements Runnable {
   private final TelemetryLog log;
   private final Ticker ticker;
   private final SwallowedErrors swallowed;
-  private final Courier courier;
-  private final List<Witness> witnesses;
+  private final MessageSender sender;
+  private final List<CycleListener> listeners;
 
   /** Created with the first message, so that a server's start does not load its classes. */
   private @Nullable Cycle cycle;
@@ -63,11 +63,11 @@ public final class TelemetryLoop implements Runnable {
   public TelemetryLoop(
       Identity identity,
       Supplier<Consent> consents,
-      Courier courier,
+      MessageSender sender,
       Schedule schedule,
       TelemetryLog log,
       Ticker ticker,
-      List<Witness> witnesses,
+      List<CycleListener> listeners,
       SwallowedErrors swallowed) {
     this.identity = identity;
     this.consents = consents;
@@ -75,8 +75,8 @@ public final class TelemetryLoop implements Runnable {
     this.log = log;
     this.ticker = ticker;
     this.swallowed = swallowed;
-    this.courier = courier;
-    this.witnesses = List.copyOf(witnesses);
+    this.sender = sender;
+    this.listeners = List.copyOf(listeners);
     // The server started when the ticker began: messages due since then still get sent.
     this.phase = new Phase(true, false, 0);
   }
@@ -164,7 +164,7 @@ public final class TelemetryLoop implements Runnable {
     var ready = cycle;
     if (ready == null) {
       var retries = RetryPlan.within(schedule.interval());
-      ready = new Cycle(consents, courier, retries, log, ticker, witnesses, swallowed);
+      ready = new Cycle(consents, sender, retries, log, ticker, listeners, swallowed);
       cycle = ready;
     }
     return ready;

@@ -1,16 +1,16 @@
 package dev.usagetelemetry.start;
 
-import dev.usagetelemetry.answer.AnswerFile;
-import dev.usagetelemetry.answer.Answers;
+import dev.usagetelemetry.attach.AnswerFile;
+import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.capture.HookedFields;
-import dev.usagetelemetry.compose.AgentContext;
-import dev.usagetelemetry.compose.Telemetry;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.recognize.Listener;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.wiring.AgentContext;
+import dev.usagetelemetry.wiring.Telemetry;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.start;
 
-import dev.usagetelemetry.compose.AgentContext;
 import dev.usagetelemetry.debug.DebugFile;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.DisabledWatcher;
@@ -14,6 +13,7 @@ import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.wiring.AgentContext;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;

@@ -3,7 +3,7 @@ package dev.usagetelemetry.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.CopyingLoader;
-import dev.usagetelemetry.compose.InstrumentedClasses;
+import dev.usagetelemetry.wiring.InstrumentedClasses;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.Test;
 

@@ -15,8 +15,8 @@ import dev.usagetelemetry.ledger.Entry.Evidence;
 import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Value;
+import dev.usagetelemetry.schedule.CycleListener.NotRecorded;
 import dev.usagetelemetry.schedule.CycleOutcome;
-import dev.usagetelemetry.schedule.Witness.NotRecorded;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -54,9 +54,9 @@ class LedgerTest {
 
   @Test
   void writes_a_line_before_and_after_sending_a_message() throws Exception {
-    var witness = witness(file());
-    witness.sending(REPORT, GRANTED);
-    witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.FAILED, "status 500"), GRANTED);
+    var listener = listener(file());
+    listener.sending(REPORT, GRANTED);
+    listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.FAILED, "status 500"), GRANTED);
 
     var lines = Files.readAllLines(file());
     assertThat(lines).hasSize(2);
@@ -75,7 +75,7 @@ class LedgerTest {
 
   @Test
   void a_message_that_is_not_sent_has_one_line() throws Exception {
-    witness(file())
+    listener(file())
         .ended(
             REPORT,
             new CycleOutcome(CycleOutcome.Kind.OPTED_OUT),
@@ -356,9 +356,9 @@ class LedgerTest {
   @Test
   void reports_an_unwritable_ledger_without_its_path() throws Exception {
     Files.createDirectory(file());
-    assertNotRecorded(witness(file()), "the ledger is a folder");
+    assertNotRecorded(listener(file()), "the ledger is a folder");
 
-    var nowhere = witness(folder.resolve("none/ledger.json"));
+    var nowhere = listener(folder.resolve("none/ledger.json"));
     assertThatExceptionOfType(NotRecorded.class)
         .isThrownBy(() -> nowhere.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
         .withMessage("the folder of the ledger does not exist");
@@ -379,16 +379,16 @@ class LedgerTest {
   }
 
   private void assertLeftAlone() {
-    var witness = witness(file());
-    assertNotRecorded(witness, "the file is not a ledger");
-    witness.sending(REPORT, GRANTED);
-    witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED);
+    var listener = listener(file());
+    assertNotRecorded(listener, "the file is not a ledger");
+    listener.sending(REPORT, GRANTED);
+    listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED);
   }
 
-  private static void assertNotRecorded(LedgerWitness witness, String why) {
-    witness.sending(REPORT, GRANTED);
+  private static void assertNotRecorded(LedgerRecorder listener, String why) {
+    listener.sending(REPORT, GRANTED);
     assertThatExceptionOfType(NotRecorded.class)
-        .isThrownBy(() -> witness.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
+        .isThrownBy(() -> listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
         .withMessage(why);
   }
 
@@ -419,8 +419,8 @@ class LedgerTest {
     return folder.resolve("ledger.json");
   }
 
-  private static LedgerWitness witness(Path file) {
-    return new LedgerWitness(
+  private static LedgerRecorder listener(Path file) {
+    return new LedgerRecorder(
         new Ledger(file), "kafka", LedgerTest::evidence, Clock.fixed(NOW, ZoneOffset.UTC));
   }
 

@@ -8,9 +8,9 @@ import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
-import dev.usagetelemetry.disclose.Reach;
-import dev.usagetelemetry.disclose.TelemetryLog;
 import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.logging.Reach;
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.MessageJson;
@@ -65,11 +65,11 @@ class TelemetryLoopTest {
   /** Which texts the log accepts; standard error accepts nothing. */
   private Predicate<String> logTakes = text -> true;
 
-  /** The witness's calls, in order. */
+  /** The listener's calls, in order. */
   private final List<String> account = new ArrayList<>();
 
-  private final Witness witness =
-      new Witness() {
+  private final CycleListener listener =
+      new CycleListener() {
         @Override
         public void sending(Report report, Consent.Granted consent) {
           account.add("sending");
@@ -87,8 +87,8 @@ class TelemetryLoopTest {
         }
       };
 
-  private final Courier courier =
-      new Courier() {
+  private final MessageSender sender =
+      new MessageSender() {
         @Override
         public Report report() {
           reported.add(ticker.now());
@@ -345,7 +345,7 @@ class TelemetryLoopTest {
   }
 
   @Test
-  void notifies_the_witness_before_sending_and_of_the_outcome() {
+  void notifies_the_listener_before_sending_and_of_the_outcome() {
     answers.addAll(List.of(STATUS_500, STATUS_500, STATUS_500));
     run(Duration.ofHours(26));
 
@@ -395,7 +395,7 @@ class TelemetryLoopTest {
   }
 
   @Test
-  void a_failing_witness_does_not_stop_the_loop() {
+  void a_failing_listener_does_not_stop_the_loop() {
     troubles.add(
         () -> {
           throw new IllegalStateException("secret");
@@ -465,7 +465,7 @@ class TelemetryLoopTest {
     return new TelemetryLoop(
         IDENTITY,
         () -> consents.get(),
-        courier,
+        sender,
         new Schedule(first, interval, Duration.ZERO),
         new TelemetryLog(
             text -> logTakes.test(text) && log.add(text) ? Reach.LOG : Reach.NOBODY,
@@ -473,7 +473,7 @@ class TelemetryLoopTest {
             ConsoleMode.AUTO,
             false),
         clock,
-        List.of(witness),
+        List.of(listener),
         SwallowedErrors.discarding());
   }
 

@@ -1,5 +1,0 @@
-/** Answers questions from a command line that has attached to the JVM, by way of a file. */
-@NullMarked
-package dev.usagetelemetry.answer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Sets up telemetry for a started server, from consent, disclosure, log, readings and schedule. */
-@NullMarked
-package dev.usagetelemetry.compose;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package dev.usagetelemetry.disclose;
-
-/** A place for lines that a person reads: the server's log, or standard error. */
-@FunctionalInterface
-public interface Output {
-
-  /** Writes a text at the host's normal level, and says how far it got. Never throws. */
-  Reach write(String text);
-}

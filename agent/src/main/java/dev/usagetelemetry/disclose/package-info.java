@@ -1,5 +1,0 @@
-/** The log of the server, and the console, in which operators read what the agent says. */
-@NullMarked
-package dev.usagetelemetry.disclose;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package dev.usagetelemetry.ledger;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.file.UnusableFile;
+import dev.usagetelemetry.ledger.Entry.Evidence;
+import dev.usagetelemetry.report.MessageJson;
+import dev.usagetelemetry.report.Report;
+import dev.usagetelemetry.schedule.CycleListener;
+import dev.usagetelemetry.schedule.CycleListener.NotRecorded;
+import dev.usagetelemetry.schedule.CycleOutcome;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.time.Clock;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records every message of one server in a ledger. A message that cannot be recorded is reported
+ * once, when it has ended. A file that is not a ledger is reported only the first time. Not
+ * thread-safe.
+ */
+public final class LedgerRecorder implements CycleListener {
+
+  private final Ledger ledger;
+  private final String profile;
+  private final Function<Consent, Evidence> evidence;
+  private final Clock clock;
+  private @Nullable UUID underWay;
+  private boolean hasGivenUp;
+
+  /**
+   * Creates the listener for one server.
+   *
+   * @param profile the id of its profile
+   * @param evidence why a message is sent now, or why it is not
+   */
+  public LedgerRecorder(
+      Ledger ledger, String profile, Function<Consent, Evidence> evidence, Clock clock) {
+    this.ledger = ledger;
+    this.profile = profile;
+    this.evidence = evidence;
+    this.clock = clock;
+  }
+
+  @Override
+  public void sending(Report report, Consent.Granted consent) {
+    underWay = null;
+    var id = UUID.randomUUID();
+    try {
+      append(id, report, null, consent);
+      underWay = id;
+    } catch (IOException triedAgainWhenItHasEnded) {
+      // Then one line has both, or the failure is reported.
+    }
+  }
+
+  @Override
+  public void ended(Report report, CycleOutcome ending, Consent consent) {
+    var id = underWay;
+    underWay = null;
+    try {
+      if (id != null) {
+        append(new Entry(clock.instant(), id, profile, null, Map.of(), ending.toString(), null));
+      } else {
+        append(UUID.randomUUID(), report, ending.toString(), consent);
+      }
+    } catch (NotALedger somebodyElses) {
+      hasGivenUp = true;
+      throw new NotRecorded(why(somebodyElses), somebodyElses);
+    } catch (IOException notWritten) {
+      throw new NotRecorded(why(notWritten), notWritten);
+    }
+  }
+
+  private void append(UUID id, Report report, @Nullable String outcome, Consent consent)
+      throws IOException {
+    append(
+        new Entry(
+            clock.instant(),
+            id,
+            profile,
+            MessageJson.compact(report.message()),
+            report.leftOut(),
+            outcome,
+            evidence.apply(consent)));
+  }
+
+  private void append(Entry entry) throws IOException {
+    if (!hasGivenUp) {
+      ledger.append(entry);
+    }
+  }
+
+  /** Never uses the message of a file system exception, since it contains the path. */
+  private static String why(IOException failure) {
+    if (failure instanceof NotALedger || failure instanceof LedgerLock.Locked) {
+      return String.valueOf(failure.getMessage());
+    } else if (failure instanceof UnusableFile file) {
+      return "the ledger ".concat(file.problem());
+    } else if (failure instanceof AccessDeniedException) {
+      return "this user cannot write to the ledger";
+    } else if (failure instanceof NoSuchFileException) {
+      return "the folder of the ledger does not exist";
+    }
+    return "the ledger cannot be written; its disk may be full";
+  }
+}

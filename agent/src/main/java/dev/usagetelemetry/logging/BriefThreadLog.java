@@ -1,0 +1,70 @@
+package dev.usagetelemetry.logging;
+
+import dev.usagetelemetry.instrument.AgentThread;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes each text on a new, short-lived thread. Logging frameworks leave thread locals behind:
+ * Log4j's held the server's class loader for as long as our long-lived thread lived. And a log can
+ * block, on a pipe that nobody reads or on an appender's lock. After the deadline the text counts
+ * as not written, and nothing more is written until the thread is free again.
+ */
+public final class BriefThreadLog implements Output {
+
+  private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+  /** Many logs show the thread name in each line; Spring Boot shows its last 15 characters. */
+  private static final String NAME = "usage-telemetry";
+
+  private final Output log;
+  private final Duration deadline;
+  private @Nullable Thread stuck;
+
+  /** Allows ten seconds per text, which is ample even while a server is starting. */
+  public BriefThreadLog(Output log) {
+    this(log, DEADLINE);
+  }
+
+  BriefThreadLog(Output log, Duration deadline) {
+    this.log = log;
+    this.deadline = deadline;
+  }
+
+  /** Writes one text. */
+  private static final class Writing implements Runnable {
+    private final Output log;
+    private final String text;
+    private volatile Reach reach = Reach.NOBODY;
+
+    Writing(Output log, String text) {
+      this.log = log;
+      this.text = text;
+    }
+
+    @Override
+    public void run() {
+      reach = log.write(text);
+    }
+  }
+
+  @Override
+  public synchronized Reach write(String text) {
+    if (stuck != null && stuck.isAlive()) {
+      return Reach.NOBODY;
+    }
+    var writing = new Writing(log, text);
+    var thread = AgentThread.of(NAME, writing);
+    try {
+      thread.start();
+      TimeUnit.NANOSECONDS.timedJoin(thread, deadline.toNanos());
+    } catch (InterruptedException fromTheServer) {
+      Thread.currentThread().interrupt();
+    } catch (OutOfMemoryError noThreadToBeHad) {
+      return Reach.NOBODY;
+    }
+    stuck = thread.isAlive() ? thread : null;
+    return stuck == null ? writing.reach : Reach.NOBODY;
+  }
+}

@@ -1,0 +1,34 @@
+package dev.usagetelemetry.logging;
+
+import java.util.logging.Level;
+import java.util.logging.LogManager;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes through {@code java.util.logging}. Calls it directly and not by reflection, for which JDK
+ * 18 and newer generate classes at each start (docs/decisions/0012).
+ *
+ * <p>The JVM links a call only when it first gets there. That is after the check that the server
+ * has created its LogManager, and never in a trimmed JVM without this module.
+ */
+final class JulLogging implements LogRoute {
+
+  @Override
+  public @Nullable LogLine line(ServerClasses classes, String text) {
+    // RootLogger is loaded when the LogManager is created. If we created the manager, the server
+    // could no longer choose its own.
+    if (!classes.hasJdkClass("java.logging", "java.util.logging.LogManager$RootLogger")
+        || isBoundToLog4j2()) {
+      return null;
+    }
+    var logger = Logger.getLogger(LOGGER);
+    return logger.isLoggable(Level.INFO) ? JulLine.of(logger, text) : null;
+  }
+
+  /** As with SLF4J, a call from our isolated class loader would create a second logger context. */
+  private static boolean isBoundToLog4j2() {
+    var inUse = LogManager.getLogManager().getClass();
+    return inUse.getName().startsWith("org.apache.logging.log4j.");
+  }
+}

@@ -1,0 +1,27 @@
+package dev.usagetelemetry.logging;
+
+import java.lang.reflect.Method;
+import java.util.List;
+
+/** A text to write to the server's log, through a logger that is enabled at INFO. */
+public interface LogLine {
+
+  /** The logger, of the framework or of a façade. */
+  Object logger();
+
+  /** Passes the text to the logger unchanged; false if the logger has no such method. */
+  boolean write() throws ReflectiveOperationException;
+
+  /**
+   * Written by a method of a known framework.
+   *
+   * @param arguments of the method, including the text
+   */
+  record Through(Object logger, Method method, List<Object> arguments) implements LogLine {
+    @Override
+    public boolean write() throws ReflectiveOperationException {
+      method.invoke(logger, arguments.toArray());
+      return true;
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A way to write to the server's own log: a logging framework, used only through its API.
+ *
+ * <p>Not an enum: a start needs only one route, but looking up an enum constant by name loads the
+ * types of all its methods.
+ */
+public interface LogRoute {
+
+  /**
+   * The logger's name. Operators can configure it to silence the agent or to redirect its lines.
+   */
+  String LOGGER = "usage.telemetry";
+
+  /**
+   * The line to write at INFO, if the server uses this framework and its logger is enabled.
+   *
+   * @return null if not; another route may work
+   * @throws ReflectiveOperationException if the framework throws, or we do not know its version
+   */
+  @Nullable LogLine line(ServerClasses classes, String text) throws ReflectiveOperationException;
+
+  /**
+   * The routes to try, in this order, if nothing is known about the server. Log4j 2 comes before
+   * the façades, since through them it would treat our class loader as a separate application. The
+   * JDK's logging comes last, since it exists even if nobody reads it.
+   */
+  static List<LogRoute> all() {
+    return List.of(new Log4j2Logging(), new Slf4jLogging(""), new JBossLogging(), new JulLogging());
+  }
+
+  /**
+   * The route through a framework.
+   *
+   * @param framework as a profile names it, in upper case
+   * @param relocatedPackage below which the server keeps its copy of SLF4J; empty if it has not
+   *     moved it
+   */
+  static LogRoute through(String framework, String relocatedPackage) {
+    return switch (framework) {
+      case "LOG4J2" -> new Log4j2Logging();
+      case "SLF4J" -> new Slf4jLogging(relocatedPackage.isEmpty() ? "" : relocatedPackage + ".");
+      case "JBOSS" -> new JBossLogging();
+      case "JUL" -> new JulLogging();
+      default -> throw new IllegalArgumentException("no logging framework that we know");
+    };
+  }
+}

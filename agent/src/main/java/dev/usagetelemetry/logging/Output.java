@@ -1,0 +1,9 @@
+package dev.usagetelemetry.logging;
+
+/** A place for lines that a person reads: the server's log, or standard error. */
+@FunctionalInterface
+public interface Output {
+
+  /** Writes a text at the host's normal level, and says how far it got. Never throws. */
+  Reach write(String text);
+}

@@ -1,0 +1,99 @@
+package dev.usagetelemetry.logging;
+
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Calls methods of a logging framework by their names, whichever copy of it a server has. */
+final class Reflected {
+
+  private Reflected() {}
+
+  /**
+   * Whether an object is of a type. The type's name omits any prefix that a server has added:
+   * RocketMQ has {@code org.apache.rocketmq.logging.ch.qos.logback...}.
+   */
+  static boolean isA(Object object, String type) {
+    for (Class<?> at = object.getClass(); at != null; at = at.getSuperclass()) {
+      if (at.getName().endsWith(type)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Calls a method without a parameter. */
+  static @Nullable Object call(Object target, String name) throws ReflectiveOperationException {
+    return method(target, name, 0).invoke(target);
+  }
+
+  /** Calls a method with one parameter. */
+  static @Nullable Object call(Object target, String name, @Nullable Object argument)
+      throws ReflectiveOperationException {
+    return method(target, name, 1).invoke(target, argument);
+  }
+
+  /** The value of a field, static or not, private or inherited. */
+  static Object field(Object owner, String name) throws ReflectiveOperationException {
+    var value = fieldOrNull(owner, name);
+    if (value == null) {
+      throw new NoSuchFieldException(name);
+    }
+    return value;
+  }
+
+  /** The same for a field that can be empty, or that only some classes have. */
+  static @Nullable Object fieldOrNull(Object owner, String name)
+      throws ReflectiveOperationException {
+    for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+      for (var field : type.getDeclaredFields()) {
+        if (field.getName().equals(name) && field.trySetAccessible()) {
+          return field.get(owner);
+        }
+      }
+    }
+    return null;
+  }
+
+  static boolean isTrue(Object target, String name) throws ReflectiveOperationException {
+    return Boolean.TRUE.equals(call(target, name));
+  }
+
+  /** Whether there is a method with this name and number of parameters. */
+  static boolean has(Object target, String name, int parameters) {
+    try {
+      method(target, name, parameters);
+      return true;
+    } catch (NoSuchMethodException none) {
+      return false;
+    }
+  }
+
+  /** Finds a public method, if necessary in a supertype: a handler's own class may be hidden. */
+  private static Method method(Object target, String name, int parameters)
+      throws NoSuchMethodException {
+    for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
+      var found = declared(type, name, parameters);
+      if (found != null) {
+        return found;
+      }
+      for (var contract : type.getInterfaces()) {
+        var inherited = declared(contract, name, parameters);
+        if (inherited != null) {
+          return inherited;
+        }
+      }
+    }
+    throw new NoSuchMethodException(name);
+  }
+
+  private static @Nullable Method declared(Class<?> type, String name, int parameters) {
+    for (var method : type.getMethods()) {
+      if (method.getName().equals(name)
+          && method.getParameterCount() == parameters
+          && method.trySetAccessible()) {
+        return method;
+      }
+    }
+    return null;
+  }
+}

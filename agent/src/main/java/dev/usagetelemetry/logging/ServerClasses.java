@@ -1,0 +1,84 @@
+package dev.usagetelemetry.logging;
+
+import dev.usagetelemetry.model.JvmClasses;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds classes that the server itself has loaded and can see; never loads any. A class that is
+ * only on the class path does not count: using it would load a logging framework that the server
+ * has not chosen, with whatever that prints.
+ */
+public final class ServerClasses {
+
+  private final ClassLoader loader;
+  private final JvmClasses jvm;
+  private final Class<?>[] loaded;
+
+  /**
+   * The classes of one server.
+   *
+   * @param loader of the class that the server has started with
+   */
+  ServerClasses(ClassLoader loader, JvmClasses jvm) {
+    this.loader = loader;
+    this.jvm = jvm;
+    this.loaded = jvm.loaded();
+  }
+
+  ClassLoader loader() {
+    return loader;
+  }
+
+  /** The class of that name, if the server has loaded it. */
+  @Nullable Class<?> find(String name) {
+    return jvm.find(loaded, name, loader);
+  }
+
+  /** Whether a class of a JDK module is loaded. */
+  boolean hasJdkClass(String module, String name) {
+    return hasJdkClass(loaded, module, name);
+  }
+
+  /**
+   * The same, for any list of classes. Reads the names of this module's classes only: the JVM
+   * creates a name on first use, which took 5 ms for all classes of a server.
+   */
+  static boolean hasJdkClass(Class<?>[] loaded, String module, String name) {
+    var owner = ModuleLayer.boot().findModule(module).orElse(null);
+    for (var candidate : loaded) {
+      if (candidate.getModule() == owner && candidate.getName().equals(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Makes the private members of a framework readable that is a module of its own. */
+  void open(Module module) {
+    jvm.open(module);
+  }
+
+  /**
+   * Whether another class of the same framework is loaded. Some classes are loaded only when the
+   * framework is first used, which shows that the server has used it.
+   */
+  boolean hasSibling(Class<?> known, String name) {
+    return JvmClasses.definedBy(known.getClassLoader(), loaded, name) != null;
+  }
+
+  /**
+   * A class of the same framework as one already found.
+   *
+   * @throws ClassNotFoundException when the server has not loaded it
+   */
+  Class<?> sibling(Class<?> known, String name) throws ClassNotFoundException {
+    var sibling = JvmClasses.definedBy(known.getClassLoader(), loaded, name);
+    if (sibling == null) {
+      sibling = JvmClasses.ofName(name, jvm.initiatedBy(known.getClassLoader()));
+    }
+    if (sibling == null) {
+      throw new ClassNotFoundException(name);
+    }
+    return sibling;
+  }
+}

@@ -1,0 +1,73 @@
+package dev.usagetelemetry.logging;
+
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.JvmClasses;
+import java.lang.ref.WeakReference;
+import java.util.List;
+
+/**
+ * Writes to the server's own diagnostic log. Looks it up again for each text: this is cheap a few
+ * times a day, servers reconfigure and restart their logging, and the agent keeps no reference to
+ * the server. Use it only after the server has started, so that the server initializes its logging
+ * and not we.
+ */
+public final class ServerLog implements Output {
+
+  private final WeakReference<ClassLoader> serverLoader;
+  private final List<LogRoute> order;
+  private final JvmClasses jvm;
+  private final SwallowedErrors swallowed;
+
+  /**
+   * Creates the log of one server.
+   *
+   * @param serverLoader the loader of an object of the server; held weakly
+   * @param order the routes to try, first match wins; {@link LogRoute#all} if nothing better is
+   *     known
+   * @param swallowed notes why a route does not work
+   * @param jvm the loaded classes; a framework that the server has not loaded is not used
+   */
+  public ServerLog(
+      ClassLoader serverLoader, List<LogRoute> order, JvmClasses jvm, SwallowedErrors swallowed) {
+    this.serverLoader = new WeakReference<>(serverLoader);
+    this.order = List.copyOf(order);
+    this.jvm = jvm;
+    this.swallowed = swallowed;
+  }
+
+  @Override
+  public Reach write(String text) {
+    ClassLoader loader = serverLoader.get();
+    if (loader == null) {
+      return Reach.NOBODY;
+    }
+    // Frameworks use the thread's context class loader to pick their context and load plug-ins.
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try {
+      return write(new ServerClasses(loader, jvm), text);
+    } catch (Throwable noClasses) {
+      return Reach.NOBODY;
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private Reach write(ServerClasses classes, String text) {
+    for (LogRoute route : order) {
+      try {
+        var line = route.line(classes, text);
+        if (line != null && Audience.of(line.logger(), text, jvm) != Reach.NOBODY) {
+          // Try no other route after this one: most lead to the same appenders. The framework is
+          // asked again, since a console's stream shows only now that it has failed.
+          return line.write() ? Audience.of(line.logger(), text, jvm) : Reach.NOBODY;
+        }
+      } catch (Throwable notThisWay) {
+        // The framework is of an unknown version, half shut down, or throws. The next may work.
+        swallowed.note("logging", notThisWay);
+      }
+    }
+    return Reach.NOBODY;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes through SLF4J. If SLF4J is bound to Log4j 2, {@link Log4j2Logging} writes instead, for the
+ * reason given there.
+ *
+ * @param prefix of the package names, if the server has a relocated copy of SLF4J (RocketMQ: {@code
+ *     org.apache.rocketmq.logging.}); else empty
+ */
+record Slf4jLogging(String prefix) implements LogRoute {
+
+  /** No-op loggers, and loggers that keep events until there is a binding, if ever. */
+  private static final String PLACEHOLDERS = "org.slf4j.helpers.";
+
+  /** {@code LoggerFactory.SUCCESSFUL_INITIALIZATION}, from 1.6 to 2.0. */
+  private static final int SUCCESSFUL = 3;
+
+  @Override
+  public @Nullable LogLine line(ServerClasses classes, String text)
+      throws ReflectiveOperationException {
+    Class<?> loggerFactory = classes.find(prefix + "org.slf4j.LoggerFactory");
+    if (loggerFactory == null || !isBound(loggerFactory, classes)) {
+      return null;
+    }
+    Object factory = loggerFactory.getMethod("getILoggerFactory").invoke(null);
+    if (factory.getClass().getName().startsWith("org.apache.logging.slf4j.")) {
+      return Log4j2Logging.lineForBinding(factory.getClass(), classes, text);
+    }
+    Object logger =
+        classes
+            .sibling(loggerFactory, prefix + "org.slf4j.ILoggerFactory")
+            .getMethod("getLogger", String.class)
+            .invoke(factory, LOGGER);
+    Class<?> api = classes.sibling(loggerFactory, prefix + "org.slf4j.Logger");
+    if (logger.getClass().getName().startsWith(prefix + PLACEHOLDERS)
+        || !(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
+      return null;
+    }
+    return new LogLine.Through(
+        logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
+  }
+
+  /**
+   * Whether the server has looked for a binding and found one. The first use of SLF4J looks for it,
+   * and prints three lines if there is none. We must not trigger that.
+   */
+  private static boolean isBound(Class<?> loggerFactory, ServerClasses classes)
+      throws ReflectiveOperationException {
+    classes.open(loggerFactory.getModule());
+    var state = loggerFactory.getDeclaredField("INITIALIZATION_STATE");
+    return state.trySetAccessible() && state.getInt(null) == SUCCESSFUL;
+  }
+}

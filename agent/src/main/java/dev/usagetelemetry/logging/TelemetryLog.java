@@ -1,0 +1,50 @@
+package dev.usagetelemetry.logging;
+
+import dev.usagetelemetry.model.ConsoleMode;
+
+/**
+ * Writes to the server's own log and to standard error, so that an operator sees everything once.
+ * Standard error gets whatever the log does not take.
+ *
+ * <p>Only this class says whether the disclosure or a message was shown, and a message may be sent
+ * only if it was. The server's log counts if its configuration writes lines at INFO somewhere
+ * ({@link Audience}), and standard error if the system has taken every byte ({@link
+ * StandardError}).
+ *
+ * @param standardError of the process, even if the server redirects {@code System.err}
+ * @param mode what also goes to standard error; texts that the log has not taken always do
+ * @param serverReachesConsole whether the server's stock configuration already writes its log to
+ *     the console, so that the disclosure would be there twice
+ */
+public record TelemetryLog(
+    Output server, Output standardError, ConsoleMode mode, boolean serverReachesConsole) {
+
+  /**
+   * Writes the disclosure to the server's log, and to the console for the operator who starts it.
+   */
+  public boolean disclose(String text) {
+    return write(text, !serverReachesConsole);
+  }
+
+  /**
+   * Writes a message or a status line: to the server's log, else to standard error. Never throws.
+   *
+   * @param text one or more lines, separated by {@code \n}, without a final line end; never a
+   *     template
+   * @return whether the text went where a person can read it; false if in doubt
+   */
+  public boolean info(String text) {
+    return write(text, false);
+  }
+
+  private boolean write(String text, boolean alsoOnConsole) {
+    // Some start scripts, such as WildFly's, treat this word on the console as a failed start.
+    String harmless = text.replace("WARNING", "Warning");
+    var inServerLog = server.write(harmless);
+    boolean wantsConsole =
+        !inServerLog.isShown()
+            || mode == ConsoleMode.ALWAYS
+            || (mode == ConsoleMode.AUTO && alsoOnConsole && inServerLog != Reach.CONSOLE);
+    return (wantsConsole && standardError.write(harmless).isShown()) || inServerLog.isShown();
+  }
+}

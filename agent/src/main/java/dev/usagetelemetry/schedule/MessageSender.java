@@ -1,0 +1,19 @@
+package dev.usagetelemetry.schedule;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.report.Report;
+import dev.usagetelemetry.transmit.Outcome;
+import dev.usagetelemetry.transmit.Payload;
+
+/** Makes and sends the messages of one server. */
+public interface MessageSender {
+
+  /** Reads the server. */
+  Report report() throws Exception;
+
+  /** What would be posted for a message: the log shows this, and {@link #send} sends it. */
+  Payload payload(Consent.Granted consent, Report report);
+
+  /** Makes one attempt. */
+  Outcome send(Consent.Granted consent, Payload payload);
+}

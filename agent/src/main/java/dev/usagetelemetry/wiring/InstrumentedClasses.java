@@ -1,0 +1,29 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.instrument.Modules;
+import dev.usagetelemetry.model.JvmClasses;
+import java.lang.instrument.Instrumentation;
+import org.jspecify.annotations.Nullable;
+
+/** The loaded classes of this JVM; a JVM that is exiting may return null for a list. */
+public record InstrumentedClasses(Instrumentation instrumentation) implements JvmClasses {
+
+  @Override
+  public Class<?>[] loaded() {
+    return orNone(instrumentation.getAllLoadedClasses());
+  }
+
+  @Override
+  public Class<?>[] initiatedBy(@Nullable ClassLoader loader) {
+    return orNone(instrumentation.getInitiatedClasses(loader));
+  }
+
+  @Override
+  public void open(Module module) {
+    Modules.open(instrumentation, module);
+  }
+
+  private static Class<?>[] orNone(Class<?> @Nullable [] classes) {
+    return classes == null ? new Class<?>[0] : classes;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.logging.LogLine;
+import dev.usagetelemetry.logging.LogRoute;
+import dev.usagetelemetry.logging.ServerClasses;
+import dev.usagetelemetry.model.Expr;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes through a logger that the server itself provides, and that an expression in its profile
+ * finds: any object with a method {@code info(String)}. Unless a known framework is behind it, the
+ * text also goes to standard error.
+ */
+record ProfilesLogger(Reporting reporting, Expr path) implements LogRoute {
+
+  private record Line(ProfilesLogger route, Object logger, String text) implements LogLine {
+    @Override
+    public boolean write() {
+      return route.readings().log(logger, text);
+    }
+  }
+
+  @Override
+  public @Nullable LogLine line(ServerClasses classes, String text) {
+    var found = readings().logger(path);
+    return found == null ? null : new Line(this, found, text);
+  }
+
+  /** Fresh readings, since a server may have created another logger since the last text. */
+  private Readings readings() {
+    try {
+      return reporting.readings();
+    } catch (IOException theJarIsGone) {
+      throw new UncheckedIOException(theJarIsGone);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.report.MessageJson;
+import dev.usagetelemetry.report.Report;
+import dev.usagetelemetry.report.Reporter;
+import dev.usagetelemetry.schedule.MessageSender;
+import dev.usagetelemetry.transmit.Outcome;
+import dev.usagetelemetry.transmit.Payload;
+import dev.usagetelemetry.transmit.Transmission;
+import java.io.IOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates and sends the messages of one server. Reads the profile, and loads the classes for
+ * reading and sending, only with the first message: an hour after the start, and not during it.
+ */
+public final class Reporting implements MessageSender {
+
+  private final AgentContext context;
+  private final Server server;
+  private @Nullable Reporter reporter;
+  private @Nullable Transmission transmission;
+
+  Reporting(AgentContext context, Server server) {
+    this.context = context;
+    this.server = server;
+  }
+
+  /** The reporter for all messages; it creates one message at a time. */
+  public synchronized Reporter reporter() throws IOException {
+    var ready = reporter;
+    if (ready == null) {
+      ready = context.reporter(server);
+      reporter = ready;
+    }
+    return ready;
+  }
+
+  @Override
+  public Report report() throws IOException {
+    return reporter().report(false).alsoLeavingOut(server.missingCaptures());
+  }
+
+  /** Name of the set of all fields that may be sent; empty if the jar is gone. */
+  String fields() {
+    return context.fields(server.profile()).name();
+  }
+
+  /** Fresh readings of the server. */
+  Readings readings() throws IOException {
+    return context.readings(server, context.profiles().get(server.profile()));
+  }
+
+  @Override
+  public Payload payload(Consent.Granted consent, Report report) {
+    return Payload.of(
+        context.settings(),
+        consent,
+        server.profile(),
+        Instant.now(),
+        MessageJson.compact(report.message()));
+  }
+
+  @Override
+  public Outcome send(Consent.Granted consent, Payload payload) {
+    var ready = transmission;
+    if (ready == null) {
+      ready = new Transmission(System::getenv, context.swallowed());
+      transmission = ready;
+    }
+    return ready.send(consent, payload);
+  }
+}

@@ -1,0 +1,182 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.consent.Identity;
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.ledger.Entry;
+import dev.usagetelemetry.ledger.Ledger;
+import dev.usagetelemetry.ledger.LedgerRecorder;
+import dev.usagetelemetry.logging.Management;
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.schedule.CycleListener;
+import dev.usagetelemetry.schedule.Schedule;
+import dev.usagetelemetry.schedule.TelemetryLoop;
+import dev.usagetelemetry.schedule.Ticker;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The agent's main thread, which begins when a server first starts. It finds out which server this
+ * JVM is, and sets up the reporting for it.
+ *
+ * <p>It loads only the classes that a start needs: those that choose the server, check consent,
+ * disclose and log. The classes that read a server, and create and send messages, load with the
+ * first report. Every class counts, so this code uses no lambdas (docs/decisions/0012).
+ */
+public final class Telemetry implements Runnable, Consumer<String> {
+
+  private final AgentContext context;
+  private volatile @Nullable TelemetryStatus status;
+
+  public Telemetry(AgentContext context) {
+    this.context = context;
+  }
+
+  /** Starts the thread. */
+  public Thread begin() {
+    var thread = AgentThread.of("usage-telemetry", this);
+    thread.start();
+    return thread;
+  }
+
+  /** The state of the telemetry; null until the agent knows which server this JVM is. */
+  public @Nullable TelemetryStatus status() {
+    return status;
+  }
+
+  @Override
+  public void run() {
+    try {
+      var chosen = context.precedence(new Ticker()).choose(this);
+      // Do not count from the start of this thread: a connection pool may have woken it long before
+      // the server started.
+      var sinceTheStart = new Ticker(chosen.server().uptimeNanos());
+      for (var note : context.notes()) {
+        System.err.println("Usage telemetry: " + note);
+      }
+      loop(chosen.server(), chosen.head(), sinceTheStart).run();
+    } catch (Throwable failure) {
+      context.swallowed().note("the start", failure);
+      if (!SwallowedErrors.isOfAnUnreadableJar(failure)) {
+        System.err.println(
+            "Usage telemetry stays off: it could not start ("
+                + failure.getClass().getSimpleName()
+                + "). USAGE_TELEMETRY_DISABLED=true silences this line.");
+      }
+    }
+  }
+
+  /** Says that the start of a product has not been seen. */
+  @Override
+  public void accept(String product) {
+    System.err.println(
+        "Usage telemetry: "
+            + product
+            + " is in this JVM, but the agent did not see it start: nothing is collected or sent.");
+  }
+
+  private TelemetryLoop loop(Server server, Head head, Ticker ticker) {
+    var settings = context.settings();
+    var identity = Identity.of(head, settings);
+    var consent = new ConsentNow(context, head);
+    var reporting = new Reporting(context, server);
+    var known = new TelemetryStatus(server, identity, consent, reporting, Clock.systemUTC());
+    var loop =
+        new TelemetryLoop(
+            identity,
+            consent,
+            reporting,
+            new Schedule(
+                settings.firstReport().orElse(Schedule.FIRST),
+                settings.interval().orElse(Schedule.INTERVAL),
+                partOf(settings.spread())),
+            new Logs(context.instrumentation(), settings.console(), reporting, context.swallowed())
+                .of(head, server.captured().loader()),
+            ticker,
+            listeners(known, reporting, head),
+            context.swallowed());
+    known.setLoop(loop);
+    status = known;
+    server.setLoop(loop);
+    atShutdown(server);
+    return loop;
+  }
+
+  /** A random part for this process. Loads no random generator unless a spread is set. */
+  private static Duration partOf(Optional<Duration> spread) {
+    return spread.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofMillis(new SplittableRandom().nextLong(spread.get().toMillis() + 1));
+  }
+
+  /**
+   * The ledger comes first, so that JMX only shows messages that are already recorded. A JVM with
+   * few modules may have no JMX.
+   */
+  private List<CycleListener> listeners(TelemetryStatus known, Reporting reporting, Head head) {
+    var listeners = new ArrayList<CycleListener>();
+    var file = context.settings().ledger();
+    if (file.isPresent()) {
+      var ledger = new Ledger(file.get().toPath());
+      listeners.add(
+          new LedgerRecorder(
+              ledger, head.id(), new EvidenceNow(context, reporting, head), Clock.systemUTC()));
+    }
+    listeners.add(known);
+    if (ModuleLayer.boot().findModule("java.management").isPresent()) {
+      known.exposeOverJmx(new Management(new InstrumentedClasses(context.instrumentation())));
+    }
+    return listeners;
+  }
+
+  /** Asks again before each message: a server can set properties at any time. */
+  private record ConsentNow(AgentContext context, Head reporting) implements Supplier<Consent> {
+    @Override
+    public Consent get() {
+      return context.consentFor(reporting);
+    }
+  }
+
+  /** Looks up the names again for each message: a product that starts later also has an opt-out. */
+  private record EvidenceNow(AgentContext context, Reporting reporting, Head head)
+      implements Function<Consent, Entry.Evidence> {
+    @Override
+    public Entry.Evidence apply(Consent consent) {
+      return new Entry.Evidence(
+          consent.describe(),
+          reporting.fields(),
+          consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
+          List.copyOf(context.optOutVariables(head)));
+    }
+  }
+
+  private record Stopping(Server server) implements Runnable {
+    @Override
+    public void run() {
+      server.stopping();
+    }
+  }
+
+  /**
+   * For servers that run none of their own methods on SIGTERM (ZooKeeper, H2): a report during the
+   * shutdown would show a half-stopped server. The hook sets a field and delays nothing.
+   */
+  private static void atShutdown(Server server) {
+    try {
+      Runtime.getRuntime()
+          .addShutdownHook(AgentThread.of("usage-telemetry-stopping", new Stopping(server)));
+    } catch (IllegalStateException shuttingDownAlready) {
+      server.stopping();
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.consent.Identity;
+import dev.usagetelemetry.logging.Management;
+import dev.usagetelemetry.logging.TelemetryMXBean;
+import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.report.MessageJson;
+import dev.usagetelemetry.report.Report;
+import dev.usagetelemetry.schedule.CycleListener;
+import dev.usagetelemetry.schedule.CycleOutcome;
+import dev.usagetelemetry.schedule.TelemetryLoop;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The state of the telemetry in this JVM, as JMX and {@code explain} show it. */
+public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
+
+  private final Server server;
+  private final Identity identity;
+  private final Supplier<Consent> consents;
+  private final Reporting reporting;
+  private final Clock clock;
+  private final AtomicLong sentBytes = new AtomicLong();
+  private volatile @Nullable TelemetryLoop loop;
+  private volatile @Nullable Past last;
+  private @Nullable Management management;
+
+  /** A message, its outcome, and the time. */
+  private record Past(Report report, String outcome, Instant at) {}
+
+  TelemetryStatus(
+      Server server,
+      Identity identity,
+      Supplier<Consent> consents,
+      Reporting reporting,
+      Clock clock) {
+    this.server = server;
+    this.identity = identity;
+    this.consents = consents;
+    this.reporting = reporting;
+    this.clock = clock;
+  }
+
+  public Server server() {
+    return server;
+  }
+
+  /** Makes the messages, one at a time. */
+  public Reporting reporting() {
+    return reporting;
+  }
+
+  /** From now on, the time of the next report is known. */
+  void setLoop(TelemetryLoop loop) {
+    this.loop = loop;
+  }
+
+  /** Shows this over JMX now or, if the server has not started JMX yet, after a later message. */
+  void exposeOverJmx(Management jmx) {
+    management = jmx;
+    jmx.tryRegister(this, server.profile());
+  }
+
+  @Override
+  public void ended(Report report, CycleOutcome ending, Consent consent) {
+    if (ending.kind() == CycleOutcome.Kind.SENT) {
+      sentBytes.addAndGet(MessageJson.compact(report.message()).length());
+    }
+    last = new Past(report, ending.toString(), now());
+    if (management != null) {
+      management.tryRegister(this, server.profile());
+    }
+  }
+
+  @Override
+  public void retrying(Report report, String reason, Duration delay) {
+    last =
+        new Past(
+            report, reason + ", tries again at " + now().plusSeconds(delay.toSeconds()), now());
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** Bytes of messages that the endpoint accepted. */
+  public long sentBytes() {
+    return sentBytes.get();
+  }
+
+  @Override
+  public String getProduct() {
+    return identity.product();
+  }
+
+  @Override
+  public String getConsent() {
+    return consents.get().describe();
+  }
+
+  @Override
+  public String getFields() {
+    return reporting.fields();
+  }
+
+  @Override
+  public String getEndpoint() {
+    return consents.get() instanceof Consent.Granted granted ? granted.endpoint().toString() : "";
+  }
+
+  @Override
+  public String getNextReport() {
+    var running = loop;
+    return running == null
+        ? ""
+        : running
+            .untilNext()
+            .map(wait -> clock.instant().plus(wait).truncatedTo(ChronoUnit.SECONDS).toString())
+            .orElse("");
+  }
+
+  @Override
+  public String getLastReport() {
+    var past = last;
+    return past == null ? "" : past.at().toString();
+  }
+
+  @Override
+  public String getLastOutcome() {
+    var past = last;
+    return past == null ? "" : past.outcome();
+  }
+
+  @Override
+  public String getLastMessage() {
+    var past = last;
+    return past == null ? "" : MessageJson.indented(past.report().message());
+  }
+}

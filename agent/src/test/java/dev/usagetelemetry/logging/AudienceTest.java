@@ -1,0 +1,214 @@
+package dev.usagetelemetry.logging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.instrument.Modules;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.FileHandler;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.MemoryHandler;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
+import net.bytebuddy.agent.ByteBuddyAgent;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.SetSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests with the real logging frameworks, each of which has its own ways to drop a line. */
+class AudienceTest {
+
+  @TempDir Path folder;
+
+  /** As the agent does for every server. */
+  @BeforeAll
+  static void openStreams() {
+    Modules.open(ByteBuddyAgent.install(), PrintStream.class);
+  }
+
+  /** Their configurations are in the test resources. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # framework, what its root logger has, and how far a text gets
+          logback  | <appender-ref ref="FILE"/>                                    | LOG
+          logback  | ''                                                            | NOBODY
+          logback  | <appender-ref ref="WARNINGS"/>                                | NOBODY
+          logback  | <appender-ref ref="ASYNC"/>                                   | LOG
+          logback  | <appender-ref ref="ASYNC_NOTHING"/>                           | NOBODY
+          logback  | <appender-ref ref="CUT_AT_20"/>                               | UNKNOWN
+          logback  | <appender-ref ref="CUT_AT_200"/>                              | LOG
+
+          log4j2   | <AppenderRef ref="FILE"/>                                     | LOG
+          log4j2   | ''                                                            | NOBODY
+          log4j2   | <AppenderRef ref="WARNINGS"/>                                 | NOBODY
+          log4j2   | <AppenderRef ref="MARKED_WARNINGS"/>                          | NOBODY
+          log4j2   | <AppenderRef ref="FILE" level="WARN"/>                        | NOBODY
+          log4j2   | <AppenderRef ref="FILE"><ThresholdFilter level="WARN"/></AppenderRef> | NOBODY
+          log4j2   | <ThresholdFilter level="WARN"/><AppenderRef ref="FILE"/>      | NOBODY
+          log4j2   | <AppenderRef ref="NOTHING"/>                                  | NOBODY
+          log4j2   | <AppenderRef ref="DEVICE"/>                                   | NOBODY
+          log4j2   | <AppenderRef ref="CUT_AT_20"/>                                | UNKNOWN
+          log4j2   | <AppenderRef ref="CUT_AT_200"/>                               | LOG
+
+          # an appender that forwards a text counts like those behind it
+          log4j2   | <AppenderRef ref="ASYNC"/>                                    | LOG
+          log4j2   | <AppenderRef ref="ASYNC_WARNINGS"/>                           | NOBODY
+          log4j2   | <AppenderRef ref="FAILOVER"/>                                 | LOG
+          log4j2   | <AppenderRef ref="FAILOVER_TO_NOTHING"/>                      | NOBODY
+          log4j2   | <AppenderRef ref="REWRITE"/>                                  | LOG
+          log4j2   | <AppenderRef ref="REWRITE_NOTHING"/>                          | NOBODY
+          log4j2   | <AppenderRef ref="ROUTING"/>                                  | LOG
+          log4j2   | <AppenderRef ref="ROUTING_TO_ITS_OWN"/>                       | LOG
+          log4j2   | <AppenderRef ref="ROUTING_TO_NOTHING"/>                       | NOBODY
+
+          reload4j | FILE                                                          | LOG
+          reload4j | WARNINGS                                                      | NOBODY
+          reload4j | FILTERED                                                      | NOBODY
+          reload4j | CUT_AT_20                                                     | UNKNOWN
+          reload4j | CUT_AT_200                                                    | LOG
+          """)
+  void a_text_gets_as_far_as_the_appenders_write_it(String name, String root, Reach reach)
+      throws Exception {
+    try (var framework = new LoggingFramework(name, folder, "INFO", root)) {
+      assertThat(reach(logger(framework, LogRoute.LOGGER))).isEqualTo(reach);
+      assertThat(reach(logger(framework, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  @Test
+  @SetSystemProperty(key = "least.level", value = "WARN")
+  void respects_a_global_log4j_filter() throws Exception {
+    try (var log4j = new LoggingFramework("log4j2", folder)) {
+      assertThat(reach(logger(log4j, LogRoute.LOGGER))).isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  @Test
+  @SetSystemProperty(
+      key = "log4j2.contextSelector",
+      value = "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector")
+  void an_asynchronous_log4j_logger_counts_like_any_other() throws Exception {
+    try (var log4j = new LoggingFramework("log4j2", folder)) {
+      var logger = Reflected.field(logger(log4j, LogRoute.LOGGER), "logger");
+      assertThat(logger.getClass().getSimpleName()).isEqualTo("AsyncLogger");
+      assertThat(reach(logger)).isEqualTo(Reach.LOG);
+      assertThat(reach(logger(log4j, "alone"))).isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  /** Such an appender has no reference in the configuration. */
+  @Test
+  void a_log4j_appender_counts_that_a_program_has_added() throws Exception {
+    try (var log4j = new LoggingFramework("log4j2", folder)) {
+      var logger = Reflected.field(logger(log4j, "alone"), "logger");
+      assertThat(reach(logger)).isEqualTo(Reach.NOBODY);
+
+      var file = Reflected.field(logger(log4j, LogRoute.LOGGER), "logger");
+      var appenders = (java.util.Map<?, ?>) Reflected.call(file, "getAppenders");
+      Reflected.call(logger, "addAppender", appenders.get("FILE"));
+      assertThat(reach(logger)).isEqualTo(Reach.LOG);
+    }
+  }
+
+  @Test
+  void a_jdk_handler_counts_if_it_writes_the_line_somewhere() throws IOException {
+    var file = new FileHandler(folder.resolve("jul.log").toString());
+    assertThat(reach(handledBy())).isEqualTo(Reach.NOBODY);
+    assertThat(reach(handledBy(file))).isEqualTo(Reach.LOG);
+
+    file.setLevel(Level.WARNING);
+    assertThat(reach(handledBy(file))).as("of warnings").isEqualTo(Reach.NOBODY);
+
+    file.setLevel(Level.INFO);
+    file.close();
+    assertThat(reach(handledBy(file))).as("closed").isEqualTo(Reach.NOBODY);
+
+    var memory = new MemoryHandler(new ConsoleHandler(), 10, Level.SEVERE);
+    assertThat(reach(handledBy(memory))).as("in memory").isEqualTo(Reach.NOBODY);
+
+    try (var device = new FileOutputStream("/dev/null")) {
+      assertThat(reach(handledBy(new StreamHandler(device, new SimpleFormatter()))))
+          .isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  @Test
+  void does_not_call_a_jdk_filter() {
+    var asked = new AtomicInteger();
+    try (var probe = new JulProbe()) {
+      probe.setFilter(line -> asked.incrementAndGet() > 0);
+      probe.logger.setFilter(line -> asked.incrementAndGet() > 0);
+
+      assertThat(reach(probe.logger)).isEqualTo(Reach.LOG);
+      assertThat(asked).hasValue(0);
+      probe.logger.setFilter(null);
+    }
+  }
+
+  @Test
+  void parent_handlers_count_unless_the_logger_ignores_them() {
+    try (var probe = new JulProbe()) {
+      var logger = Logger.getAnonymousLogger();
+      logger.setParent(probe.logger);
+      assertThat(reach(logger)).isEqualTo(Reach.LOG);
+
+      logger.setUseParentHandlers(false);
+      assertThat(reach(logger)).isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  /** Neo4j wraps its loggers twice. */
+  @Test
+  void finds_the_framework_behind_a_servers_own_classes() {
+    assertThat(reach(new Outer(new Inner(handledBy())))).isEqualTo(Reach.NOBODY);
+    assertThat(reach(new Object())).as("no logger that we know").isEqualTo(Reach.UNKNOWN);
+  }
+
+  private interface ServersLog {}
+
+  private record Inner(Logger logger) implements ServersLog {}
+
+  private record Outer(ServersLog delegate) implements ServersLog {}
+
+  private static Reach reach(Object logger) {
+    return Audience.of(logger, "Sending usage telemetry", LoggingFramework.LOADED);
+  }
+
+  /** A logger that no configuration has touched. */
+  private static Logger handledBy(Handler... handlers) {
+    var logger = Logger.getAnonymousLogger();
+    logger.setUseParentHandlers(false);
+    logger.setLevel(Level.INFO);
+    for (var handler : handlers) {
+      logger.addHandler(handler);
+    }
+    return logger;
+  }
+
+  /** Gets the SLF4J logger as a server would. */
+  private static Object logger(LoggingFramework framework, String name) throws Exception {
+    var thread = Thread.currentThread();
+    var before = thread.getContextClassLoader();
+    thread.setContextClassLoader(framework.loader());
+    try {
+      return framework
+          .load("org.slf4j.LoggerFactory")
+          .getMethod("getLogger", String.class)
+          .invoke(null, name);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package dev.usagetelemetry.logging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.model.ConsoleMode;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TelemetryLogTest {
+
+  private final List<String> standardError = new ArrayList<>();
+
+  /** What nobody may have read in the server's log is on standard error, in every mode. */
+  @ParameterizedTest
+  @CsvSource({
+    // the mode, whether the profile says that the log is on the console, how far the log gets
+    "AUTO, false, LOG, disclosure",
+    "AUTO, true, LOG, ''",
+    "AUTO, false, CONSOLE, ''",
+    "AUTO, false, NOBODY, disclosure message",
+    "AUTO, true, NOBODY, disclosure message",
+    "ALWAYS, true, LOG, disclosure message",
+    "NEVER, false, LOG, ''",
+    "NEVER, false, UNKNOWN, disclosure message",
+    "NEVER, false, NOBODY, disclosure message"
+  })
+  void prints_on_standard_error(
+      ConsoleMode mode, boolean isOnConsole, Reach reach, String printed) {
+    var server = new ArrayList<String>();
+    var log = new TelemetryLog(text -> add(server, text, reach), this::print, mode, isOnConsole);
+
+    assertThat(log.disclose("disclosure")).isTrue();
+    assertThat(log.info("message")).isTrue();
+    assertThat(server).containsExactly("disclosure", "message");
+    assertThat(String.join(" ", standardError)).isEqualTo(printed);
+  }
+
+  @Test
+  void fails_if_both_outputs_fail() {
+    for (var mode : ConsoleMode.values()) {
+      var log = new TelemetryLog(text -> Reach.NOBODY, text -> Reach.NOBODY, mode, true);
+
+      assertThat(log.disclose("block")).isFalse();
+      assertThat(log.info("message")).isFalse();
+    }
+  }
+
+  @Test
+  void never_prints_warning_in_capital_letters() {
+    var server = new ArrayList<String>();
+    new TelemetryLog(text -> add(server, text, Reach.LOG), this::print, ConsoleMode.ALWAYS, false)
+        .info("see https://WARNING.example/");
+
+    assertThat(server).containsExactly("see https://Warning.example/");
+    assertThat(standardError).isEqualTo(server);
+  }
+
+  private Reach print(String text) {
+    return add(standardError, text, Reach.CONSOLE);
+  }
+
+  private static Reach add(List<String> to, String text, Reach reach) {
+    to.add(text);
+    return reach;
+  }
+}

@@ -1,0 +1,85 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.consent.Disclosure;
+import dev.usagetelemetry.consent.Identity;
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.FakeProcess;
+import dev.usagetelemetry.settings.SettingsReader;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated JVM with everything that can configure an agent. */
+final class Jvm {
+
+  /** The built-in profiles, read once for all tests. */
+  private static final Profiles PROFILES = builtIn();
+
+  private static Profiles builtIn() {
+    try {
+      return Profiles.read(List.of());
+    } catch (BadSetting | IOException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+
+  final FakeProcess process = new FakeProcess();
+  final Map<String, String> brand = new HashMap<>();
+
+  /** Arguments of other copies of the agent. */
+  final List<String> others = new ArrayList<>();
+
+  String arguments = "";
+
+  /** The agent right after the server has started. */
+  AgentContext agent() throws BadSetting, IOException {
+    var settings = SettingsReader.read(arguments, process, brand);
+    var told = new ArrayList<>(others);
+    told.add(arguments);
+    return new AgentContext(
+        settings,
+        PROFILES,
+        unusedInstrumentation(),
+        Map.of(),
+        process,
+        told,
+        SwallowedErrors.discarding());
+  }
+
+  /** The disclosure after the start of a product. */
+  String disclosure(String profile) throws BadSetting, IOException {
+    var agent = agent();
+    return disclosure(agent, agent.consentFor(agent.profiles().head(profile)), profile);
+  }
+
+  /** The disclosure for a decision. */
+  static String disclosure(AgentContext agent, Consent consent, String profile) throws IOException {
+    var identity = Identity.of(agent.profiles().head(profile), agent.settings());
+    return Disclosure.text(identity, consent);
+  }
+
+  private static Instrumentation unusedInstrumentation() {
+    return (Instrumentation)
+        Proxy.newProxyInstance(
+            Jvm.class.getClassLoader(),
+            new Class<?>[] {Instrumentation.class},
+            (proxy, method, arguments) -> {
+              throw new AssertionError(method);
+            });
+  }
+
+  /** Sets a variable, unless the value is null. */
+  void variable(String name, @Nullable String value) {
+    if (value != null) {
+      process.variables.put(name, value);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.usagetelemetry.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.consent.Identity;
+import dev.usagetelemetry.consent.ProductVariables;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.profile.BuiltInProfiles;
+import dev.usagetelemetry.settings.ProcessValues;
+import dev.usagetelemetry.settings.SettingsReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the opt-out variable in the disclosure, whatever the product is called. */
+class OptOutVariableTest {
+
+  /**
+   * Prefixes of variables that an image turns into settings of its server. The server does not
+   * start with a setting that it does not know (neo4j/apoc#233).
+   */
+  private static final List<String> READ_AS_SETTINGS = List.of("NEO4J_");
+
+  @Test
+  void is_never_read_as_a_setting_by_a_products_image() throws Exception {
+    for (var id : BuiltInProfiles.ids()) {
+      assertThat(disclosed(BuiltInProfiles.read(id), ""))
+          .as(id)
+          .matches("[A-Z_][A-Z0-9_]*")
+          .doesNotMatch("(" + String.join("|", READ_AS_SETTINGS) + ").*");
+    }
+  }
+
+  @Test
+  void renaming_neo4j_keeps_its_variable_but_renaming_kafka_does_not() throws Exception {
+    assertThat(disclosed(BuiltInProfiles.read("neo4j"), "product=Neo4j of ours"))
+        .isEqualTo("TELEMETRY_OPTOUT_NEO4J");
+    assertThat(disclosed(BuiltInProfiles.read("kafka"), "product=My Broker"))
+        .isEqualTo("MY_BROKER_TELEMETRY_OPTOUT");
+  }
+
+  @Test
+  void also_accepts_the_variables_of_the_id_and_of_the_usual_name() throws Exception {
+    for (var id : BuiltInProfiles.ids()) {
+      var profile = BuiltInProfiles.read(id);
+      var named = new ArrayList<String>();
+      ProductVariables.addNamed(id, named);
+      ProductVariables.addNamed(profile.head().product(), named);
+      assertThat(ProductVariables.of(profile.head()))
+          .contains(disclosed(profile, ""))
+          .containsAll(named);
+    }
+  }
+
+  @Test
+  void lists_the_disclosed_variable_first_and_then_the_others() throws Exception {
+    var jvm = new Jvm();
+    jvm.arguments = "product=Neo4j of ours";
+    var agent = jvm.agent();
+    assertThat(agent.optOutVariables(agent.profiles().head("neo4j")))
+        .startsWith("TELEMETRY_OPTOUT_NEO4J")
+        .contains("NEO4J_OF_OURS_TELEMETRY_OPTOUT", "NEO4J_TELEMETRY_OPTOUT");
+  }
+
+  private static String disclosed(Profile profile, String settings) throws Exception {
+    return Identity.of(
+            profile.head(), SettingsReader.read(settings, ProcessValues.ofThisProcess(), Map.of()))
+        .optOutVariable();
+  }
+}
