@@ -17,6 +17,8 @@
   </licenses>
 
   <modules>
+    <module>agent/runtime</module>
+    <module>agent/tools</module>
     <module>agent</module>
     <module>collector</module>
     <module>agent-it</module>
@@ -352,6 +354,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Only the agent's jar is published. A release stays out of the local repository, too. -->
+      <id>release</id>
+      <properties>
+        <maven.install.skip>true</maven.install.skip>
+        <maven.deploy.skip>true</maven.deploy.skip>
+      </properties>
     </profile>
     <profile>
       <!-- Only the real servers; mvn verify runs the rest. -->

@@ -414,7 +414,7 @@
                     <property name="classes" value="${project.build.directory}/jmh-classes"/>
                     <path id="readings">
                       <pathelement location="${classes}"/>
-                      <pathelement location="${project.basedir}/../agent/target/classes"/>
+                      <pathelement location="${project.basedir}/../agent/runtime/target/classes"/>
                       <path refid="maven.test.classpath"/>
                     </path>
                     <mkdir dir="${classes}"/>

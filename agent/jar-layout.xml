@@ -11,22 +11,34 @@
 -->
 <project name="jar-layout" default="lay-out">
   <property name="layout" value="${project.build.directory}/jar-layout"/>
+  <property name="runtime" value="${dev.usagetelemetry:usage-telemetry-runtime:jar}"/>
 
-  <macrodef name="library">
+  <macrodef name="module">
     <attribute name="jar"/>
-    <element name="parts" implicit="true"/>
+    <element name="selected" implicit="true"/>
     <sequential>
       <unzip src="@{jar}" dest="${layout}">
         <patternset>
-          <parts/>
+          <selected/>
           <exclude name="META-INF/**"/>
           <exclude name="**/module-info.class"/>
+          <exclude name="**/package-info.class"/>
         </patternset>
         <compositemapper>
           <globmapper from="*.class" to="agent/*.classdata"/>
           <globmapper from="*" to="agent/*"/>
         </compositemapper>
       </unzip>
+    </sequential>
+  </macrodef>
+
+  <macrodef name="library">
+    <attribute name="jar"/>
+    <element name="parts" implicit="true"/>
+    <sequential>
+      <module jar="@{jar}">
+        <parts/>
+      </module>
       <!-- Scanners read off it which libraries are inside, and in which versions. -->
       <unzip src="@{jar}" dest="${layout}">
         <patternset>
@@ -38,21 +50,20 @@
 
   <target name="lay-out">
     <delete dir="${layout}" quiet="true"/>
-    <copy todir="${layout}">
-      <fileset dir="${project.build.outputDirectory}" includes="dev/usagetelemetry/entry/**" excludes="**/package-info.class,**/HookedClasses.class,**/PackWriter.class"/>
-    </copy>
+    <unzip src="${runtime}" dest="${layout}">
+      <patternset includes="dev/usagetelemetry/entry/*.class" excludes="**/package-info.class,**/HookedClasses.class,**/PackWriter.class"/>
+    </unzip>
+    <module jar="${runtime}">
+      <exclude name="dev/usagetelemetry/entry/**"/>
+      <exclude name="dev/usagetelemetry/profile/IndexWriter*"/>
+    </module>
     <copy todir="${layout}/agent">
-      <fileset dir="${project.build.outputDirectory}" includes="**/*.class">
-        <exclude name="dev/usagetelemetry/entry/**"/>
-        <exclude name="dev/usagetelemetry/profile/IndexWriter*"/>
-        <exclude name="**/package-info.class"/>
-      </fileset>
-      <fileset dir="${project.build.directory}/dispatcher-classes" includes="**/*.class"/>
+      <fileset dir="${basedir}/runtime/target/dispatcher-classes" includes="**/*.class"/>
       <globmapper from="*.class" to="*.classdata"/>
     </copy>
-    <copy todir="${layout}/agent">
-      <fileset dir="${project.build.outputDirectory}" excludes="**/*.class,git.properties"/>
-    </copy>
+    <module jar="${dev.usagetelemetry:usage-telemetry-tools:jar}">
+      <exclude name="dev/usagetelemetry/cli/document/SchemaWriter*"/>
+    </module>
 
     <library jar="${net.bytebuddy:byte-buddy:jar}">
       <include name="net/bytebuddy/jar/asm/*.class"/>
@@ -82,7 +93,7 @@
     <!-- Built by Gradle, so its jar has none of this. -->
     <echo file="${layout}/META-INF/maven/info.picocli/picocli/pom.properties" encoding="UTF-8">groupId=info.picocli&#10;artifactId=picocli&#10;version=${picocli.version}&#10;</echo>
 
-    <java classname="dev.usagetelemetry.entry.PackWriter" classpath="${project.build.outputDirectory}" failonerror="true">
+    <java classname="dev.usagetelemetry.entry.PackWriter" classpath="${runtime}" failonerror="true">
       <arg file="${layout}"/>
       <arg file="${basedir}/classes-of-a-start.txt"/>
     </java>

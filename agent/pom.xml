@@ -10,55 +10,31 @@
   <artifactId>usage-telemetry-agent</artifactId>
   <name>Usage Telemetry Agent</name>
   <description>Honest usage telemetry for any JVM server, from one jar and with no change to the server.</description>
-  <url>https://usagetelemetry.dev</url>
 
+  <!-- Assembles the one jar from runtime and tools; see jar-layout.xml. -->
+
+  <!-- Maven Central requires these three. Who publishes supplies them; see docs/releasing.md. -->
+  <url>${release.url}</url>
   <developers>
     <developer>
-      <name>The maintainers of the Usage Telemetry Agent</name>
-      <url>https://usagetelemetry.dev</url>
+      <name>${release.developer}</name>
     </developer>
   </developers>
-
   <scm>
-    <connection>scm:git:https://usagetelemetry.dev/usage-telemetry.git</connection>
-    <url>https://usagetelemetry.dev/usage-telemetry.git</url>
+    <connection>scm:git:${release.scm}</connection>
+    <url>${release.scm}</url>
   </scm>
-
-  <properties>
-    <!-- Libraries that the tests load as a server would, each in its own class loader. Not
-         dependencies: on the test class path they would see each other. -->
-    <logback.version>1.5.18</logback.version>
-    <slf4j.version>2.0.20</slf4j.version>
-    <log4j.version>2.25.2</log4j.version>
-    <jboss-logging.version>3.6.1.Final</jboss-logging.version>
-    <reload4j.version>1.2.26</reload4j.version>
-    <!-- The reference libraries for reading our formats. -->
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <protobuf.version>4.37.1</protobuf.version>
-    <cloudevents.version>4.0.1</cloudevents.version>
-    <cyclonedx.version>9.0.5</cyclonedx.version>
-    <!-- 1.10 and newer print a message of their own into the output of every test. -->
-    <jqwik.version>1.9.3</jqwik.version>
-    <scala.version>2.13.18</scala.version>
-    <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
-  </properties>
 
   <dependencies>
     <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy</artifactId>
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-runtime</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy-agent</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-tools</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -72,171 +48,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <version>${jqwik.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <version>${opentelemetry-proto.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
-      <version>${protobuf.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.cloudevents</groupId>
-      <artifactId>cloudevents-http-basic</artifactId>
-      <version>${cloudevents.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.cloudevents</groupId>
-      <artifactId>cloudevents-json-jackson</artifactId>
-      <version>${cloudevents.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Only for the schemas in it. -->
-      <groupId>org.cyclonedx</groupId>
-      <artifactId>cyclonedx-core-java</artifactId>
-      <version>${cyclonedx.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
   <build>
     <!-- Has no version, so that commands can name the jar; the manifest has it. -->
     <finalName>usage-telemetry-agent</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- One schema, for editors here and for the command line in the jar. -->
-        <directory>${project.basedir}/../docs</directory>
-        <includes>
-          <include>profile.schema.json</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
-      <plugin>
-        <!-- Writes a constant with the classes to look out for. Comes before the compiler, which
-             compiles the entry with this constant. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>index-of-hooks</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <mainClass>dev.usagetelemetry.profile.IndexWriter</mainClass>
-              <arguments>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>${project.build.directory}/generated-sources/entry</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Java 17: everything that the application cannot see. -->
-            <id>default-compile</id>
-            <configuration>
-              <!-- Names of local variables cost each server 37 KB of metaspace, and no stack trace
-                   shows them. -->
-              <debuglevel>lines,source</debuglevel>
-              <compilerArgs combine.children="append">
-                <!-- Without it, the first "a" + b of a JVM loads 30 classes, in premain of every tool. -->
-                <arg>-XDstringConcat=inline</arg>
-                <!-- The classes of the entry that it needs are compiled below, for Java 8. -->
-                <arg>-implicit:none</arg>
-              </compilerArgs>
-              <excludes>
-                <exclude>dev/usagetelemetry/entry/**</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Java 8: so that an older JVM gets a polite line instead of an abort. -->
-            <id>entry</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>8</release>
-              <debuglevel>lines,source</debuglevel>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
-                <compileSourceRoot>${project.build.directory}/generated-sources/entry</compileSourceRoot>
-              </compileSourceRoots>
-              <includes>
-                <include>dev/usagetelemetry/entry/**</include>
-              </includes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The dispatcher is a class of java.base, so it is compiled as one. -->
-            <id>dispatcher</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration combine.self="override">
-              <source>17</source>
-              <target>17</target>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.basedir}/src/dispatcher/java</compileSourceRoot>
-              </compileSourceRoots>
-              <outputDirectory>${project.build.directory}/dispatcher-classes</outputDirectory>
-              <compilerArgs>
-                <arg>--patch-module</arg>
-                <arg>java.base=${project.basedir}/src/dispatcher/java</arg>
-                <arg>-proc:none</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>io.github.git-commit-id</groupId>
         <artifactId>git-commit-id-maven-plugin</artifactId>
@@ -262,7 +83,7 @@
              the layout, which puts it into the jar. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>${cyclonedx-maven-plugin.version}</version>
+        <version>2.9.3</version>
         <executions>
           <execution>
             <id>bill-of-materials</id>
@@ -316,120 +137,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>libraries-of-servers-for-tests</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>ch.qos.logback</groupId>
-                  <artifactId>logback-classic</artifactId>
-                  <version>${logback.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/logback</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>ch.qos.logback</groupId>
-                  <artifactId>logback-core</artifactId>
-                  <version>${logback.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/logback</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/logback</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.logging.log4j</groupId>
-                  <artifactId>log4j-api</artifactId>
-                  <version>${log4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/log4j2</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.logging.log4j</groupId>
-                  <artifactId>log4j-core</artifactId>
-                  <version>${log4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/log4j2</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <!-- For its asynchronous loggers. -->
-                  <groupId>com.lmax</groupId>
-                  <artifactId>disruptor</artifactId>
-                  <version>4.0.0</version>
-                  <outputDirectory>${project.build.directory}/test-logging/log4j2</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.logging.log4j</groupId>
-                  <artifactId>log4j-slf4j2-impl</artifactId>
-                  <version>${log4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/log4j2</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/log4j2</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/slf4j-alone</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/slf4j-simple</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-simple</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/slf4j-simple</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-reload4j</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/reload4j</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>ch.qos.reload4j</groupId>
-                  <artifactId>reload4j</artifactId>
-                  <version>${reload4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/reload4j</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>${slf4j.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/reload4j</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.scala-lang</groupId>
-                  <artifactId>scala-library</artifactId>
-                  <version>${scala.version}</version>
-                  <outputDirectory>${project.build.directory}/test-scala</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.jboss.logging</groupId>
-                  <artifactId>jboss-logging</artifactId>
-                  <version>${jboss-logging.version}</version>
-                  <outputDirectory>${project.build.directory}/test-logging/jboss</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
@@ -451,64 +158,33 @@
 
   <profiles>
     <profile>
-      <!-- mvn -pl agent -Pmutation test-compile: changes the gate and consent in many small ways,
-           and lists the changes that no unit test notices. -->
-      <id>mutation</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>1.30.2</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>1.2.3</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <phase>test-compile</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <targetClasses>
-                <param>dev.usagetelemetry.report.Gate</param>
-                <param>dev.usagetelemetry.consent.Consent*</param>
-                <param>dev.usagetelemetry.consent.OptIn*</param>
-                <param>dev.usagetelemetry.consent.ProductVariables</param>
-                <param>dev.usagetelemetry.settings.Statements</param>
-              </targetClasses>
-              <targetTests>
-                <param>dev.usagetelemetry.report.GateTest</param>
-                <param>dev.usagetelemetry.wiring.*Test</param>
-                <param>dev.usagetelemetry.consent.*Test</param>
-                <param>dev.usagetelemetry.settings.*Test</param>
-              </targetTests>
-              <parseSurefireConfig>false</parseSurefireConfig>
-              <argLine>${quick-jvm}</argLine>
-              <outputFormats>HTML,CSV</outputFormats>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- The files that Maven Central requires, signed with your key; see docs/releasing.md. -->
       <id>release</id>
       <properties>
         <!-- false sends the bundle to Central. -->
         <skipUpload>true</skipUpload>
-        <!-- Keeps a release out of the local repository: other builds find the modules in the
-             reactor. -->
-        <maven.install.skip>true</maven.install.skip>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>what-the-publisher-supplies</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty><property>release.url</property></requireProperty>
+                    <requireProperty><property>release.scm</property></requireProperty>
+                    <requireProperty><property>release.developer</property></requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <!-- A manual page for each command, from its own options. -->
             <groupId>org.codehaus.mojo</groupId>
@@ -544,15 +220,23 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Options begin with two dashes, which AsciiDoc turns into one long dash. -->
-                <id>two-dashes-stay-two</id>
+                <id>manual-and-sources</id>
                 <phase>prepare-package</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
                   <target>
+                    <!-- Options begin with two dashes, which AsciiDoc turns into one long dash. -->
                     <replace dir="${project.build.directory}/manual" token=" -- " value=" \-- "/>
+                    <copy todir="${project.build.directory}/sources">
+                      <fileset dir="runtime/src/main/java"/>
+                      <fileset dir="runtime/src/main/resources"/>
+                      <fileset dir="runtime/src/dispatcher/java"/>
+                      <fileset dir="runtime/target/generated-sources/entry"/>
+                      <fileset dir="tools/src/main/java"/>
+                      <fileset dir="tools/src/main/resources"/>
+                    </copy>
                   </target>
                 </configuration>
               </execution>
@@ -603,6 +287,16 @@
                   <classifier>man</classifier>
                 </configuration>
               </execution>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classesDirectory>${project.build.directory}/sources</classesDirectory>
+                  <classifier>sources</classifier>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -617,21 +311,13 @@
               </execution>
             </executions>
             <configuration>
+              <sourcepath>${project.build.directory}/sources</sourcepath>
+              <sourceFileIncludes>
+                <sourceFileInclude>dev/**/*.java</sourceFileInclude>
+              </sourceFileIncludes>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
             </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <!-- The bill of materials, also as a file next to the jar. -->

@@ -21,7 +21,6 @@
     <jackson2.version>2.23.1</jackson2.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <agent.classes>${project.basedir}/../agent/target/classes</agent.classes>
   </properties>
 
   <dependencyManagement>
@@ -42,7 +41,7 @@
 
   <dependencies>
     <dependency>
-      <!-- Only for the build order: the agent's command line writes the schemas. -->
+      <!-- Only for the build order: some tests run the agent's jar. -->
       <groupId>dev.usagetelemetry</groupId>
       <artifactId>usage-telemetry-agent</artifactId>
       <version>${project.version}</version>
@@ -125,6 +124,13 @@
     </dependency>
 
     <dependency>
+      <!-- Writes the schemas. This scope keeps it out of the jar. -->
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-tools</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -149,7 +155,7 @@
       </resource>
       <resource>
         <!-- One style for the pages of the collector and of a ledger. -->
-        <directory>${project.basedir}/../agent/src/main/resources/documents</directory>
+        <directory>${project.basedir}/../agent/tools/src/main/resources/documents</directory>
         <targetPath>page</targetPath>
         <includes>
           <include>page.css</include>
@@ -166,7 +172,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The schemas of the built-in profiles, written by the agent's command line. -->
+        <!-- The schemas of the built-in profiles. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -177,13 +183,10 @@
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>dev.usagetelemetry.collector.build.SchemaWriter</mainClass>
-              <additionalClasspathElements>
-                <additionalClasspathElement>${agent.classes}</additionalClasspathElement>
-              </additionalClasspathElements>
+              <mainClass>dev.usagetelemetry.cli.document.SchemaWriter</mainClass>
+              <classpathScope>test</classpathScope>
               <arguments>
-                <argument>${agent.classes}</argument>
-                <argument>${project.build.outputDirectory}</argument>
+                <argument>${project.build.outputDirectory}/schemas</argument>
               </arguments>
             </configuration>
           </execution>
@@ -228,9 +231,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <excludes>
-            <exclude>dev/usagetelemetry/collector/build/**</exclude>
-          </excludes>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>
             <manifest>

@@ -41,12 +41,12 @@ public final class Built {
 
   /** The profiles that are built into the agent. */
   static Path profiles() {
-    return path("it.module").resolveSibling("agent/src/main/resources/profiles");
+    return path("it.module").resolveSibling("agent/runtime/src/main/resources/profiles");
   }
 
   /** The message of an EventStoreDB node, as its vendor shows it. */
   static Path referenceMessage() {
-    return path("it.module").resolveSibling("agent/src/test/resources/reference-message.json");
+    return path("it.module").resolveSibling("agent/runtime/src/test/resources/reference-message.json");
   }
 
   /** The ids of those profiles, in order. */

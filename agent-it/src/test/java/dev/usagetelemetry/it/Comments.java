@@ -24,7 +24,7 @@ final class Comments {
   /** Each comment as one line of prose, by file and line. */
   static Map<String, String> in(Path project) throws IOException {
     var comments = new TreeMap<String, String>();
-    for (var module : List.of("agent", "agent-it", "collector")) {
+    for (var module : List.of("agent/runtime", "agent/tools", "agent", "agent-it", "collector")) {
       try (var files = Files.walk(project.resolve(module).resolve("src"))) {
         for (var file : files.filter(Comments::mayHaveComments).toList()) {
           var source = Files.readString(file);

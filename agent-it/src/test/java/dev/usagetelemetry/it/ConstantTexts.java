@@ -15,15 +15,14 @@ final class ConstantTexts {
   static final String VALUE = "\u0001";
 
   /** Maven starts unit tests in the module's folder, and reports elsewhere. */
-  private static final Path CLASSES =
-      Path.of(System.getProperty("it.module", ""), "../agent/target/classes/dev/usagetelemetry");
+  private static final Path AGENT = Path.of(System.getProperty("it.module", ""), "../agent");
 
   private ConstantTexts() {}
 
-  /** Texts with a space, from a package and its subpackages. */
-  static List<String> of(String room) throws IOException {
+  /** Texts with a space, from the module {@code runtime} or {@code tools}. */
+  static List<String> of(String module) throws IOException {
     var texts = new ArrayList<String>();
-    try (var files = Files.walk(CLASSES.resolve(room))) {
+    try (var files = Files.walk(AGENT.resolve(module).resolve("target/classes"))) {
       for (var file : files.filter(file -> file.toString().endsWith(".class")).toList()) {
         texts.addAll(in(Files.readAllBytes(file)));
       }

@@ -17,7 +17,7 @@ class OperatorsGuideTest {
 
   private static final Path GUIDE = Path.of("../docs/operators.md");
   private static final Path TRANSMIT =
-      Path.of("../agent/src/main/java/dev/usagetelemetry/transmit");
+      Path.of("../agent/runtime/src/main/java/dev/usagetelemetry/transmit");
 
   private static final String OURS = "(?:Usage|Sending usage) telemetry";
   private static final Pattern DOCUMENTED =
@@ -69,8 +69,7 @@ class OperatorsGuideTest {
   /** Leaves out the command line, whose output is for its user and not for a server's operator. */
   private static List<String> printed() throws IOException {
     var lines = new ArrayList<String>();
-    var texts = new ArrayList<>(ConstantTexts.of(""));
-    texts.removeAll(ConstantTexts.of("cli"));
+    var texts = ConstantTexts.of("runtime");
     var reasons =
         texts.stream()
             .filter(text -> text.startsWith("since ") || text.startsWith("by the "))

@@ -49,8 +49,10 @@ final class Prose {
         }
       }
     }
-    for (var text : ConstantTexts.of("")) {
-      report("a text of the agent", prose(text), findings);
+    for (var module : List.of("runtime", "tools")) {
+      for (var text : ConstantTexts.of(module)) {
+        report("a text of the agent", prose(text), findings);
+      }
     }
     Comments.in(PROJECT).forEach((place, comment) -> report(place, comment, findings));
     findings.forEach(System.out::println);

@@ -85,7 +85,7 @@ class ServerPagesIT {
         <!-- Made by ServerPagesIT from %2$s.json, versions.txt and page.md: do not edit. -->
         # %1$s
 
-        Profile: [%2$s.json](../../agent/src/main/resources/profiles/%2$s.json). \
+        Profile: [%2$s.json](../../agent/runtime/src/main/resources/profiles/%2$s.json). \
         Tested: %3$s ([expected messages](../../agent-it/src/test/resources/servers/%2$s)).
 
         """

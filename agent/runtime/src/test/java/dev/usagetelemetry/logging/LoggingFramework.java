@@ -1,0 +1,128 @@
+package dev.usagetelemetry.logging;
+
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.wiring.InstrumentedClasses;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import net.bytebuddy.agent.ByteBuddyAgent;
+
+/**
+ * A real logging framework in its own class loader, as in a server. The build provides the jars,
+ * and {@code src/test/resources/logging} the configurations.
+ */
+final class LoggingFramework implements AutoCloseable {
+
+  /** The classes of this JVM, as the agent sees them. */
+  static final JvmClasses LOADED = new InstrumentedClasses(ByteBuddyAgent.install());
+
+  private static final Map<String, String> JARS =
+      Map.of(
+          "logback", "slf4j-api logback-core logback-classic jul-to-slf4j",
+          "log4j2",
+              "slf4j-api log4j-api log4j-core log4j-slf4j2-impl log4j-layout-template-json disruptor",
+          "reload4j", "slf4j-api slf4j-reload4j reload4j",
+          "slf4j-simple", "slf4j-api slf4j-simple",
+          "slf4j-alone", "slf4j-api",
+          "jboss", "jboss-logging");
+
+  private final Path folder;
+  private final URLClassLoader loader;
+
+  /** Writes what it gets at INFO to a file. */
+  LoggingFramework(String name, Path folder) throws IOException {
+    this(name, folder, "INFO");
+  }
+
+  /** Writes what it gets at this level to a file. */
+  LoggingFramework(String name, Path folder, String level) throws IOException {
+    this(
+        name,
+        folder,
+        level,
+        name.equals("logback") ? "<appender-ref ref='FILE'/>" : "<AppenderRef ref='FILE'/>");
+  }
+
+  /**
+   * Creates a framework that no server has used yet.
+   *
+   * @param level of the root logger
+   * @param root what the configuration says in the root logger: its appenders
+   */
+  LoggingFramework(String name, Path folder, String level, String root) throws IOException {
+    this.folder = folder;
+    List<URL> urls = new ArrayList<>(List.of(folder.toUri().toURL()));
+    for (var jar : jarsOf(name)) {
+      urls.add(jar.toUri().toURL());
+    }
+    try (var files = Files.newDirectoryStream(Path.of("src/test/resources/logging"))) {
+      for (var file : files) {
+        var text = Files.readString(file).replace("@folder@", folder.toString());
+        Files.writeString(
+            folder.resolve(file.getFileName()),
+            text.replace("@level@", level).replace("@root@", root));
+      }
+    }
+    loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  static Path[] jarsOf(String framework) {
+    return Stream.of(JARS.get(framework).split(" "))
+        .map(name -> Path.of("target/test-libraries", name + ".jar"))
+        .toArray(Path[]::new);
+  }
+
+  URLClassLoader loader() {
+    return loader;
+  }
+
+  /** Loads a class that a started server would already have loaded. */
+  Class<?> load(String name) throws ClassNotFoundException {
+    return Class.forName(name, true, loader);
+  }
+
+  /** Initializes SLF4J, as the first log line of a server does. */
+  LoggingFramework useSlf4j() throws ReflectiveOperationException {
+    load("org.slf4j.LoggerFactory").getMethod("getILoggerFactory").invoke(null);
+    return this;
+  }
+
+  /** Logs like the server's own code, whose class loader is the key of its Log4j context. */
+  LoggingFramework useLog4j() throws ReflectiveOperationException {
+    var context =
+        load("org.apache.logging.log4j.LogManager")
+            .getMethod("getContext", ClassLoader.class, boolean.class)
+            .invoke(null, loader, false);
+    var logger = Reflected.call(context, "getLogger", "server");
+    load("org.apache.logging.log4j.Logger")
+        .getMethod("info", String.class)
+        .invoke(logger, "started");
+    return this;
+  }
+
+  /** The server log on top of the framework. */
+  ServerLog log(LogRoute... order) {
+    return log(loader, order);
+  }
+
+  static ServerLog log(ClassLoader server, LogRoute... order) {
+    return new ServerLog(server, List.of(order), LOADED, SwallowedErrors.discarding());
+  }
+
+  /** What the appender FILE has written. */
+  Path file() {
+    return folder.resolve("server.log");
+  }
+
+  @Override
+  public void close() throws IOException {
+    loader.close();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.usagetelemetry.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the disclosure for Apache Kafka in every mode, and that the operator's guide quotes it word
+ * for word.
+ */
+class DisclosedWordsTest {
+
+  private final Jvm jvm = new Jvm();
+
+  @BeforeEach
+  void configure_a_vendor() {
+    set("company=Example Ltd");
+    set("endpoint=https://telemetry.example.com/");
+    set("more-information=https://example.com/telemetry");
+  }
+
+  @Test
+  void by_default() throws Exception {
+    assertDisclosed(
+        """
+
+        Telemetry
+        ---------
+        Example Ltd collects usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change every 90 days.
+        To opt out, set the environment variable KAFKA_TELEMETRY_OPTOUT to true.
+        For more information, see https://example.com/telemetry""");
+  }
+
+  /** Names in capital letters are variables; the others are in the vendor's jar. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          KAFKA_TELEMETRY_OPTOUT=true | You have opted out by setting the environment variable KAFKA_TELEMETRY_OPTOUT: nothing is sent.
+          endpoint=                   | Nothing is sent, since no endpoint is set.
+          privacy=strict              | Example Ltd collects anonymous usage data about Apache Kafka to improve your experience.
+          ids=process                 | It holds no names and no addresses, and its ids change at each start.
+          ids=none                    | It holds no names, no addresses and no ids.
+          third-party=true            | Example Ltd (not the maker of Apache Kafka) collects usage data about Apache Kafka
+          until=2999-06-30            | This ends on 2999-06-30.
+          until=2020-06-30            | Nothing is sent, since this collection ended on 2020-06-30.
+          """)
+  void with_one_setting(String setting, String words) throws Exception {
+    set(setting);
+    assertDisclosed(words);
+  }
+
+  @Test
+  void with_opt_in_required() throws Exception {
+    jvm.brand.put("consent", "opt-in");
+    assertDisclosed(
+        """
+
+        Telemetry
+        ---------
+        Example Ltd would like to collect usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change every 90 days.
+        Nothing is sent unless you opt in: set the environment variable KAFKA_TELEMETRY_OPTIN to true, or to FIELDS to share today's fields and no later ones.
+        For more information, see https://example.com/telemetry"""
+            .replace("FIELDS", jvm.agent().fields("kafka").name()));
+  }
+
+  /** An operator who has answered with a variable should not see a whole block at each start. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          KAFKA_TELEMETRY_OPTIN=true  | you share it with Example Ltd by setting the environment variable KAFKA_TELEMETRY_OPTIN
+          KAFKA_TELEMETRY_OPTIN=false | nothing is sent, since you have declined by setting the environment variable KAFKA_TELEMETRY_OPTIN
+          KAFKA_TELEMETRY_OPTOUT=true | nothing is sent, since you have opted out by setting the environment variable KAFKA_TELEMETRY_OPTOUT
+          """)
+  void after_an_answer(String answer, String words) throws Exception {
+    jvm.brand.put("consent", "opt-in");
+    set(answer);
+    var line =
+        "Usage telemetry about Apache Kafka: " + words + "; see https://example.com/telemetry";
+    assertThat(jvm.disclosure("kafka")).isEqualTo(line);
+    assertDisclosed(line);
+  }
+
+  @Test
+  void with_an_unclear_answer() throws Exception {
+    jvm.brand.put("consent", "opt-in");
+    jvm.variable("KAFKA_TELEMETRY_OPTIN", "maybe");
+    assertDisclosed(
+        "Nothing is sent, since the environment variable KAFKA_TELEMETRY_OPTIN is no clear yes to"
+            + " what would be sent now.");
+  }
+
+  @Test
+  void under_a_policy(@TempDir Path folder) throws Exception {
+    var policy = Files.writeString(folder.resolve("policy"), "mode=log-only");
+    jvm.variable("USAGE_TELEMETRY_POLICY", policy.toString());
+    assertDisclosed("Nothing is sent, by the policy of your organization.");
+    Files.writeString(policy, "mode=redirect\nendpoint=https://own.example/");
+    assertDisclosed(
+        "Your organization collects usage data about Apache Kafka to improve your experience.");
+    assertDisclosed("It is sent to your organization's own collector only. To opt out, set");
+    jvm.brand.put("until", "2020-06-30");
+    assertDisclosed("Nothing is sent, since this collection ended on 2020-06-30.");
+  }
+
+  private void set(String setting) {
+    var parts = setting.split("=", 2);
+    if (parts[0].contains("_")) {
+      jvm.variable(parts[0], parts[1]);
+    } else {
+      jvm.brand.put(parts[0], parts[1]);
+    }
+  }
+
+  /** Checks both the disclosure and the guide. */
+  private void assertDisclosed(String words) throws Exception {
+    assertThat(jvm.disclosure("kafka")).contains(words);
+    assertThat(Files.readString(Path.of("../../docs/operators.md")))
+        .contains(words.replace(jvm.agent().fields("kafka").name(), "3f1c09d27ab64e58").strip());
+  }
+}

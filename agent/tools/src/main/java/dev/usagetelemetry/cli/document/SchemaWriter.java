@@ -1,0 +1,37 @@
+package dev.usagetelemetry.cli.document;
+
+import dev.usagetelemetry.cli.BuiltIn;
+import dev.usagetelemetry.cli.NamedProfile;
+import dev.usagetelemetry.model.Profile.Rank;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+
+/**
+ * Build step of the collector that writes the JSON Schema of each built-in product, so that the
+ * collector checks messages against what the agent can send. This class is not in the jar.
+ */
+public final class SchemaWriter {
+
+  private SchemaWriter() {}
+
+  /**
+   * Writes {@code ID.json} for each product, and their ids into {@code index}.
+   *
+   * @param arguments the folder to write to
+   */
+  public static void main(String[] arguments) throws IOException {
+    var folder = Files.createDirectories(Path.of(arguments[0]));
+    var products = new ArrayList<String>();
+    for (var id : BuiltIn.ids()) {
+      var profile = NamedProfile.read(id);
+      // A component adds to the messages of others, and sends none itself.
+      if (profile.rank() != Rank.COMPONENT) {
+        Files.writeString(folder.resolve(id + ".json"), MessageSchema.of(profile));
+        products.add(id);
+      }
+    }
+    Files.writeString(folder.resolve("index"), String.join("\n", products) + "\n");
+  }
+}

@@ -1,0 +1,177 @@
+package dev.usagetelemetry.cli.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import dev.usagetelemetry.cli.BuiltIn;
+import dev.usagetelemetry.cli.CommandRun;
+import dev.usagetelemetry.cli.Documents;
+import dev.usagetelemetry.cli.NamedProfile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Documents that {@code ExampleDocumentsIT} does not compare, and what a vendor may write. */
+class ProductDocumentsTest {
+
+  private static final String NAME = "Müller & Söhne <GmbH> A|B *x* ```y``` \"IT\"";
+  private static final String ESCAPED =
+      "Müller & Söhne \\<GmbH\\> A\\|B \\*x\\* \\`\\`\\`y\\`\\`\\` \"IT\"";
+
+  private static final String CYCLONEDX = "http://cyclonedx.org/schema/bom-1.6.schema.json";
+
+  private static final Map<String, String> VENDOR =
+      Map.of("company", NAME, "endpoint", "https://telemetry.example.com/kafka");
+
+  @TempDir Path folder;
+
+  @Test
+  void the_dictionary_tells_what_each_field_and_each_hook_is_for() throws Exception {
+    assertThat(CommandRun.of("dictionary", profile("Jobs")).out())
+        .contains("| jobs | count of each of Running | `{\"Running\": 3}` | Jobs |")
+        .contains("| `a.Server.boot` | exit | `server`, the server has started |")
+        .contains("| `a.Server.halt` | entry | the server is stopping |")
+        .contains("| `a.Job` | exit | `jobs` |")
+        .contains("| `a.Job.end` | entry | removes one from `jobs` |");
+  }
+
+  @Test
+  void every_document_shows_what_a_vendor_has_written_as_text() throws Exception {
+    var facts = new HashMap<String, String>();
+    VendorFacts.KEYS.keySet().forEach(key -> facts.put(key, NAME));
+    var profile = NamedProfile.read(profile(NAME.replace("\"", "\\\"")).toString());
+    var processing = Processing.of(profile, VENDOR, new VendorFacts(facts, ""));
+
+    for (var document :
+        List.of(
+            Documents.write(
+                "review.md", Map.of("processing", processing, "changes", "- added: jobs")),
+            Documents.write("record.md", processing),
+            Documents.write("notice.md", processing),
+            Documents.write("dictionary.md", processing.dictionary()))) {
+      assertThat(document.replaceAll("(?s)\n````\n.*?\n````\n", ""))
+          .contains(ESCAPED)
+          .doesNotContain(" <GmbH>", "A|B");
+    }
+    assertThat(Documents.write("what-we-collect.html", processing))
+        .contains("Müller &amp; Söhne &lt;GmbH&gt;")
+        .doesNotContain("<GmbH>");
+  }
+
+  @Test
+  void the_schema_accepts_only_messages_that_match_the_profile() throws Exception {
+    var schema =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+            .getSchema(MessageSchema.of(NamedProfile.read("kafka")));
+    var readme = Files.readString(Path.of("../../README.md"));
+    var message = readme.split("```json\n", 2)[1].split("```", 2)[0];
+    assertThat(schema.validate(message, InputFormat.JSON)).isEmpty();
+
+    for (var wrong :
+        List.of(
+            "{\"hostName\": \"x\"}",
+            "{\"version\": \"db.example.com\"}",
+            "{\"topics\": {\"count\": -1}}",
+            "{\"topics\": {\"names\": 1}}",
+            "{\"cluster\": {\"nodeState\": \"Sleeping\"}}",
+            "{\"gossip\": {\"broker-1\": \"Leader\"}}",
+            "{\"uptime\": \"an hour\"}")) {
+      assertThat(schema.validate(wrong, InputFormat.JSON)).as(wrong).isNotEmpty();
+    }
+  }
+
+  @Test
+  void the_schema_of_every_built_in_profile_contains_its_fields() {
+    for (var id : BuiltIn.ids()) {
+      var profile = NamedProfile.read(id);
+      var schema = JsonMapper.shared().readTree(MessageSchema.of(profile));
+      assertThat(schema.at("/properties").propertyNames())
+          .as(id)
+          .containsAll(profile.message().keySet());
+    }
+  }
+
+  @Test
+  void a_list_of_services_passes_the_schema_of_cyclonedx() throws Exception {
+    var schema =
+        SchemaRegistry.withDefaultDialect(
+                SpecificationVersion.DRAFT_7,
+                registry -> registry.schemas(ProductDocumentsTest::ofCycloneDx))
+            .getSchema(ofCycloneDx(CYCLONEDX), InputFormat.JSON);
+    var services = services(VENDOR);
+
+    assertThat(schema.validate(services, InputFormat.JSON)).isEmpty();
+    assertThat(schema.validate(services.replace("inbound", "inwards"), InputFormat.JSON))
+        .isNotEmpty();
+    assertThat(schema.validate(services(Map.of()), InputFormat.JSON)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Authorization, true", "X-Api-Key, true", "DD-API-KEY, true", "X-Region, false"})
+  void a_service_that_wants_a_key_is_authenticated(String header, boolean authenticated)
+      throws Exception {
+    var settings = new HashMap<>(VENDOR);
+    settings.put("headers", header + "=secret");
+
+    assertThat(services(settings))
+        .contains("\"authenticated\" : " + authenticated)
+        .doesNotContain("secret");
+  }
+
+  /** The catalog's schema allows no further keys, and no blanks around a text. */
+  @Test
+  void an_entry_for_toptout_has_what_the_catalog_requires() {
+    var entry =
+        JsonMapper.shared().readTree(CommandRun.of("manifest", "kafka", "--format=toptout").out());
+
+    assertThat(entry.propertyNames())
+        .containsExactlyInAnyOrder(
+            "category_id", "category_name", "description", "id", "links", "name", "telemetry");
+    assertThat(entry.valueStream().filter(value -> value.isString()))
+        .allSatisfy(value -> assertThat(value.asString()).matches("\\S+(\\s+\\S+)*"));
+    assertThat(entry.at("/telemetry/0/target/env/scope/process/path/default").asString())
+        .isEqualTo("KAFKA_TELEMETRY_OPTOUT");
+  }
+
+  private static String services(Map<String, String> settings) throws Exception {
+    return ManifestCommand.services(
+        List.of(Processing.of(NamedProfile.read("kafka"), settings, VendorFacts.NONE)));
+  }
+
+  /** A profile of whose texts each contains the given one. */
+  private Path profile(String text) throws IOException {
+    return Files.writeString(
+        folder.resolve("jobs.json"),
+        """
+        {
+          "id": "jobs", "product": "%1$s",
+          "capture": {
+            "server": { "on": "exit of a.Server.boot()", "means": "started" },
+            "end": { "on": "entry of a.Server.halt()", "means": "stopping" },
+            "jobs": { "on": "construction of a.Job()", "keep": "all", "until": "entry of a.Job.end()" }
+          },
+          "why": { "jobs": "%1$s" },
+          "message": { "jobs": { "tally": "jobs.state()", "of": ["Running"], "about": "%1$s" } }
+        }
+        """
+            .formatted(text));
+  }
+
+  /** From the library of the specification, so that nothing is fetched. */
+  private static String ofCycloneDx(String id) {
+    var file = id.substring(id.lastIndexOf('/'));
+    return contentOf(ProductDocumentsTest.class.getResource(file), StandardCharsets.UTF_8);
+  }
+}
