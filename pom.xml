@@ -234,7 +234,7 @@
             <release>17</release>
             <fork>true</fork>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-options,-removal,-classfile</arg>
+              <arg>-Xlint:all,-processing,-serial,-options,-removal,-classfile,-path</arg>
               <arg>-Werror</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>

@@ -46,7 +46,8 @@ public final class Built {
 
   /** The message of an EventStoreDB node, as its vendor shows it. */
   static Path referenceMessage() {
-    return path("it.module").resolveSibling("agent/runtime/src/test/resources/reference-message.json");
+    return path("it.module")
+        .resolveSibling("agent/runtime/src/test/resources/reference-message.json");
   }
 
   /** The ids of those profiles, in order. */

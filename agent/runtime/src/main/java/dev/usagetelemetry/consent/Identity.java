@@ -1,8 +1,8 @@
 package dev.usagetelemetry.consent;
 
 import dev.usagetelemetry.model.Head;
-import dev.usagetelemetry.report.Ids;
-import dev.usagetelemetry.report.Precision;
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.settings.Settings;
 import java.util.ArrayList;
 

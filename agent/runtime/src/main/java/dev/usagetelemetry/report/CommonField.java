@@ -1,5 +1,6 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Precision;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,5 +1,8 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
+
 /**
  * How much detail a message contains.
  *

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.model.Field.Vocabulary;
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

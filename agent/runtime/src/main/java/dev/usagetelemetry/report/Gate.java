@@ -5,6 +5,7 @@ import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.model.Field.Vocabulary;
+import dev.usagetelemetry.model.VersionText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

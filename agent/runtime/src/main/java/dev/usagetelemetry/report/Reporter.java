@@ -7,6 +7,7 @@ import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
 import java.time.Clock;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.usagetelemetry.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

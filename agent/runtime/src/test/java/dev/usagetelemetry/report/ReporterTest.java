@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.report.Reporter.Inside;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.cli.message;
 
 import dev.usagetelemetry.model.StringShape;
-import dev.usagetelemetry.report.VersionText;
+import dev.usagetelemetry.model.VersionText;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package dev.usagetelemetry.report;
+package dev.usagetelemetry.model;
 
 /** How long the ids in messages last. The easiest to track come first. */
 public enum Ids {

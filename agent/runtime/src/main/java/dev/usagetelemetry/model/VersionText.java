@@ -1,6 +1,5 @@
-package dev.usagetelemetry.report;
+package dev.usagetelemetry.model;
 
-import dev.usagetelemetry.model.StringShape;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
