@@ -29,15 +29,33 @@ record ReleasedFiles(Path folder, Path work) {
       console=always
       """;
 
+  private static final String YES =
+      """
+      # An operator's yes to the fields of this release, and to no later ones.
+      endpoint=@ENDPOINT@
+      first-report=PT1S
+      consent=opt-in
+      optin=%s
+      """;
+
   /** Starts a server with the profile and the settings of the release. */
   JavaProcess startServer(Receiver receiver) throws IOException {
+    var store = new EventStore(work);
+    return store.start(store.command("config=" + settings("agent.properties", receiver)));
+  }
+
+  /** Starts a server that asks first, with a vendor's jar and the yes that the release accepted. */
+  JavaProcess startServerWithYes(Path jar, Receiver receiver) throws IOException {
+    var config = "config=" + settings("yes.properties", receiver);
+    return new EventStore(work).start(new JavaCommand(work).agent(jar, config));
+  }
+
+  private Path settings(String name, Receiver receiver) throws IOException {
     var settings =
-        Files.readString(folder.resolve("agent.properties"))
+        Files.readString(folder.resolve(name))
             .replace("@ENDPOINT@", receiver.url())
             .replace("@FOLDER@", folder.toString());
-    var file = Files.writeString(work.resolve("agent.properties"), settings);
-    var store = new EventStore(work);
-    return store.start(store.command("config=" + file));
+    return Files.writeString(work.resolve(name), settings);
   }
 
   /** Writes the files with the built jar. */
@@ -53,6 +71,20 @@ record ReleasedFiles(Path folder, Path work) {
     }
     writeLedger();
     writeBrandedJar();
+    writeYes();
+  }
+
+  /** The set of fields as a vendor's jar stores it, and a yes to its name that is seen to count. */
+  private void writeYes() throws Exception {
+    var jar = work.resolve("branded.jar");
+    var fields = new AgentTool(work, jar).succeed("dictionary event-store --format fields");
+    Files.writeString(folder.resolve("fields"), fields);
+    Files.writeString(folder.resolve("yes.properties"), YES.formatted(fields.split("\t", 2)[0]));
+    try (var receiver = new Receiver();
+        var process = startServerWithYes(jar, receiver)) {
+      receiver.awaitAny();
+      process.terminate();
+    }
   }
 
   /** A message that was not sent for want of an endpoint. */

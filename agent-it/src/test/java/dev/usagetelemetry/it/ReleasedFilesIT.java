@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whatever a release wrote or accepted works in this jar: its profile, settings, ledger and branded
- * jar. Each release has a folder. {@code -Dit.write-pages=true} adds the one of the built jar,
+ * jar, and an operator's yes to its fields. Each release has a folder. {@code -Dit.write-pages=true} adds the one of the built jar,
  * which docs/releasing.md asks for.
  */
 @Tag("full")
@@ -26,6 +26,11 @@ class ReleasedFilesIT {
     try (var folders = Files.list(Built.releasedFiles())) {
       return folders.sorted().toList();
     }
+  }
+
+  /** The folders of the first two releases have no such file. */
+  static List<Path> releasesWithYes() throws IOException {
+    return releases().stream().filter(each -> Files.exists(each.resolve("yes.properties"))).toList();
   }
 
   @Test
@@ -78,6 +83,38 @@ class ReleasedFilesIT {
     var tool = AgentTool.in(directory);
     tool.succeed("dictionary %s --diff %s", profile, last);
     tool.succeed("brand %s --profile %s --since %s", directory.resolve("next.jar"), profile, last);
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithYes")
+  void a_yes_to_the_fields_of_a_release_still_counts(Path release) throws Exception {
+    var jar = directory.resolve("same.jar");
+    AgentTool.in(directory).succeed("brand %s --profile %s", jar, release.resolve("event-store.json"));
+
+    assertSendsTheFieldsOf(release, jar);
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithYes")
+  void a_yes_to_the_fields_of_a_release_covers_no_later_field(Path release) throws Exception {
+    var later =
+        Files.readString(release.resolve("event-store.json"))
+            .replace("\"totalCount\":", "\"laterCount\": { \"count\": \"custom\" }, \"totalCount\":");
+    var profile = Files.writeString(directory.resolve("event-store.json"), later);
+    var jar = directory.resolve("later.jar");
+    AgentTool.in(directory)
+        .succeed("brand %s --profile %s --since %s", jar, profile, release.resolve("branded.jar"));
+    assertThat(new AgentTool(directory, jar).succeed("dictionary event-store")).contains("laterCount");
+
+    assertSendsTheFieldsOf(release, jar);
+  }
+
+  private void assertSendsTheFieldsOf(Path release, Path jar) throws Exception {
+    try (var receiver = new Receiver();
+        var process = new ReleasedFiles(release, directory).startServerWithYes(jar, receiver)) {
+      message(release).assertMatches(receiver.awaitAny());
+      assertThat(process.isAlive()).isTrue();
+    }
   }
 
   private static ExpectedMessage message(Path release) throws IOException {
