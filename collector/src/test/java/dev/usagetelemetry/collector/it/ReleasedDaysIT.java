@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.it;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The days that a release stored give the same figures in this jar: packed days, and the day that
- * was open when the collector stopped.
+ * The days that a release stored give the same figures in this jar: packed days, the day that
+ * was open when the collector stopped, and a list of versions with dates.
  */
 @Tag("full")
 class ReleasedDaysIT {
@@ -36,14 +37,22 @@ class ReleasedDaysIT {
   void theDaysOfAReleaseGiveTheSameFigures(Path release) throws Exception {
     var data = copyOf(release.resolve("data"));
     var page = temporary.resolve("page");
-    RunningCollector.command(
-        "publish", "--data", data.toString(), "--to", page.toString(), "--min-group", "1");
+    var words = new ArrayList<>(List.of("publish", "--data=" + data, "--to=" + page, "--min-group=1"));
+    if (Files.exists(release.resolve("versions.txt"))) {
+      words.add("--versions=" + release.resolve("versions.txt"));
+    }
+    RunningCollector.command(words.toArray(String[]::new));
     var figures = JsonMapper.shared().readTree(page.resolve("figures.json").toFile());
     var expected = JsonMapper.shared().readTree(release.resolve("figures.json").toFile());
     for (var product : expected.path("products")) {
       var now = sameId(figures.path("products"), product);
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
       assertThat(now.path("day")).isEqualTo(product.path("day"));
+      for (var headline : product.path("headlines")) {
+        assertThat(sameId(now.path("headlines"), headline).path("number"))
+            .as("%s", headline)
+            .isEqualTo(headline.path("number"));
+      }
       for (var chart : product.path("charts")) {
         assertThat(sameId(now.path("charts"), chart).path("rows"))
             .as("%s", chart.path("title"))
