@@ -4,6 +4,7 @@ import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +36,6 @@ public record Rule(Kind kind, int percent) {
 
   private static final Pattern TYPED =
       Pattern.compile("\\s*(dip|version)\\s*(?:[=:]\\s*(\\d{1,2})\\s*%?)?\\s*");
-
-  /** The versions that are hidden or not listed. */
-  private static final String OTHER = "other";
 
   private static final int WEEK = 7;
 
@@ -85,7 +83,7 @@ public record Rule(Kind kind, int percent) {
     var points = Point.of(chart);
     var before = product.day().minusDays(WEEK);
     for (var then : points) {
-      if (then.since().equals(before) && !then.series().equals(OTHER)) {
+      if (then.since().equals(before) && !then.series().equals(Grouping.OTHER)) {
         // A number that is hidden now may be as large as that.
         var now =
             points.stream()

@@ -1,10 +1,12 @@
 package dev.usagetelemetry.collector.cli;
 
+import dev.usagetelemetry.collector.store.DayFile;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one line why a command failed. */
@@ -18,7 +20,9 @@ final class FailureText {
       var why = reason(ofFile);
       return why == null ? line : ofFile.getFile() + " " + why;
     }
-    return line.contains("Could not set lock") ? "another collector is using this folder" : line;
+    return failure instanceof SQLException ofDay && DayFile.isInUse(ofDay)
+        ? "another collector is using this folder"
+        : line;
   }
 
   /** Java's messages have only the file's name. */

@@ -28,10 +28,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tries out a collector with a made-up fleet. */
+/** Tries out a collector with a synthetic fleet. */
 @Command(
     name = "fleet",
-    description = "Sends messages from a made-up fleet to a collector on this machine.")
+    description = "Sends messages from a synthetic fleet to a collector on this machine.")
 final class FleetCommand implements Callable<Integer> {
 
   @Option(
@@ -79,7 +79,7 @@ final class FleetCommand implements Callable<Integer> {
   @Option(
       names = "--write-versions",
       paramLabel = "FILE",
-      description = "Writes the made-up releases to a file for '--versions' of 'publish'.")
+      description = "Writes the synthetic releases to a file for '--versions' of 'publish'.")
   private @Nullable Path versions;
 
   @Option(

@@ -15,6 +15,9 @@ import java.util.Map;
 /**
  * The figures in Prometheus's text format: every number that the page shows for the last day. What
  * the page hides is missing here too.
+ *
+ * <p>Prometheus's own writer sorts the labels and writes {@code 90.0} for 90. That would break the
+ * scripts that read figures.txt by the line, so the lines are written here.
  */
 public final class FigureMetrics {
 

@@ -1,7 +1,9 @@
 package dev.usagetelemetry.collector.figures;
 
-import dev.usagetelemetry.collector.figures.Division.Group;
-import dev.usagetelemetry.collector.figures.Overlaps.Measure;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Division.Group;
+import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +50,7 @@ final class Changes {
                 division.groups().stream()
                     .filter(group -> !group.condition().isEmpty())
                     // It says the same as "yes".
-                    .filter(group -> !group.cell().label().equals("no"))
+                    .filter(group -> !group.cell().label().equals(Division.NO))
                     .flatMap(group -> change(division, group).stream())
                     .max(LARGEST)
                     .stream())
@@ -82,7 +84,7 @@ final class Changes {
   }
 
   private long percent(Overlaps day, Division division, Group group) {
-    var nodes = policy.rounded(Math.round(day.in(Measure.NODES, division, group)));
+    var nodes = policy.threshold().rounded(Math.round(day.in(Measure.NODES, division, group)));
     return Math.min(100, Math.round(100 * nodes / day.all(Measure.NODES)));
   }
 }

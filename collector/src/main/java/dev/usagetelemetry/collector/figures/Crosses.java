@@ -2,7 +2,9 @@ package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
-import dev.usagetelemetry.collector.figures.Overlaps.Measure;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +70,7 @@ final class Crosses {
       row.add(group.cell().label());
       for (var other : by.groups()) {
         var nodes = overlaps.both(Measure.NODES, division, group, by, other);
-        row.add(policy.roundedDown(Math.round(nodes)));
+        row.add(policy.threshold().roundedDown(Math.round(nodes)));
       }
       rows.add(row);
     }

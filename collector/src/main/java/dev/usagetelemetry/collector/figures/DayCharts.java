@@ -4,10 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
-import dev.usagetelemetry.collector.figures.Overlaps.Measure;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Divisions;
+import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
+import dev.usagetelemetry.collector.suppression.SubtractionGuard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -166,8 +172,7 @@ final class DayCharts {
           // A version is a name, although Java's is a number.
           field.column().endsWith("Version")
               ? Optional.of(divisions.words(field, DayCharts::plausible))
-              : Optional.of(
-                  divisions.sizes(field, column, field.about().startsWith("Bytes") ? "B" : ""));
+              : Optional.of(divisions.sizes(field, column, field.isBytes() ? "B" : ""));
       case TIME_SPAN -> Optional.of(divisions.sizes(field, column + " // 86400", " days"));
       case MAP ->
           field.path().get(0).equals("components")

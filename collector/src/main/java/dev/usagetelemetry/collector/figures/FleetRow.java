@@ -1,9 +1,11 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;

@@ -1,9 +1,13 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Installations;
+import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
-import dev.usagetelemetry.collector.figures.Presence.Population;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
@@ -28,21 +32,30 @@ final class InstallationCharts {
   private static final double CHANCE = 4;
 
   /** What can be said about a span. */
-  private record Known(String words, List<String> columns) {
+  private enum Known {
+    ALL("An installation is a cluster, or a server alone.", "installations"),
+    TESTS(
+        ALL.words + " Tests were seen on one day only, and never up for a day.",
+        "installations",
+        "with tests"),
+    RANGE(
+        "A restarted server may look like a new one, so the number is between the two.",
+        "at least",
+        "at most");
 
-    static final Known ALL =
-        new Known("An installation is a cluster, or a server alone.", List.of("installations"));
-    static final Known TESTS =
-        new Known(
-            ALL.words() + " Tests were seen on one day only, and never up for a day.",
-            List.of("installations", "with tests"));
-    static final Known RANGE =
-        new Known(
-            "A restarted server may look like a new one, so the number is between the two.",
-            List.of("at least", "at most"));
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of
+    private final List<String> columns;
+
+    Known(String words, String... columns) {
+      this.words = words;
+      this.columns = List.of(columns);
+    }
   }
 
   private final int least;
+  private final Threshold threshold;
   private final DaySpan data;
   private final List<DaySpan> weeks;
   private final List<DaySpan> months;
@@ -57,6 +70,7 @@ final class InstallationCharts {
   InstallationCharts(Connection connection, NodeIdentity identity, DaySpan data, int least)
       throws SQLException {
     this.least = least;
+    this.threshold = new Threshold(least);
     this.data = data;
     this.weeks = whole(day -> day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
     this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
@@ -147,7 +161,7 @@ final class InstallationCharts {
   private Chart chart(String id, String title, String first, List<DaySpan> spans, int letters) {
     var known = known(spans);
     var header = new ArrayList<>(List.of(first));
-    header.addAll(known.columns());
+    header.addAll(known.columns);
     var rows = new ArrayList<List<@Nullable Object>>();
     for (var span : spans) {
       var row = new ArrayList<@Nullable Object>();
@@ -155,22 +169,22 @@ final class InstallationCharts {
       row.addAll(numbers(span, known));
       rows.add(row);
     }
-    return new Chart(id, title, known.words(), Kind.LINE, header, rows);
+    return new Chart(id, title, known.words, Kind.LINE, header, rows);
   }
 
   private List<@Nullable Long> numbers(DaySpan span, Known known) {
-    if (known.equals(Known.ALL)) {
+    if (known == Known.ALL) {
       return Collections.singletonList(shown(installations.in(span, Population.IN_USE).atLeast()));
     }
     var all = installations.in(span, Population.EVERYBODY);
     var least = shown(all.atLeast());
-    if (known.equals(Known.RANGE)) {
+    if (known == Known.RANGE) {
       return Arrays.asList(least, least == null ? null : Long.valueOf(all.atMost()));
     }
     var inUse = installations.in(span, Population.IN_USE).atLeast();
     var tests = all.atLeast() - inUse;
     // The difference would show a few tests.
-    return Arrays.asList(shown(inUse), tests > 0 && tests < this.least ? null : least);
+    return Arrays.asList(shown(inUse), threshold.allowsDifference(tests) ? least : null);
   }
 
   private Known known(List<DaySpan> spans) {
@@ -181,6 +195,6 @@ final class InstallationCharts {
   }
 
   private @Nullable Long shown(long number) {
-    return number < least ? null : number;
+    return threshold.shown(number);
   }
 }

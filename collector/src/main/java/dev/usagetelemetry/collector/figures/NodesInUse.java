@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;

@@ -2,10 +2,13 @@ package dev.usagetelemetry.collector.figures;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,10 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,18 +60,8 @@ public record PublicationPolicy(
         : versions.of(product);
   }
 
-  /**
-   * Rounds a number that belongs to no chart, so that nobody can find a small group by comparing it
-   * with one.
-   */
-  long rounded(long nodes) {
-    return minGroup <= 1 ? nodes : Math.round((double) nodes / minGroup) * minGroup;
-  }
-
-  /** The highest multiple of the smallest group that may be shown; null if there is none. */
-  @Nullable Long roundedDown(long nodes) {
-    var least = Math.max(1, minGroup);
-    return nodes < least ? null : Long.valueOf(nodes / least * least);
+  Threshold threshold() {
+    return new Threshold(minGroup);
   }
 
   /** Whether the figures are for the owner of the whole fleet. */

@@ -3,6 +3,8 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Cell;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ final class TrendCharts {
       var nodes = Rows.number(row.get(1));
       var told = new ArrayList<@Nullable Object>();
       told.add(String.valueOf(row.get(0)));
-      told.add(nodes < policy.minGroup() ? null : nodes);
+      told.add(policy.threshold().shown(nodes));
       rows.add(told);
     }
     var what =

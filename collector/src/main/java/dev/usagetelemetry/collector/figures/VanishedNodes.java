@@ -1,7 +1,11 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -85,7 +89,7 @@ final class VanishedNodes {
             words.add(
                 "About %,d nodes were never seen again after version %s, where %,d would be usual"
                     .formatted(
-                        policy.rounded(Math.round(vanished.nodes())),
+                        policy.threshold().rounded(Math.round(vanished.nodes())),
                         version,
                         Math.round(expected)));
           }

@@ -3,6 +3,10 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
+import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -78,7 +82,7 @@ final class VersionCharts {
   }
 
   private long percent(List<Release> of) {
-    return Math.min(100, Math.round(100.0 * policy.rounded(inUse.nodes(of)) / nodes));
+    return Math.min(100, Math.round(100.0 * policy.threshold().rounded(inUse.nodes(of)) / nodes));
   }
 
   /** How old the version is that half of the nodes are newer than; empty if it is not known. */

@@ -1,8 +1,14 @@
 package dev.usagetelemetry.collector.figures;
 
-import dev.usagetelemetry.collector.figures.Division.Group;
+import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Division.Group;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;

@@ -1,5 +1,9 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;

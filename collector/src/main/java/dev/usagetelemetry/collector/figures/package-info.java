@@ -1,4 +1,4 @@
-/** Makes figures from the messages, and leaves small groups out. */
+/** Makes the headlines and charts of each product from its stored days. */
 @NullMarked
 package dev.usagetelemetry.collector.figures;
 

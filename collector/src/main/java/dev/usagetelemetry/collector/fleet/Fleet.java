@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A made-up fleet: clusters and single servers that are updated in waves, join and leave, beside
+ * A synthetic fleet: clusters and single servers that are updated in waves, join and leave, beside
  * tests that run for some hours. The same seed and days make the same fleet.
  */
 public final class Fleet {
@@ -47,13 +47,13 @@ public final class Fleet {
         .flatMap(node -> node.reports(day.toEpochDay()).stream());
   }
 
-  private static Stream<MadeUpNode> nodes(Installation installation) {
+  private static Stream<SyntheticNode> nodes(Installation installation) {
     return IntStream.range(0, installation.size())
-        .mapToObj(number -> new MadeUpNode(installation, number));
+        .mapToObj(number -> new SyntheticNode(installation, number));
   }
 
   /** What is true of a product's nodes, to compare figures with. */
   public Truth truth(Product product) {
-    return new Truth(this, product, Release.of(product.id(), last));
+    return new Truth(this, product, SyntheticRelease.of(product.id(), last));
   }
 }

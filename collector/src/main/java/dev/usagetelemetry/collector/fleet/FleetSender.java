@@ -43,11 +43,11 @@ public final class FleetSender {
     this.until = Instant.now().plus(bound);
   }
 
-  /** Refuses other machines: nobody could tell made-up messages from real ones. */
+  /** Refuses other machines: nobody could tell synthetic messages from real ones. */
   public static void requireThisMachine(URI to) throws IOException {
     if (!isThisMachine(to)) {
       throw new IllegalArgumentException(
-          "made-up messages can be sent only to this machine, such as to 127.0.0.1");
+          "synthetic messages can be sent only to this machine, such as to 127.0.0.1");
     }
   }
 

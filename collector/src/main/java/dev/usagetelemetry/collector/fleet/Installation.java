@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * A made-up cluster, or a server alone. Days are counted from 1970.
+ * A synthetic cluster, or a server alone. Days are counted from 1970.
  *
  * @param seed of everything that is by chance
  * @param size how many nodes it has
@@ -14,7 +14,12 @@ import java.util.List;
  * @param releases newest first
  */
 record Installation(
-    Product product, long seed, int size, long first, long planned, List<Release> releases) {
+    Product product,
+    long seed,
+    int size,
+    long first,
+    long planned,
+    List<SyntheticRelease> releases) {
 
   /** What the seed decides. */
   private static final int HABIT = 1;
@@ -44,8 +49,8 @@ record Installation(
 
   /** Its last day. */
   long last() {
-    var taken = taken(Release.BAD, 0);
-    var ran = taken <= planned && release(taken, 0) == Release.BAD;
+    var taken = taken(SyntheticRelease.BAD, 0);
+    var ran = taken <= planned && release(taken, 0) == SyntheticRelease.BAD;
     return ran && Chance.of(seed, LEAVES) < LEAVE_AFTER_BAD_RELEASE
         ? Math.min(planned, taken + ROLLING_DAYS)
         : planned;

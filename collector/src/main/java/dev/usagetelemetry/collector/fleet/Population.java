@@ -31,14 +31,14 @@ final class Population {
   private final Product product;
   private final long seed;
   private final LocalDate first;
-  private final List<Release> releases;
+  private final List<SyntheticRelease> releases;
   private final List<Installation> installations = new ArrayList<>();
 
   private Population(Product product, long seed, LocalDate first, LocalDate last) {
     this.product = product;
     this.seed = Chance.bits(seed, product.id().hashCode());
     this.first = first;
-    this.releases = Release.of(product.id(), last);
+    this.releases = SyntheticRelease.of(product.id(), last);
   }
 
   /** Makes them. */

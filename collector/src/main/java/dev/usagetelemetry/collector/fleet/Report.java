@@ -3,13 +3,13 @@ package dev.usagetelemetry.collector.fleet;
 import dev.usagetelemetry.collector.schema.Product;
 
 /**
- * A report of a made-up node.
+ * A report of a synthetic node.
  *
  * @param day counted from 1970
  * @param started the day on which the node's process has started
  * @param uptime of the process, in seconds
  */
-public record Report(MadeUpNode node, long day, long started, long uptime) {
+public record Report(SyntheticNode node, long day, long started, long uptime) {
 
   /** The product that it is about. */
   public Product product() {
@@ -18,6 +18,6 @@ public record Report(MadeUpNode node, long day, long started, long uptime) {
 
   /** The message, as the agent would send it. */
   public String message() {
-    return new MadeUpMessage(this).text();
+    return new SyntheticMessage(this).text();
   }
 }

@@ -9,18 +9,32 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What is true of a made-up fleet, whatever its messages show. Only those count that have reported.
- *
- * @param releases of the product, newest first
+ * What is true of a synthetic fleet, whatever its messages show. Only those count that have
+ * reported.
  */
-public record Truth(Fleet fleet, Product product, List<Release> releases) {
+public final class Truth {
+
+  private final Fleet fleet;
+  private final Product product;
+  private final List<SyntheticRelease> releases;
+
+  Truth(Fleet fleet, Product product, List<SyntheticRelease> releases) {
+    this.fleet = fleet;
+    this.product = product;
+    this.releases = releases;
+  }
+
+  /** The releases of the product, newest first. */
+  public List<SyntheticRelease> releases() {
+    return releases;
+  }
 
   /** How many reported. */
   public record Seen(long installations, long nodes) {}
 
   /** The release after which some installations were never seen again. */
-  public Release badRelease() {
-    return releases.get(Release.BAD);
+  public SyntheticRelease badRelease() {
+    return releases.get(SyntheticRelease.BAD);
   }
 
   /**
@@ -67,7 +81,7 @@ public record Truth(Fleet fleet, Product product, List<Release> releases) {
   }
 
   /** A node that has started again on that day is there twice. */
-  private Stream<MadeUpNode> nodes(LocalDate day) {
+  private Stream<SyntheticNode> nodes(LocalDate day) {
     return fleet
         .reports(day)
         .map(Report::node)

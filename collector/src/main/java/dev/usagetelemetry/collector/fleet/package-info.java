@@ -1,4 +1,4 @@
-/** Made-up nodes to try a collector with. */
+/** Synthetic nodes to try a collector with. */
 @NullMarked
 package dev.usagetelemetry.collector.fleet;
 

@@ -60,7 +60,7 @@ public final class MessageReader {
     this.unknown = unknown;
   }
 
-  /** Reads a made-up message: the first one loads classes for seconds on a busy machine. */
+  /** Reads a synthetic message: the first one loads classes for seconds on a busy machine. */
   void prepare() {
     for (var product : products.all().stream().limit(1).toList()) {
       try {

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.query;
 
-import dev.usagetelemetry.collector.figures.NodeIdentity;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;

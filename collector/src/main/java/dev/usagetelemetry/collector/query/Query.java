@@ -17,11 +17,8 @@ import java.util.stream.Collectors;
  * from its result would be a promise that another query breaks. Instead, a query reads only what
  * the page shows, unless it is for the owner of the whole fleet. It can read no other file, and
  * write none.
- *
- * @param isOwnFleet whether the messages may be read too
  */
-public record Query(
-    Path scratch, Products products, FiguresMaker maker, LocalDate today, boolean isOwnFleet) {
+public final class Query {
 
   private static final Pattern READS_FIGURES =
       Pattern.compile(
@@ -30,6 +27,26 @@ public record Query(
               + ")\\b");
 
   private static final Pattern NO_TABLE = Pattern.compile("Table with name (\\S+) does not exist");
+
+  private final Path scratch;
+  private final Products products;
+  private final FiguresMaker maker;
+  private final LocalDate today;
+  private final boolean isOwnFleet;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param isOwnFleet whether the messages may be read too
+   */
+  public Query(
+      Path scratch, Products products, FiguresMaker maker, LocalDate today, boolean isOwnFleet) {
+    this.scratch = scratch;
+    this.products = products;
+    this.maker = maker;
+    this.today = today;
+    this.isOwnFleet = isOwnFleet;
+  }
 
   /**
    * Answers one.

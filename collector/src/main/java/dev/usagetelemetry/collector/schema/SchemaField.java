@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.schema;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One field of a product's messages.
@@ -41,6 +42,12 @@ public record SchemaField(List<String> path, Kind kind, String about, List<Strin
   /** Whether it is the pseudonym of the node that has sent the message. */
   public boolean isNode() {
     return kind == Kind.ID && path.equals(List.of("cluster", "nodeId"));
+  }
+
+  /** Whether it counts bytes, which the end of its key says. */
+  public boolean isBytes() {
+    return kind == Kind.SIZE
+        && Stream.of("Bytes", "DiskSpace", "DataSize").anyMatch(column()::endsWith);
   }
 
   /** Its name in a table: {@code environment.coreCount}. */

@@ -12,11 +12,8 @@ import java.util.regex.Pattern;
 /**
  * The files in the folder of {@code --data}: {@code 2026-11-27.duckdb} is the current day or one
  * that is not packed yet, {@code kafka/2026-11-26.parquet} is a past day.
- *
- * @param root the folder
- * @param temporary for this process alone
  */
-public record DataFolder(Path root, Scratch temporary) {
+public final class DataFolder {
 
   /** What follows the name of a file that was damaged and set aside. */
   static final String DAMAGED = ".damaged";
@@ -25,6 +22,14 @@ public record DataFolder(Path root, Scratch temporary) {
   private static final Pattern DAMAGED_DAY =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb(\\.wal)?" + Pattern.quote(DAMAGED) + ".*");
   private static final Pattern PACKED_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.parquet");
+
+  private final Path root;
+  private final Scratch temporary;
+
+  private DataFolder(Path root, Scratch temporary) {
+    this.root = root;
+    this.temporary = temporary;
+  }
 
   /** Opens this folder, or creates it. */
   public static DataFolder in(Path folder) throws IOException {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * end, and DuckDB refuses the whole log then. So this leaves out the damaged part: no sender got a
  * 204 for it. A copy of what was damaged stays beside the file.
  */
-final class DayFile {
+public final class DayFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(DayFile.class);
 
@@ -57,7 +57,7 @@ final class DayFile {
   }
 
   /** Whether a file could not be opened because another process has it. */
-  static boolean isInUse(SQLException failure) {
+  public static boolean isInUse(SQLException failure) {
     return IN_USE.matcher(String.valueOf(failure.getMessage())).find();
   }
 

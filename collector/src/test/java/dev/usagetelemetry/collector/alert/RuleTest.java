@@ -3,7 +3,7 @@ package dev.usagetelemetry.collector.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.export.MadeUpFigures;
+import dev.usagetelemetry.collector.export.SyntheticFigures;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
@@ -78,6 +78,6 @@ class RuleTest {
   }
 
   private static Figures figures(LocalDate day, Chart chart) {
-    return MadeUpFigures.of(MADE, day, 1000, chart);
+    return SyntheticFigures.of(MADE, day, 1000, chart);
   }
 }

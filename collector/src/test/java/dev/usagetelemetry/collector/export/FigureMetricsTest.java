@@ -48,6 +48,6 @@ class FigureMetricsTest {
 
   private static String text(Chart chart) {
     var day = LocalDate.parse("2026-12-22");
-    return FigureMetrics.text(MadeUpFigures.of(day.plusDays(1), day, 90, chart));
+    return FigureMetrics.text(SyntheticFigures.of(day.plusDays(1), day, 90, chart));
   }
 }

@@ -2,10 +2,15 @@ package dev.usagetelemetry.collector.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Overlaps;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;

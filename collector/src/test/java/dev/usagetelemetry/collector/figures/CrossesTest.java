@@ -2,9 +2,12 @@ package dev.usagetelemetry.collector.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.figures.Division.Group;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Division.Group;
+import dev.usagetelemetry.collector.suppression.Overlaps;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;

@@ -3,8 +3,10 @@ package dev.usagetelemetry.collector.figures;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;

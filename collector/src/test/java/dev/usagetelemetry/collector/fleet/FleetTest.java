@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that a made-up fleet shows what real ones do. */
+/** Checks that a synthetic fleet shows what real ones do. */
 class FleetTest {
 
   private static final LocalDate FIRST = LocalDate.parse("2026-10-24");

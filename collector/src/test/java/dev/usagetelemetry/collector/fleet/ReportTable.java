@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What a made-up fleet reports, as the table {@code days} with the columns that counts need. It is
- * much faster than writing, reading and storing whole messages.
+ * What a synthetic fleet reports, as the table {@code days} with the columns that counts need. It
+ * is much faster than writing, reading and storing whole messages.
  */
 public final class ReportTable {
 
@@ -56,14 +56,14 @@ public final class ReportTable {
   private static UUID node(Report report) {
     var installation = report.node().of();
     return installation.hasIds() && installation.product().hasNodes()
-        ? new MadeUpIds(report).of(report.node().number())
+        ? new SyntheticIds(report).of(report.node().number())
         : UUID.nameUUIDFromBytes(
             (report.node().seed() + " " + report.day() + " " + report.uptime()).getBytes(UTF_8));
   }
 
   private static String line(Report report) {
     var installation = report.node().of();
-    var ids = new MadeUpIds(report);
+    var ids = new SyntheticIds(report);
     var members =
         installation.hasIds()
             ? IntStream.range(0, installation.size())

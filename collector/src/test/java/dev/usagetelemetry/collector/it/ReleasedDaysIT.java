@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.it;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The days that a release stored give the same figures in this jar: packed days, the day that
- * was open when the collector stopped, and a list of versions with dates.
+ * The days that a release stored give the same figures in this jar: packed days, the day that was
+ * open when the collector stopped, and a list of versions with dates.
  */
 @Tag("full")
 class ReleasedDaysIT {
@@ -37,7 +37,8 @@ class ReleasedDaysIT {
   void theDaysOfAReleaseGiveTheSameFigures(Path release) throws Exception {
     var data = copyOf(release.resolve("data"));
     var page = temporary.resolve("page");
-    var words = new ArrayList<>(List.of("publish", "--data=" + data, "--to=" + page, "--min-group=1"));
+    var words =
+        new ArrayList<>(List.of("publish", "--data=" + data, "--to=" + page, "--min-group=1"));
     if (Files.exists(release.resolve("versions.txt"))) {
       words.add("--versions=" + release.resolve("versions.txt"));
     }

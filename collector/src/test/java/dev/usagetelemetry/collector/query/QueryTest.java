@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Asks about a made-up fleet of two weeks. */
+/** Asks about a synthetic fleet of two weeks. */
 class QueryTest {
 
   private static final LocalDate TODAY = LocalDate.parse("2026-12-23");

@@ -1,0 +1,105 @@
+package dev.usagetelemetry.collector.estimate;
+
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Counts the nodes that no id tells apart after a restart, as parts of installations. Only how long
+ * they have been up tells something about them.
+ */
+final class NamelessNodes {
+
+  private static final String DAYS =
+      """
+      SELECT day, sum(part), sum(if(age = 0, part, 0)), sum(if(age = 1, part, 0)),
+        sum(if(age = 2, part, 0))
+      FROM (SELECT day, 1.0 / %s AS part, uptime // 86400 AS age
+        FROM days WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
+      GROUP BY 1
+      """;
+
+  /**
+   * The first report takes an hour. So a restart after a report gives a second one on that day only
+   * if both fall into its first 23 hours.
+   */
+  private static final double IN_TIME = Math.pow(23.0 / 24, 2);
+
+  /** The reports of all processes, and of those in their first, second and third day. */
+  private record Ages(double all, double first, double second, double third) {
+
+    Ages plus(Ages other) {
+      return new Ages(
+          all + other.all, first + other.first, second + other.second, third + other.third);
+    }
+  }
+
+  private final Map<LocalDate, Ages> days = new HashMap<>();
+  private final Ages total;
+
+  NamelessNodes(Connection connection, NodeIdentity identity, DaySpan data) throws SQLException {
+    var rows =
+        Rows.of(
+            connection,
+            DAYS.formatted(
+                identity.size(),
+                identity.isNamed(),
+                DuckDb.quoteLiteral(data.from()),
+                DuckDb.quoteLiteral(data.to())));
+    for (var row : rows) {
+      var sums = row.stream().skip(1).mapToDouble(Rows::real).toArray();
+      days.put(
+          LocalDate.parse(String.valueOf(row.get(0))),
+          new Ages(sums[0], sums[1], sums[2], sums[3]));
+    }
+    this.total = days.values().stream().reduce(new Ages(0, 0, 0, 0), Ages::plus);
+  }
+
+  double on(LocalDate day) {
+    var ages = days.get(day);
+    if (ages == null) {
+      return 0;
+    }
+    return days.size() == 1 ? ages.all() : ages.all() - twice(day, ages);
+  }
+
+  /**
+   * Those that reported before and after a restart. A process that ends in its second day belongs
+   * to a node that restarts daily, so it had a successor on that day. Of the starts that last, half
+   * came after the day's report. Tests are in neither group. Where the following days are missing,
+   * the average of all days stands in for them.
+   */
+  private double twice(LocalDate day, Ages ages) {
+    var daily = ages.second() - third(day.plusDays(1), ages.second(), total.second());
+    var lasting = third(day.plusDays(2), ages.first(), total.first());
+    return IN_TIME * Math.min(ages.first(), Math.max(0, daily) + lasting / 2);
+  }
+
+  /** How many of some processes reached their third day, which is this one. */
+  private double third(LocalDate day, double processes, double onAllDays) {
+    var ages = days.get(day);
+    return ages == null ? processes * share(total.third(), onAllDays) : ages.third();
+  }
+
+  private static double share(double part, double all) {
+    return all == 0 ? 0 : Math.min(1, part / all);
+  }
+
+  /** The most that there can be: each start that does not last is a new installation. */
+  double atMostIn(DaySpan span) {
+    var passing = 1 - share(total.second(), total.first());
+    var all = 0.0;
+    for (var day : span.eachDay()) {
+      var ages = days.get(day.from());
+      if (ages != null) {
+        all = Math.max(all + ages.first() * passing, on(day.from()));
+      }
+    }
+    return all;
+  }
+}

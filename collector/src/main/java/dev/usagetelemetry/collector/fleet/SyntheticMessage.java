@@ -1,0 +1,141 @@
+package dev.usagetelemetry.collector.fleet;
+
+import dev.usagetelemetry.collector.schema.SchemaField;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The message of a report: the fields of its product's schema, with values as in real fleets. */
+final class SyntheticMessage {
+
+  /**
+   * The entries that a component adds to the message of the server that it runs in; few servers
+   * have one.
+   */
+  private static final Set<String> OF_COMPONENTS =
+      Set.of("agroalPools", "embeddedCaches", "hikariPools", "jgroupsChannels", "tomcatJdbcPools");
+
+  /** States of a healthy node that does not lead, the likeliest first. */
+  private static final List<String> HEALTHY = List.of("Alive", "Follower");
+
+  private static final int DAY = 24 * 60 * 60;
+
+  private final Report report;
+  private final Installation installation;
+  private final SyntheticIds ids;
+
+  SyntheticMessage(Report report) {
+    this.report = report;
+    this.installation = report.node().of();
+    this.ids = new SyntheticIds(report);
+  }
+
+  String text() {
+    Map<String, Object> message = new LinkedHashMap<>();
+    for (var field : installation.product().fields()) {
+      var value = value(field);
+      if (value != null) {
+        put(message, field.path(), value);
+      }
+    }
+    return JsonMapper.shared().writeValueAsString(message);
+  }
+
+  @SuppressWarnings("unchecked")
+  private static void put(Map<String, Object> message, List<String> path, Object value) {
+    var at = message;
+    for (var key : path.subList(0, path.size() - 1)) {
+      at = (Map<String, Object>) at.computeIfAbsent(key, none -> new LinkedHashMap<>());
+    }
+    at.put(path.get(path.size() - 1), value);
+  }
+
+  private @Nullable Object value(SchemaField field) {
+    var hasComponents = Math.floorMod(installation.seed(), 20) == 0;
+    if (OF_COMPONENTS.contains(field.path().get(0)) && !hasComponents) {
+      return null;
+    }
+    return switch (field.kind()) {
+      case SIZE -> new SyntheticSizes(report).of(field.column());
+      case FLAG -> flag(field.column());
+      case WORD -> word(field);
+      case TIME_SPAN -> timeSpan();
+      case ID -> installation.hasIds() ? id(field) : null;
+      case MAP ->
+          installation.hasIds() && field.column().equals("gossip")
+              ? ids.members(member -> state(field.words(), member))
+              : null;
+    };
+  }
+
+  private @Nullable String id(SchemaField field) {
+    return switch (field.column()) {
+      case "cluster.nodeId" -> ids.of(report.node().number()).toString();
+      case "cluster.leaderId" -> ids.of(leader()).toString();
+      default -> null;
+    };
+  }
+
+  /** Changes every week. */
+  private int leader() {
+    return Chance.below(installation.size(), installation.seed(), report.day() / 7);
+  }
+
+  private String state(List<String> words, int member) {
+    if (installation.size() == 1 && words.contains("Single")) {
+      return "Single";
+    } else if (member == leader() && words.contains("Leader")) {
+      return "Leader";
+    }
+    return HEALTHY.stream().filter(words::contains).findFirst().orElse(words.get(0));
+  }
+
+  private String word(SchemaField field) {
+    var chance = ofInstallation(field.column());
+    return switch (field.column()) {
+      case "cluster.nodeState" -> state(field.words(), report.node().number());
+      case "environment.processorArchitecture" -> chance < 0.8 ? "X64" : "Arm64";
+      case "tag" -> "%016x".formatted(version().hashCode() * 0x9E3779B97F4A7C15L | 0xaL << 60);
+      default ->
+          // The first words of a list are the most frequent.
+          field.words().isEmpty()
+              ? version()
+              : field.words().get((int) (field.words().size() * chance * chance));
+    };
+  }
+
+  private String version() {
+    var release = installation.release(report.day(), report.node().number());
+    return installation.releases().get(release).version();
+  }
+
+  private boolean flag(String column) {
+    return switch (column) {
+      case "environment.isContainer" -> container() < (installation.isTest() ? 0.9 : 0.6);
+      case "environment.isKubernetes" -> container() < (installation.isTest() ? 0.1 : 0.35);
+      // How frequent it is depends only on the field.
+      default -> ofInstallation(column) < 0.1 + 0.7 * Chance.of(column.hashCode(), 0);
+    };
+  }
+
+  /** The same for both fields, since a node in Kubernetes is also in a container. */
+  private double container() {
+    return ofInstallation("container");
+  }
+
+  private double ofInstallation(String about) {
+    return Chance.of(installation.seed(), about.hashCode());
+  }
+
+  private String timeSpan() {
+    var seconds = report.uptime();
+    var days = seconds / DAY;
+    var fraction = Chance.below(10_000_000, report.node().seed(), report.day());
+    return (days > 0 ? days + "." : "")
+        + "%02d:%02d:%02d.%07d"
+            .formatted(seconds / 3600 % 24, seconds / 60 % 60, seconds % 60, fraction);
+  }
+}

@@ -1,0 +1,61 @@
+package dev.usagetelemetry.collector.fleet;
+
+import java.util.SplittableRandom;
+
+/**
+ * The numbers in a message. Installations differ in scale: a large one has more of everything. What
+ * they have grows with their age.
+ */
+final class SyntheticSizes {
+
+  private final Report report;
+
+  SyntheticSizes(Report report) {
+    this.report = report;
+  }
+
+  /** The number in a field. */
+  long of(String column) {
+    var scale = Math.exp(gaussian(installation().seed(), 0));
+    var node = Chance.bits(report.node().seed(), column.hashCode());
+    return switch (column) {
+      case "environment.coreCount" ->
+          1L << Math.min(6, Math.max(0, Math.round(2 + 1.5 * Math.log(scale))));
+      case "environment.totalMemory" ->
+          (1L << (31 + Chance.below(5, node, 0))) - Chance.below(1 << 20, node, 1);
+      case "environment.totalDiskSpace" -> 50_000_000_000L * (1 + Chance.below(20, node, 0));
+      case "environment.javaVersion" -> javaVersion();
+      case "configuration.clusterSize" -> voters();
+      default ->
+          column.matches(".*(?:[nN]ode|[mM]ember|[bB]roker)Count")
+              ? installation().size()
+              : Math.round(scale * 20 * Math.exp(gaussian(node, 0)) * (1 + age() / 400.0));
+    };
+  }
+
+  /** Kafka's cluster size is that of its quorum, and brokers are counted apart. */
+  private long voters() {
+    var size = installation().size();
+    var hasQuorum = installation().product().field("configuration", "brokerCount").isPresent();
+    return hasQuorum ? Math.min(size, size < 10 ? 3 : 5) : size;
+  }
+
+  /** One installation in 27 moves to a newer one each month. */
+  private long javaVersion() {
+    var passed = report.day() - installation().releases().get(0).date().toEpochDay();
+    var at = Chance.of(installation().seed(), "java".hashCode()) + passed / 800.0;
+    return at < 0.4 ? 17 : at < 0.85 ? 21 : 25;
+  }
+
+  private long age() {
+    return report.day() - installation().first();
+  }
+
+  private Installation installation() {
+    return report.node().of();
+  }
+
+  private static double gaussian(long seed, long about) {
+    return new SplittableRandom(Chance.bits(seed, about)).nextGaussian();
+  }
+}

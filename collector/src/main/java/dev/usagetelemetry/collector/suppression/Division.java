@@ -1,0 +1,61 @@
+package dev.usagetelemetry.collector.suppression;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * How a field divides the nodes of a day.
+ *
+ * @param groups the ones to show, including "other"
+ */
+public record Division(String id, String title, String about, List<Group> groups) {
+
+  /** The label of the nodes that do not have the field. */
+  public static final String ABSENT = "absent";
+
+  /** The values of a flag. Like all values, they are part of figures.json. */
+  public static final String YES = "yes";
+
+  public static final String NO = "no";
+
+  /** The id of the one that combines two fields. */
+  public static final String SURROUNDINGS = "environment.container";
+
+  /**
+   * A group of nodes.
+   *
+   * @param condition in SQL, which its nodes meet; empty for the rest
+   */
+  public record Group(Cell cell, String condition) {}
+
+  /** Whether it shows a group for a value, and not only "absent" and "other". */
+  public boolean isInformative() {
+    return groups.stream()
+        .map(group -> group.cell().label())
+        .anyMatch(label -> !label.equals(ABSENT) && !label.equals(Grouping.OTHER));
+  }
+
+  /** The columns that its conditions need. */
+  public Set<String> columns() {
+    return id.equals(SURROUNDINGS)
+        ? Set.of("environment.isContainer", "environment.isKubernetes")
+        : Set.of(id);
+  }
+
+  /** The number of a node's group, as SQL: from 1, or 0 if it meets no condition. */
+  public String groupNumber() {
+    var sql = new StringBuilder("CASE WHEN false THEN 0");
+    for (var group = 0; group < groups.size(); group++) {
+      if (!groups.get(group).condition().isEmpty()) {
+        sql.append(" WHEN ").append(groups.get(group).condition());
+        sql.append(" THEN ").append(group + 1);
+      }
+    }
+    return sql + " ELSE 0 END::BIGINT";
+  }
+
+  /** Whether each node is in one group. If not, no group has a condition. */
+  public boolean hasEachNodeOnce() {
+    return groups.stream().filter(group -> group.condition().isEmpty()).count() <= 1;
+  }
+}
