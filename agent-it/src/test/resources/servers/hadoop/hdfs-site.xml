@@ -6,5 +6,8 @@
   <property><name>dfs.datanode.address</name><value>localhost:0</value></property>
   <property><name>dfs.datanode.http.address</name><value>localhost:0</value></property>
   <property><name>dfs.datanode.ipc.address</name><value>localhost:0</value></property>
+  <property><name>dfs.journalnode.edits.dir</name><value>${directory}/PLANTED-edits</value></property>
+  <property><name>dfs.journalnode.rpc-address</name><value>localhost:0</value></property>
+  <property><name>dfs.journalnode.http-address</name><value>localhost:0</value></property>
   <property><name>dfs.replication</name><value>1</value></property>
 </configuration>

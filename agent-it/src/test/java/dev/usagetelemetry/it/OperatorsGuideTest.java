@@ -24,12 +24,9 @@ class OperatorsGuideTest {
       Pattern.compile("(?m)`(" + OURS + "[^`]+)`|^(" + OURS + ".*)");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  private static final Pattern THROWN = Pattern.compile("(?:Refusal|Failed)\\(\"([^\"]+)\"");
+  private static final Pattern FAILURE = Pattern.compile("[A-Z_]+\\(\"([^\"]+)\"\\)");
 
-  /** The reasons that the agent gives for exceptions of the JDK. */
-  private static final Pattern IN_OUR_WORDS = Pattern.compile("\"([^\"]* [^\"]*)\"");
-
-  @Test
+@Test
   void every_line_of_the_code_is_in_the_guide() throws Exception {
     var documented = documented();
     assertThat(printed())
@@ -49,16 +46,8 @@ class OperatorsGuideTest {
   void the_guide_lists_the_same_failure_reasons_as_the_code() throws Exception {
     var list = Files.readString(GUIDE).split("\nREASON is one of: ", 2)[1].split("\n", 2)[0];
     var documented = first(CODE, list);
-    var given = new ArrayList<String>();
-    try (var sources = Files.list(TRANSMIT)) {
-      for (var source : sources.toList()) {
-        given.addAll(first(THROWN, Files.readString(source)));
-      }
-    }
-    given.addAll(first(IN_OUR_WORDS, Files.readString(TRANSMIT.resolve("Refusal.java"))));
-    // Belongs to an attempt that nobody waits for anymore.
-    given.remove("ended");
-    assertThat(given).allMatch(reason -> documented.stream().anyMatch(d -> d.startsWith(reason)));
+    var given = first(FAILURE, Files.readString(TRANSMIT.resolve("Failure.java")));
+assertThat(given).allMatch(reason -> documented.stream().anyMatch(d -> d.startsWith(reason)));
     assertThat(documented).allMatch(reason -> given.stream().anyMatch(reason::startsWith));
   }
 

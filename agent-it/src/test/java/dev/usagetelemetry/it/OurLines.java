@@ -12,7 +12,7 @@ public final class OurLines {
   private static final Pattern OURS =
       Pattern.compile(
           // the disclosure; a message with the line before it; a line about what went wrong
-          "(?s)Telemetry\\R-{9}\\R.*?For more information, see \\S+"
+          "(?s)Telemetry\\R-{9}\\R.*?For more information, see [^\\r\\n]+"
               + "|(?s)(?:Sending u|U)sage telemetry[^\\n]*:\\R\\{.*?\\n\\}"
               + "|(?-s)Usage telemetry.*");
 

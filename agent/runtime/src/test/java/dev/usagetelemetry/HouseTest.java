@@ -73,6 +73,7 @@ class HouseTest {
       var later = ROOMS.subList(i + 1, ROOMS.size()).stream().map(room -> ROOT + room + "..");
       noClasses()
           .that(resideInAPackage(ROOT + ROOMS.get(i) + ".."))
+          .and(not(nameMatching(RUNS_IN_THE_BUILD)))
           .should()
           .dependOnClassesThat(resideInAnyPackage(later.toArray(String[]::new)))
           .check(CLASSES);

@@ -35,7 +35,11 @@ final class Hadoop extends LoggedServer {
     return new Hadoop(run(), directory, mainClass, "successfully registered with NN", port);
   }
 
-  static Hadoop resourceManager(Run run, Path directory) {
+  static Hadoop journalNode(Run run, Path directory) {
+ return new Hadoop(run, directory, "hdfs.qjournal.server.JournalNode", "IPC Server listener on", 0);
+ }
+
+ static Hadoop resourceManager(Run run, Path directory) {
     var mainClass = "yarn.server.resourcemanager.ResourceManager";
     return new Hadoop(run, directory, mainClass, "Transitioned to active state", 0);
   }
@@ -47,7 +51,7 @@ final class Hadoop extends LoggedServer {
       configure("conf/" + site + ".xml", Map.of("port", port));
     }
     // The published jars lack the web pages, and a server does not start without their folders.
-    for (var pages : List.of("hdfs", "datanode", "static")) {
+    for (var pages : List.of("hdfs", "datanode", "journal", "static")) {
       Files.createDirectories(configuration.resolve("webapps").resolve(pages));
     }
     var classPath = configuration + ":" + classPath();

@@ -3,79 +3,111 @@ package dev.usagetelemetry.attach;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageJson;
-import dev.usagetelemetry.report.Reporter;
-import dev.usagetelemetry.schedule.Ticker;
 import dev.usagetelemetry.wiring.AgentContext;
 import dev.usagetelemetry.wiring.InstrumentedClasses;
+import dev.usagetelemetry.wiring.Reporting;
 import dev.usagetelemetry.wiring.Telemetry;
 import dev.usagetelemetry.wiring.TelemetryStatus;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Answers a command line that attaches to this JVM: {@code preview} shows the message that would be
  * sent now, {@code explain} how it is made, {@code status} the outcome of the last one. An answer
  * contains no value that a message could not contain.
- *
- * @param telemetry null until a server has started
  */
-public record Answers(AgentContext context, @Nullable Telemetry telemetry) {
+public final class Answers {
+
+  private final AgentContext context;
+  private final @Nullable Telemetry telemetry;
+
+  /**
+   * Answers from the state of the running agent.
+   *
+   * @param telemetry null until a server has started
+   */
+  public Answers(AgentContext context, @Nullable Telemetry telemetry) {
+    this.context = context;
+    this.telemetry = telemetry;
+  }
 
   /** The answer as JSON, null if the question is unknown. */
   public @Nullable String answerTo(String question) throws IOException {
-    var status = telemetry == null ? null : telemetry.status();
-    if (status != null) {
-      return answer(question, "started", status.server(), status.reporting().reporter(), status);
+    if (!List.of("status", "preview", "explain").contains(question)) {
+      return null;
     }
-    var seen = context.precedence(new Ticker()).highestKnown();
-    if (seen == null) {
-      return "{\"state\": \"dormant\"}";
+    var text = new StringWriter();
+    try (var answer = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
+      answer.writeStartObject();
+      write(question, answer);
+      answer.writeEndObject();
     }
-    var state = seen.server().hasEverStarted() ? "waiting" : "seen";
-    return answer(question, state, seen.server(), context.reporter(seen.server()), null);
+    return text.toString();
   }
 
-  private @Nullable String answer(
-      String question,
-      String state,
-      Server server,
-      Reporter reporter,
-      @Nullable TelemetryStatus status)
-      throws IOException {
-    var profile = context.profiles().get(server.profile());
-    var answer = new JsonText().put("state", state).put("product", profile.product());
-    if (question.equals("status")) {
-      if (status != null) {
-        consent(status, answer);
-      }
-      return answer.toString();
+  private void write(String question, JsonGenerator answer) throws IOException {
+    var status = telemetry == null ? null : telemetry.status();
+    var server = status == null ? context.precedence().highestKnown() : status.server();
+    answer.writeStringProperty("state", state(server, status).token());
+    if (server == null) {
+      return;
     }
+    var profile = context.profiles().get(server.profile());
+    answer.writeStringProperty("product", profile.product());
+    if (!question.equals("status")) {
+      preview(
+          status == null ? new Reporting(context, server, profile.head()) : status.reporting(),
+          answer);
+    }
+    if (question.equals("explain")) {
+      answer.writeStringProperty("profile", profile.id());
+      answer.writeStringProperty("rank", lower(profile.rank()));
+      others(server, answer);
+      hooks(server, profile, answer);
+    }
+    if (status != null && !question.equals("preview")) {
+      consent(status, answer);
+    }
+    if (question.equals("explain")) {
+      Cost.addTo(answer, context.instrumentation(), status);
+    }
+  }
+
+  private static AgentState state(@Nullable Server server, @Nullable TelemetryStatus status) {
+    if (server == null) {
+      return AgentState.DORMANT;
+    } else if (status != null) {
+      return AgentState.STARTED;
+    }
+    return server.hasEverStarted() ? AgentState.WAITING : AgentState.SEEN;
+  }
+
+  private static void preview(Reporting reporting, JsonGenerator answer) throws IOException {
+    var reporter = reporting.reporter();
     collectGarbage();
     var begin = System.nanoTime();
-    var report = reporter.report(true).sending(context.consentFor(profile.head())::covers);
-    answer.putRaw("message", MessageJson.indented(report.message()));
+    var report = reporter.report(true).sending(reporting.consent()::covers);
+    answer.writeName("message").writeRawValue(MessageJson.indented(report.message()));
     if (!report.withheld().isEmpty()) {
-      answer.putRaw("keptBack", MessageJson.indented(report.withheld()));
+      answer.writeName("keptBack").writeRawValue(MessageJson.indented(report.withheld()));
     }
-    answer.put("leftOut", report.leftOut());
-    answer.put("absent", report.absent());
-    answer.put("millis", (System.nanoTime() - begin) / 1_000_000);
-    return switch (question) {
-      case "preview" -> answer.toString();
-      case "explain" -> {
-        answer.put("profile", profile.id()).put("rank", lower(profile.rank()));
-        others(server, answer);
-        hooks(server, profile, answer);
-        if (status != null) {
-          consent(status, answer);
-        }
-        Cost.addTo(answer, context.instrumentation(), status);
-        yield answer.toString();
-      }
-      default -> null;
-    };
+    writeTexts("leftOut", report.leftOut(), answer);
+    writeTexts("absent", report.absent(), answer);
+    answer.writeNumberProperty("millis", (System.nanoTime() - begin) / 1_000_000);
+  }
+
+  private static void writeTexts(String key, Map<String, String> texts, JsonGenerator answer) {
+    answer.writeObjectPropertyStart(key);
+    texts.forEach(answer::writeStringProperty);
+    answer.writeEndObject();
   }
 
   /**
@@ -91,7 +123,7 @@ public record Answers(AgentContext context, @Nullable Telemetry telemetry) {
    * The other servers that were seen: each has started and is part of the message, or has not
    * started.
    */
-  private void others(Server chosen, JsonText answer) throws IOException {
+  private void others(Server chosen, JsonGenerator answer) throws IOException {
     var others = new TreeMap<String, String>();
     for (var server : context.servers().values()) {
       if (server != chosen) {
@@ -101,10 +133,10 @@ public record Answers(AgentContext context, @Nullable Telemetry telemetry) {
             server.isRunning() ? rank + ", started" : rank + ", loaded but not started");
       }
     }
-    answer.put("others", others);
+    writeTexts("others", others, answer);
   }
 
-  private void hooks(Server server, Profile profile, JsonText answer) {
+  private void hooks(Server server, Profile profile, JsonGenerator answer) {
     var hooks = new TreeMap<String, String>();
     var loaded = new InstrumentedClasses(context.instrumentation()).loaded();
     var overloads = new Overloads(List.of(loaded));
@@ -112,20 +144,20 @@ public record Answers(AgentContext context, @Nullable Telemetry telemetry) {
       var meant = server.hasCaptured(hook) ? "" : overloads.describeOthers(hook);
       hooks.put(hook.describe(), server.stateOf(hook) + meant);
     }
-    answer.put("hooks", hooks);
+    writeTexts("hooks", hooks, answer);
   }
 
-  private static void consent(TelemetryStatus status, JsonText answer) {
+  private static void consent(TelemetryStatus status, JsonGenerator answer) {
     answer
-        .put("consent", status.getConsent())
-        .put("fields", status.getFields())
-        .put("endpoint", status.getEndpoint())
-        .put("nextReport", status.getNextReport())
-        .put("lastReport", status.getLastReport())
-        .put("lastOutcome", status.getLastOutcome());
+        .writeStringProperty("consent", status.getConsent())
+        .writeStringProperty("fields", status.getFields())
+        .writeStringProperty("endpoint", status.getEndpoint())
+        .writeStringProperty("nextReport", status.getNextReport())
+        .writeStringProperty("lastReport", status.getLastReport())
+        .writeStringProperty("lastOutcome", status.getLastOutcome());
   }
 
   private static String lower(Enum<?> name) {
-    return name.name().toLowerCase(java.util.Locale.ROOT);
+    return name.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Adds up what the agent has cost in this JVM so far. */
 final class Cost {
@@ -20,18 +21,18 @@ final class Cost {
    * thread, without its short-lived readers, and the bytes that the endpoint accepted.
    */
   static void addTo(
-      JsonText answer, Instrumentation instrumentation, @Nullable TelemetryStatus status) {
+      JsonGenerator answer, Instrumentation instrumentation, @Nullable TelemetryStatus status) {
     var ours = Cost.class.getClassLoader();
     var classes =
         Stream.of(new InstrumentedClasses(instrumentation).loaded())
             .filter(loaded -> loaded.getClassLoader() == ours)
             .count();
-    answer.put("classes", classes);
+    answer.writeNumberProperty("classes", classes);
     var cpuMillis = ofOurThread();
     if (cpuMillis >= 0) {
-      answer.put("cpuMillis", cpuMillis);
+      answer.writeNumberProperty("cpuMillis", cpuMillis);
     }
-    answer.put("sentBytes", status == null ? 0 : status.sentBytes());
+    answer.writeNumberProperty("sentBytes", status == null ? 0 : status.sentBytes());
   }
 
   /**

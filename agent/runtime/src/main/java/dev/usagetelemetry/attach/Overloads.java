@@ -10,12 +10,21 @@ import java.util.stream.Collectors;
 /**
  * Finds methods of a hooked class with the hook's method name but other parameters. If a hook never
  * fires, the server often calls one of these.
- *
- * @param loaded all classes of the JVM
  */
-record Overloads(List<Class<?>> loaded) {
+final class Overloads {
 
   private static final String CONSTRUCTOR = "<init>";
+
+  private final List<Class<?>> loaded;
+
+  /**
+   * Searches these classes.
+   *
+   * @param loaded all classes of the JVM
+   */
+  Overloads(List<Class<?>> loaded) {
+    this.loaded = loaded;
+  }
 
   /** Words that follow the state of a hook; empty if there are no such methods. */
   String describeOthers(Hook hook) {

@@ -7,9 +7,10 @@ import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
+import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether messages may be sent. Only {@link #decide} decides this, and only it can create a {@link
  * Granted}. Code that sends needs a {@code Granted}, so code that has not asked for consent does
- * not compile. The agent, {@code status}, {@code explain} and {@code ledger send} all ask here.
+ * not compile. The agent, {@code status}, {@code explain} and {@code ledger send} all ask through
+ * {@code ConsentState}.
  *
  * <p>Three rules carry it. Precedence is for values only. A "no" counts from every place and at any
  * time, and stays until the restart. A "yes" counts from the operator's places and from the start
@@ -99,12 +101,12 @@ public sealed interface Consent {
   /**
    * Somebody has opted out: the agent opens no socket and looks up no name.
    *
-   * @param source the variable or setting that decided, in words that can end "... by setting"
+   * @param by the variable or setting that decided
    * @param unclearOptOuts the sources whose value is neither yes nor no; each counts as opted out
    * @param hasDeclinedOptIn whether an opt-in is required here, and an environment variable has
    *     opted out
    */
-  record OptedOut(String source, List<String> unclearOptOuts, boolean hasDeclinedOptIn)
+  record OptedOut(Statement by, List<String> unclearOptOuts, boolean hasDeclinedOptIn)
       implements Consent {
     /** Copies the list. */
     public OptedOut {
@@ -113,19 +115,19 @@ public sealed interface Consent {
 
     /** Whether somebody has really opted out; false if the environment cannot be read. */
     public boolean isCertain() {
-      return !source.equals(ProductVariables.UNREADABLE);
+      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT;
     }
 
     @Override
     public String because() {
       return isCertain()
-          ? "since you have opted out by setting " + source
-          : "since " + source + ", which counts as opted out";
+          ? "since you have opted out by setting " + by.source()
+          : "since " + by.source() + ", which counts as opted out";
     }
 
     @Override
     public String describe() {
-      return isCertain() ? "opted out by " + source : "opted out, since " + source;
+      return isCertain() ? "opted out by " + by.source() : "opted out, since " + by.source();
     }
   }
 
@@ -184,14 +186,14 @@ public sealed interface Consent {
   /** Whether an opt-in is required: any place can demand it, and no other can undo that. */
   static boolean isAsked(Collection<Statement> said, Settings settings) {
     return (settings.policy().isPresent() && settings.policy().get().requiresOptIn())
-        || asks(said, Speaker.values());
+        || asks(said, Authority.values());
   }
 
-  private static boolean asks(Collection<Statement> said, Speaker... speakers) {
+  private static boolean asks(Collection<Statement> said, Authority... authorities) {
     for (var each : said) {
       if (each.key().equals(Key.CONSENT)
           && Brand.requiresOptIn(each.value())
-          && List.of(speakers).contains(each.speaker())) {
+          && List.of(authorities).contains(each.authority())) {
         return true;
       }
     }
@@ -219,21 +221,19 @@ public sealed interface Consent {
     var policy = settings.policy().orElse(null);
     var isAsked = isAsked(said, settings);
     // An operator who declines need not know that nobody asks, or that two copies do.
-    var isNoOptOut = !isAsked || asks(said, Speaker.BYSTANDER);
-    var out = new ArrayList<String>(0);
+    var isNoOptOut = !isAsked || asks(said, Authority.OPT_OUT_ONLY);
+    var out = new ArrayList<Statement>(0);
     var notUnderstood = new ArrayList<String>(0);
     for (var each : said) {
-      var isOut = each.key().equals(Key.OPTOUT) && !Typed.saysNo(each.value());
-      if (isOut || (each.key().equals(Key.OPTIN) && isNoOptOut && Typed.saysNo(each.value()))) {
-        out.add(each.source());
-        if (isOut && !Typed.saysYes(each.value())) {
+      if (each.optsOut() || (isNoOptOut && each.declines())) {
+        out.add(each);
+        if (each.optsOut() && !Typed.saysYes(each.value())) {
           notUnderstood.add(each.exactSource());
         }
       }
     }
     if (!out.isEmpty()) {
-      var isByVariable = out.get(0).startsWith(Statement.VARIABLE);
-      return new OptedOut(out.get(0), notUnderstood, isAsked && isByVariable);
+      return new OptedOut(out.get(0), notUnderstood, isAsked && out.get(0).isByVariable());
     }
     var own = policy == null ? Optional.<Endpoint>empty() : policy.endpoint();
     if (policy != null && own.isEmpty() && !policy.allowsSending(profile, settings.endpoint())) {
@@ -245,7 +245,7 @@ public sealed interface Consent {
     }
     var answer = isAsked ? requireNonNull(question).answer(said, policy) : null;
     // An organization's own collector needs no yes, but a "no" counts.
-    if (answer instanceof OptIn.No no && !(own.isPresent() && no.declinedBy().isEmpty())) {
+    if (answer instanceof OptIn.No no && !(own.isPresent() && no.declinedBy() == null)) {
       return new NotOptedIn(no);
     }
     if (own.isPresent()) {

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.settings.Statement;
-
 /**
  * The text that the agent shows once the server has started: a heading, a rule and three sentences.
  * If an opt-in is required and a variable has answered it, the text is one line.
@@ -9,8 +7,29 @@ import dev.usagetelemetry.settings.Statement;
 public final class Disclosure {
 
   private static final String PURPOSE = " to improve your experience.";
+  private static final String HEADING = "Telemetry";
+  private static final String RULE = "---------";
+  private static final String DATA = "usage data about ";
+  private static final String OPTED_OUT = "You have opted out by setting ";
+  private static final String NOT_SENT = "Nothing is sent";
+  private static final String MORE = "For more information, see ";
 
   private Disclosure() {}
+
+  /** Whether two lines of a server's output begin the block. */
+  public static boolean beginsWith(String first, String second) {
+    return first.equals(HEADING) && second.equals(RULE);
+  }
+
+  /** Whether a line of a server's output is of the block for an operator who has opted out. */
+  public static boolean hasLine(String line) {
+    return line.equals(HEADING)
+        || line.equals(RULE)
+        || line.contains(" " + DATA)
+        || line.startsWith(OPTED_OUT)
+        || line.startsWith(NOT_SENT)
+        || line.startsWith(MORE);
+  }
 
   /** The text for a state. Lines are separated by {@code \n}, without a final line end. */
   public static String text(Identity identity, Consent consent) {
@@ -21,7 +40,7 @@ public final class Disclosure {
           : block(identity, will(identity), choice(identity, granted));
     }
     if (consent instanceof Consent.NoEndpoint) {
-      return block(identity, will(identity), "Nothing is sent, since no endpoint is set.");
+      return block(identity, will(identity), NOT_SENT + ", since no endpoint is set.");
     }
     if (consent instanceof Consent.OptedOut out) {
       if (out.hasDeclinedOptIn()) {
@@ -31,24 +50,32 @@ public final class Disclosure {
           identity,
           will(identity),
           out.isCertain()
-              ? "You have opted out by setting " + out.source() + ": nothing is sent."
-              : "Nothing is sent, since " + out.source() + ", which counts as opted out.");
+              ? OPTED_OUT + out.by().source() + ": nothing is sent."
+              : NOT_SENT + ", since " + out.by().source() + ", which counts as opted out.");
     }
     if (consent instanceof Consent.NotOptedIn not) {
-      return not.answer().declinedBy().startsWith(Statement.VARIABLE)
+      var declinedBy = not.answer().declinedBy();
+      return declinedBy != null && declinedBy.isByVariable()
           ? line(identity, "nothing is sent, " + not.because())
           : block(identity, would(identity), question(not));
     }
-    return block(identity, will(identity), "Nothing is sent, " + consent.because() + ".");
+    return block(identity, will(identity), NOT_SENT + ", " + consent.because() + ".");
   }
 
   /** Avoids {@code String.format}, whose first call in a JVM loads 30 classes. */
   private static String block(Identity identity, String what, String choice) {
-    return "\nTelemetry\n---------\n"
+    return ("\n" + HEADING + "\n" + RULE + "\n")
         + (what + (identity.promise().isEmpty() ? "" : " " + identity.promise()) + "\n")
         + (choice + "\n")
         // No full stop: terminals and log viewers would make it part of the link.
-        + ("For more information, see " + identity.moreInformation());
+        + (MORE + more(identity));
+  }
+
+  /** Without a page of the vendor, the jar itself tells. Its path is not shown, like any path. */
+  private static String more(Identity identity) {
+    return identity.moreInformation().isEmpty()
+        ? "what is collected: java -jar usage-telemetry-agent.jar " + identity.command()
+        : identity.moreInformation();
   }
 
   private static String will(Identity identity) {
@@ -60,8 +87,14 @@ public final class Disclosure {
   }
 
   private static String data(Identity identity) {
-    return (identity.isAnonymous() ? "anonymous usage data about " : "usage data about ")
-        + identity.product();
+    return (identity.isAnonymous() ? "anonymous " : "")
+        + DATA
+        + subject(identity)
+        + (identity.isPart() ? "," : "");
+  }
+
+  private static String subject(Identity identity) {
+    return identity.isPart() ? identity.product() + ", a part of this server" : identity.product();
   }
 
   private static String choice(Identity identity, Consent.Granted granted) {
@@ -80,14 +113,14 @@ public final class Disclosure {
     var isUnclear = !not.answer().notUnderstood().isEmpty();
     var how = isUnclear ? ", " + not.because() + ". To opt in, set " : " unless you opt in: set ";
     var fields = optIn.fields().name();
-    return ("Nothing is sent" + how + Statement.VARIABLE + optIn.variable() + " to true")
+    return (NOT_SENT + how + "the environment variable " + optIn.variable() + " to true")
         + (fields.isEmpty()
             ? "."
             : ", or to " + fields + " to share today's fields and no later ones.");
   }
 
   private static String optedIn(Identity identity, OptIn.Yes yes) {
-    return yes.source().startsWith(Statement.VARIABLE)
+    return yes.isByVariable()
         ? line(identity, "you share it with " + identity.company() + " by setting " + yes.source())
         : block(
             identity,
@@ -96,8 +129,8 @@ public final class Disclosure {
   }
 
   private static String line(Identity identity, String what) {
-    var about = "Usage telemetry about " + identity.product();
-    return about + ": " + what + "; see " + identity.moreInformation();
+    var about = "Usage telemetry about " + subject(identity);
+    return about + ": " + what + "; see " + more(identity);
   }
 
   /** Capitalizes a company that is described and not named, such as "your organization". */

@@ -3,6 +3,7 @@ package dev.usagetelemetry.consent;
 import dev.usagetelemetry.model.Head;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
+import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.Settings;
 import java.util.ArrayList;
 
@@ -13,7 +14,9 @@ import java.util.ArrayList;
  *
  * @param product the product as its users call it, such as {@code Apache Kafka}
  * @param company who collects the data
- * @param moreInformation the URL with more information
+ * @param isPart whether it is a framework or a container, in a product that the agent cannot name
+ * @param moreInformation the URL with more information; empty if nobody has given one
+ * @param command the command of the jar that shows what is collected
  * @param optOutVariable the environment variable that an operator sets to opt out
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
  *     can be linked to the next
@@ -22,7 +25,9 @@ import java.util.ArrayList;
 public record Identity(
     String product,
     String company,
+    boolean isPart,
     String moreInformation,
+    String command,
     String optOutVariable,
     boolean isAnonymous,
     String promise) {
@@ -39,12 +44,21 @@ public record Identity(
     return new Identity(
         product,
         settings.isThirdParty() ? company + " (not the maker of " + product + ")" : company,
+        head.isPlatform() && settings.product().isEmpty(),
         settings.moreInformation().isPresent()
             ? settings.moreInformation().get()
-            : head.moreInformation().orElse("https://usagetelemetry.dev/servers/" + head.id()),
+            : head.moreInformation().orElse(""),
+        command(head, settings),
         optOutVariable(head, settings),
         settings.precision() == Precision.STRICT,
         promise(settings));
+  }
+
+  /** The jar has no dictionary for an operator's profile, or for a server without a profile. */
+  private static String command(Head head, Settings settings) {
+    return settings.profiles().isEmpty() && head.rank() != Rank.UNKNOWN
+        ? "dictionary " + head.id()
+        : "preview PID";
   }
 
   /**

@@ -4,7 +4,7 @@ import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Statement;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -19,13 +19,37 @@ import org.jspecify.annotations.Nullable;
  * <p>Only a clear yes counts. A no or an unclear answer from any source prevents the opt-in,
  * whatever the other sources say. A yes may name a set of fields. Then it covers only these, and
  * later fields wait until it is renewed.
- *
- * @param variable the environment variable that says yes for this product
- * @param fields that would be sent
  */
-public record OptIn(String variable, Fields fields) {
+public final class OptIn {
 
   private static final int LENGTH_OF_A_NAME = 16;
+
+  private final String variable;
+  private final Fields fields;
+
+  /**
+   * Asks about one product.
+   *
+   * @param variable the environment variable that says yes for this product
+   * @param fields that would be sent
+   */
+  public OptIn(String variable, Fields fields) {
+    this.variable = variable;
+    this.fields = fields;
+  }
+
+  public String variable() {
+    return variable;
+  }
+
+  public Fields fields() {
+    return fields;
+  }
+
+  /** The question about these fields, or about fields that nobody can name. */
+  static OptIn about(String variable, @Nullable Fields fields) {
+    return new OptIn(variable, fields == null ? () -> "" : fields);
+  }
 
   /** The fields that need a yes. Read only when needed. */
   public interface Fields {
@@ -45,10 +69,19 @@ public record OptIn(String variable, Fields fields) {
   /**
    * A clear yes.
    *
-   * @param source who said it, in words that can end "... by setting"
+   * @param by the variable or setting that said it; null for the organization's policy
    * @param onlyOrNull the only fields that it covers, null if it covers all
    */
-  public record Yes(String source, @Nullable Set<String> onlyOrNull) implements Answer {
+  public record Yes(@Nullable Statement by, @Nullable Set<String> onlyOrNull) implements Answer {
+
+    /** Who said it, in words that can end "... by setting". */
+    String source() {
+      return by == null ? "optin in the policy of your organization" : by.source();
+    }
+
+    boolean isByVariable() {
+      return by != null && by.isByVariable();
+    }
 
     boolean covers(String field) {
       return onlyOrNull == null || onlyOrNull.contains(field);
@@ -59,10 +92,11 @@ public record OptIn(String variable, Fields fields) {
    * No clear yes.
    *
    * @param because words that follow "not sent, "
-   * @param declinedBy what has said no, in words that can end "... by setting"; else empty
+   * @param declinedBy what has said no; null if nothing has
    * @param notUnderstood the sources whose answer is neither yes nor no
    */
-  public record No(String because, String declinedBy, List<String> notUnderstood, OptIn question)
+  public record No(
+      String because, @Nullable Statement declinedBy, List<String> notUnderstood, OptIn question)
       implements Answer {}
 
   /**
@@ -71,7 +105,7 @@ public record OptIn(String variable, Fields fields) {
    * @param policy in which the organization may have said yes for everybody
    */
   Answer answer(Collection<Statement> said, @Nullable Policy policy) {
-    var yes = new ArrayList<String>();
+    var yes = new ArrayList<Statement>();
     var notUnderstood = new ArrayList<String>();
     @Nullable Set<String> only = null;
     for (var each : said) {
@@ -80,33 +114,39 @@ public record OptIn(String variable, Fields fields) {
         continue;
       }
       var word = Typed.word(each.value()).toLowerCase(Locale.ROOT);
-      var mayConsent = each.speaker() == Speaker.OPERATOR || each.speaker() == Speaker.OVERRULED;
+      var mayConsent =
+          each.authority() == Authority.FULL || each.authority() == Authority.CONSENT_ONLY;
       if (Typed.saysNo(word)) {
         var because = "since you have declined by setting " + each.source();
-        return new No(because, each.source(), List.of(), this);
+        return new No(because, each, List.of(), this);
       } else if (!mayConsent) {
         if (!Typed.saysYes(word) && word.length() != LENGTH_OF_A_NAME) {
           notUnderstood.add(each.source());
         }
       } else if (Typed.saysYes(word) || isForTheseFields(word)) {
-        yes.add(each.source());
+        yes.add(each);
       } else {
         var covered = word.length() == LENGTH_OF_A_NAME ? fields.coveredBy(word) : Set.<String>of();
-        (covered.isEmpty() ? notUnderstood : yes).add(each.source());
+        if (covered.isEmpty()) {
+          notUnderstood.add(each.source());
+        } else {
+          yes.add(each);
+        }
         only = only == null ? new HashSet<>(covered) : only;
         only.retainAll(covered);
       }
     }
-    if (policy != null && policy.optsIn()) {
-      yes.add("optin in the policy of your organization");
-    }
+
     if (!notUnderstood.isEmpty()) {
       var because = "since " + notUnderstood.get(0) + " is no clear yes to what would be sent now";
-      return new No(because, "", List.copyOf(notUnderstood), this);
+      return new No(because, null, List.copyOf(notUnderstood), this);
     }
-    return yes.isEmpty()
-        ? new No("since you have not opted in", "", List.of(), this)
-        : new Yes(yes.get(0), only);
+    if (!yes.isEmpty()) {
+      return new Yes(yes.get(0), only);
+    }
+    return policy != null && policy.optsIn()
+        ? new Yes(null, only)
+        : new No("since you have not opted in", null, List.of(), this);
   }
 
   private boolean isForTheseFields(String word) {

@@ -1,17 +1,20 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.file.ProcessEnvironment;
 import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.Key;
+import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Statement;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProductVariables(Set<String> optOuts, String optIn) {
 
-  /** The place of an opt-out if the environment variables cannot be read. */
-  static final String UNREADABLE = "the environment of this process cannot be read";
-
   private static final String OPT_OUT = "TELEMETRY_OPTOUT";
   private static final String OPT_IN = "TELEMETRY_OPTIN";
   private static final String OPT_IN_FOR_ALL = "USAGE_TELEMETRY_OPTIN";
@@ -53,8 +53,7 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
   /** Whether one of these opts out, whatever those say that answer for every product. */
   public boolean optOut(ProcessValues process) {
     for (var said : in(process, List.of())) {
-      // OPTOUT=true says no, and so does OPTIN=false.
-      if (said.key().equals(Key.OPTIN) == Typed.saysNo(said.value())) {
+      if (said.optsOut() || said.declines()) {
         return true;
       }
     }
@@ -63,28 +62,30 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
 
   private List<Statement> in(ProcessValues process, List<String> forAll) {
     var said = new ArrayList<Statement>(0);
-    var optIns = optIns();
+    var keys = keysBySpelling(forAll);
     try {
       var environment = ProcessEnvironment.ofThisProcess();
       environment.requireDecoded();
       for (var name : process.variables()) {
-        var key = meaning(name, optIns, forAll);
+        var key = keys.get(Key.spelling(name));
         if (key != null) {
           var isUnclear = environment.hasConflictingValues(name);
           var value = isUnclear ? "two values" : process.variable(name);
-          said.add(said(key, name, value, Statement.VARIABLE));
+          said.add(said(key, name, value, Origin.Kind.VARIABLE));
         }
       }
       for (var name : process.properties()) {
         // These two are settings, and have been read.
         var isKnown = name.equals("usage.telemetry.optout") || name.equals("usage.telemetry.optin");
-        var key = isKnown ? null : meaning(name, optIns, forAll);
+        var key = isKnown ? null : keys.get(Key.spelling(name));
         if (key != null) {
-          said.add(said(key, name, process.property(name), Statement.SYSTEM_PROPERTY));
+          said.add(said(key, name, process.property(name), Origin.Kind.PROPERTY));
         }
       }
     } catch (RuntimeException unreadable) {
-      said.add(new Statement(Key.OPTOUT, "true", UNREADABLE, Speaker.OPERATOR));
+      said.add(
+          new Statement(
+              Key.OPTOUT, "true", Origin.of(Origin.Kind.UNREADABLE_ENVIRONMENT), Authority.FULL));
     }
     return said;
   }
@@ -93,38 +94,31 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
    * A misspelled variable can only say no. An empty value is not clearly "no", and neither is one
    * that has been removed meanwhile.
    */
-  private Statement said(String key, String name, @Nullable String value, String kind) {
+  private Statement said(String key, String name, @Nullable String value, Origin.Kind kind) {
     // A server can set system properties at any time.
     var mayConsent =
-        kind.equals(Statement.VARIABLE) && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
-    var speaker = mayConsent ? Speaker.OPERATOR : Speaker.BYSTANDER;
-    return new Statement(key, value == null ? "" : value, kind.concat(name), speaker);
+        kind == Origin.Kind.VARIABLE && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
+    var authority = mayConsent ? Authority.FULL : Authority.OPT_OUT_ONLY;
+    return new Statement(key, value == null ? "" : value, Origin.named(kind, name), authority);
   }
 
-  /** The opt-in variable for each opt-out variable, and those that say yes here. */
-  private List<String> optIns() {
-    var names = new ArrayList<>(List.of(OPT_IN_FOR_ALL, optIn));
+  /** The setting that somebody means with each name. Each opt-out has an opt-in beside it. */
+  private Map<String, String> keysBySpelling(List<String> forAll) {
+    var keys = new HashMap<String, String>();
+    for (var variable : forAll) {
+      keys.put(Key.spelling(variable), Key.OPTOUT);
+    }
     for (var variable : optOuts) {
-      names.add(variable.contains(OPT_OUT) ? variable.replace(OPT_OUT, OPT_IN) : optIn);
+      keys.put(Key.spelling(variable), Key.OPTOUT);
     }
-    return names;
-  }
-
-  /** The setting that somebody means with a name; null if it is about something else. */
-  private @Nullable String meaning(String name, List<String> optIns, List<String> forAll) {
-    if (isLikeOneOf(name, optIns)) {
-      return Key.OPTIN;
-    }
-    return isLikeOneOf(name, optOuts) || isLikeOneOf(name, forAll) ? Key.OPTOUT : null;
-  }
-
-  private static boolean isLikeOneOf(String given, Collection<String> names) {
-    for (var name : names) {
-      if (Key.isLike(given, name)) {
-        return true;
+    for (var variable : optOuts) {
+      if (variable.contains(OPT_OUT)) {
+        keys.put(Key.spelling(variable.replace(OPT_OUT, OPT_IN)), Key.OPTIN);
       }
     }
-    return false;
+    keys.put(Key.spelling(OPT_IN_FOR_ALL), Key.OPTIN);
+    keys.put(Key.spelling(optIn), Key.OPTIN);
+    return keys;
   }
 
   /**
@@ -140,8 +134,35 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
     return variables;
   }
 
+  /**
+   * The opt-out variables that cover a process: those of the product that reports, and of each one
+   * that is present. A framework, a container or a server without a profile may run for any
+   * product, so there those of all known products count. An opt-out of a component only removes its
+   * own part.
+   *
+   * @param present ids of the products that are in the process, or that somebody expects there
+   * @param known the heads of all profiles
+   */
+  public static Set<String> covering(Head reporting, Set<String> present, Collection<Head> known) {
+    var variables = of(reporting);
+    var mayBeAny = reporting.isPlatform() || reporting.rank() == Rank.UNKNOWN;
+    var withoutProfile = new LinkedHashSet<>(present);
+    for (var other : known) {
+      withoutProfile.remove(other.id());
+      // The names of a server without a profile are in the settings.
+      var hasVariables = other.rank() != Rank.COMPONENT && other.rank() != Rank.UNKNOWN;
+      if (hasVariables && (mayBeAny || present.contains(other.id()))) {
+        variables.addAll(of(other));
+      }
+    }
+    for (var id : withoutProfile) {
+      addNamed(id, variables);
+    }
+    return variables;
+  }
+
   /** Adds the variables for the names that anybody has given to the product. */
-  public static void addConfigured(Collection<Statement> said, Collection<String> to) {
+  static void addConfigured(Collection<Statement> said, Collection<String> to) {
     for (var each : said) {
       if (each.key().equals(Key.OPT_OUT_VARIABLE) && !each.value().isEmpty()) {
         to.add(each.value());
@@ -180,7 +201,7 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
    * @param names of the product, if the opt-out variable has another shape; the first that can give
    *     a variable does
    */
-  public static String optInOf(String optOutVariable, String... names) {
+  static String optInOf(String optOutVariable, String... names) {
     var variables = new ArrayList<String>(1);
     if (optOutVariable.contains(OPT_OUT)) {
       variables.add(optOutVariable);

@@ -7,7 +7,13 @@ import org.jspecify.annotations.Nullable;
  * Receives the errors that the agent hides from the host, and writes them to a file if the operator
  * has asked for one. Never throws.
  */
-public record SwallowedErrors(@Nullable DebugFile file) {
+public final class SwallowedErrors {
+
+  private final @Nullable DebugFile file;
+
+  private SwallowedErrors(@Nullable DebugFile file) {
+    this.file = file;
+  }
 
   /** Discards the errors, which is the default. */
   public static SwallowedErrors discarding() {

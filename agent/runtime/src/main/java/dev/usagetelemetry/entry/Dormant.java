@@ -31,45 +31,12 @@ import java.util.Set;
  * the three settings is set or this is a second copy. From then on this transformer hands hooked
  * classes to the watcher. It stays registered with the JVM, so that no class slips between the two.
  *
- * <p>The cost for a program that prints a line, compared with an agent that does nothing: three
- * agent classes, plus 15 JDK classes on JDK 17 and 22 on JDK 25; 1.04 and 1.06 times the processor
- * time (medians of 25 alternating pairs, one run). The earlier premain, in Java 17, took 27
- * classes, 1.35 and 1.40 (docs/decisions/0001).
+ * <p>docs/performance.md has what this costs, and docs/decisions/0001 why it is built this way.
  */
 final class Dormant implements ClassFileTransformer {
 
-  /** The first three {@link #SETTINGS} decide what a server is. */
-  static final int DECISIVE = 3;
-
-  /** All settings. Those that decide what a server is come first. */
-  static final String[] SETTINGS = {
-    "profiles",
-    "product",
-    "config",
-    "endpoint",
-    "company",
-    "more-information",
-    "opt-out-variable",
-    "first-report",
-    "interval",
-    "console",
-    "optout",
-    "version",
-    "precision",
-    "rotation",
-    "ledger",
-    "debug",
-    "consent",
-    "optin",
-    "ids",
-    "privacy",
-    "until",
-    "receipt",
-    "third-party",
-    "format",
-    "headers",
-    "spread"
-  };
+  /** The keys of all settings. */
+  static final Set<String> SETTINGS = namesIn(HookedClasses.SETTINGS);
 
   private static final String PROPERTY = "usage.telemetry.";
 
@@ -142,10 +109,14 @@ final class Dormant implements ClassFileTransformer {
     return value != null && !value.trim().isEmpty();
   }
 
+  /** The first character of the constant separates its names. */
   private static Set<String> namesIn(String constant) {
+    char separator = constant.charAt(0);
     Set<String> names = new HashSet<>(256);
     int from = 1;
-    for (int to = constant.indexOf(' ', from); to >= 0; to = constant.indexOf(' ', from)) {
+    for (int to = constant.indexOf(separator, from);
+        to >= 0;
+        to = constant.indexOf(separator, from)) {
       names.add(constant.substring(from, to));
       from = to + 1;
     }

@@ -27,11 +27,7 @@ final class EarlyArguments {
 
   private static boolean canWait(String piece) {
     String key = piece.substring(0, Math.max(piece.indexOf('='), 0)).trim();
-    for (int i = Dormant.DECISIVE; i < Dormant.SETTINGS.length; i++) {
-      if (Dormant.SETTINGS[i].equals(key)) {
-        return true;
-      }
-    }
-    return piece.trim().isEmpty();
+    boolean definesServer = key.equals("profiles") || key.equals("product") || key.equals("config");
+    return Dormant.SETTINGS.contains(key) ? !definesServer : piece.trim().isEmpty();
   }
 }

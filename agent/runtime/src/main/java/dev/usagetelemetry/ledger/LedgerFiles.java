@@ -16,11 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * The files of a ledger: the current one, and older ones next to it, with {@code FILE.1} as the
  * newest of these. Each file continues with the hash of the last line of the previous one.
- *
- * @param file the current one
- * @param full the length in bytes at which a new file begins
  */
-public record LedgerFiles(Path file, long full) {
+public final class LedgerFiles {
 
   /** How many older files are kept. */
   public static final int KEPT = 9;
@@ -33,11 +30,22 @@ public record LedgerFiles(Path file, long full) {
   private static final int TRIES = 20;
   private static final Duration BETWEEN_TWO_TRIES = Duration.ofMillis(10);
 
+  private final Path file;
+  private final long full;
+
   /**
    * Resolves a link first: a rotation would rename the link, and the next file would lie beside it.
+   *
+   * @param file the current one
+   * @param full the length in bytes at which a new file begins
    */
-  public LedgerFiles {
-    file = followed(file);
+  public LedgerFiles(Path file, long full) {
+    this.file = followed(file);
+    this.full = full;
+  }
+
+  public Path file() {
+    return file;
   }
 
   private static Path followed(Path file) {

@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param rank decides which profile reports if several recognize one JVM
  * @param parts ids of the profiles of the products inside this one, whatever their rank: they do
  *     not report if this one does
+ * @param ownCode packages and classes that only the product's own processes start from
+ * @param ownProperties system properties that only the product's own start scripts set
  * @param log ways to the server's log, the most likely first; empty to try all
  * @param logReachesConsole whether the default configuration already writes the log to the console
  */
@@ -29,8 +31,27 @@ public record Head(
     Optional<String> optOutVariable,
     Rank rank,
     List<String> parts,
+    List<String> ownCode,
+    List<String> ownProperties,
     List<LogDeclaration> log,
     boolean logReachesConsole) {
+
+  /** Whether it is only a framework or a container, which any product may be built on. */
+  public boolean isPlatform() {
+    return rank == Rank.FRAMEWORK || rank == Rank.CONTAINER;
+  }
+
+  /** Whether a class, by its binary name, is in the product's {@link #ownCode}. */
+  public boolean owns(String className) {
+    for (var code : ownCode) {
+      if (className.startsWith(code)
+          && (className.length() == code.length()
+              || ".$".indexOf(className.charAt(code.length())) >= 0)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** Whether this product reports, and not the other, if both have started in one JVM. */
   public boolean outranks(Head other) {

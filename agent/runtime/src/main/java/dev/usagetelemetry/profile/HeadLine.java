@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeadLine {
 
   private static final String TAB = "\t";
-  private static final int FIELDS = 9;
+  private static final int FIELDS = 11;
 
   /** Stands for a way to the log that is an expression, which only the profile has. */
   private static final String IN_PROFILE = "?";
@@ -39,7 +39,9 @@ public final class HeadLine {
         head.rank().name(),
         String.join(",", head.parts()),
         String.join(",", ways),
-        Boolean.toString(head.logReachesConsole()));
+        Boolean.toString(head.logReachesConsole()),
+        String.join(",", head.ownCode()),
+        String.join(",", head.ownProperties()));
   }
 
   /** The head of a profile in an index, null if it has no line, or needs the profile. */
@@ -49,7 +51,19 @@ public final class HeadLine {
       return null;
     }
     var end = index.indexOf('\n', begin);
-    return parse(end < 0 ? index.substring(begin) : index.substring(begin, end));
+    var fields = index.substring(begin, end < 0 ? index.length() : end).split(TAB, -1);
+    return fields[7].contains(IN_PROFILE) ? null : parse(fields, ways(fields[7]));
+  }
+
+  /** All heads of an index, without their ways to the log: some of those need the profile. */
+  public static List<Head> allWithoutLog(String index) {
+    var heads = new ArrayList<Head>();
+    for (var line : index.split("\n", -1)) {
+      if (!line.isEmpty()) {
+        heads.add(parse(line.split(TAB, -1), List.of()));
+      }
+    }
+    return heads;
   }
 
   /** The ids of the components in an index. */
@@ -64,11 +78,7 @@ public final class HeadLine {
     return ids;
   }
 
-  private static @Nullable Head parse(String line) {
-    var fields = line.split(TAB, -1);
-    if (fields[7].contains(IN_PROFILE)) {
-      return null;
-    }
+  private static Head parse(String[] fields, List<LogDeclaration> log) {
     return new Head(
         fields[0],
         fields[1],
@@ -77,7 +87,9 @@ public final class HeadLine {
         optional(fields[4]),
         Rank.valueOf(fields[5]),
         list(fields[6]),
-        ways(fields[7]),
+        list(fields[9]),
+        list(fields[10]),
+        log,
         Boolean.parseBoolean(fields[8]));
   }
 

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.instrument.HookLine;
+import dev.usagetelemetry.settings.Key;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +19,14 @@ public final class IndexWriter {
       """
       package dev.usagetelemetry.entry;
 
-      /** Written by the build: the classes that the built-in profiles hook. */
+      /** Written by the build: the classes that the built-in profiles hook, and the settings. */
       final class HookedClasses {
 
         /** Internal names, each after a blank. */
         static final String NAMES = "%s";
+
+        /** The keys of the settings, each after a comma. */
+        static final String SETTINGS = ",%s";
 
         private HookedClasses() {}
       }
@@ -32,7 +36,8 @@ public final class IndexWriter {
 
   /**
    * Writes {@code profiles.index} and {@code profiles.heads} beside the folder {@code profiles},
-   * and the source of a class in {@code entry} with the names of all hooked classes.
+   * and the source of a class in {@code entry} with the names of all hooked classes and of all
+   * settings.
    *
    * @param arguments the folder of compiled classes and resources, and the folder for generated
    *     sources
@@ -63,7 +68,7 @@ public final class IndexWriter {
     write(classes.resolve("profiles.heads"), String.join("\n", heads) + "\n");
     write(
         Path.of(arguments[1], "dev/usagetelemetry/entry/HookedClasses.java"),
-        HOOKED_CLASSES.formatted(HookLine.classNames(lines)));
+        HOOKED_CLASSES.formatted(HookLine.classNames(lines), String.join(",", Key.all())));
   }
 
   /** Keeps a file that already has this text, since a new one triggers a recompilation. */

@@ -28,6 +28,8 @@ public final class ProfileReader {
           "optOutVariable",
           "rank",
           "parts",
+          "ownCode",
+          "ownProperties",
           "log",
           "logReachesConsole",
           "capture",
@@ -47,6 +49,8 @@ public final class ProfileReader {
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9]{0,39}");
   private static final Pattern VARIABLE = Pattern.compile("[A-Z_][A-Z0-9_]{0,79}");
   private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,39}");
+  private static final Pattern CODE = Pattern.compile("[A-Za-z_][\\w.$]{0,198}\\w");
+  private static final Pattern PROPERTY = Pattern.compile("\\w[\\w.-]{0,199}");
 
   private ProfileReader() {}
 
@@ -80,6 +84,12 @@ public final class ProfileReader {
             Optional.ofNullable(variable(keys)),
             Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT")),
             parts(keys),
+            names(keys, "ownCode", CODE, "a package or a class, such as com.example.server"),
+            names(
+                keys,
+                "ownProperties",
+                PROPERTY,
+                "the name of a system property, such as example.home"),
             new LogReader(fields).read(Keys.strings(keys.get("log"))),
             keys.isTrue("logReachesConsole"));
     return new Profile(
@@ -211,6 +221,18 @@ public final class ProfileReader {
       parts.add(id(part));
     }
     return parts;
+  }
+
+  private static List<String> names(Keys keys, String key, Pattern shape, String what)
+      throws ProfileException {
+    var names = new ArrayList<String>();
+    for (var name : Keys.strings(keys.get(key))) {
+      if (!shape.matcher(name.text()).matches()) {
+        throw name.error("each item of \"" + key + "\" is " + what);
+      }
+      names.add(name.text());
+    }
+    return names;
   }
 
   /** Names in a profile have a limit, and a message that names it. */

@@ -71,6 +71,8 @@ public final class NamedServer {
             Rank.UNKNOWN,
             List.of(),
             List.of(),
+            List.of(),
+            List.of(),
             false);
     try {
       return Optional.of(ProfileReader.read(PROFILE.formatted(ID, text)).with(head));

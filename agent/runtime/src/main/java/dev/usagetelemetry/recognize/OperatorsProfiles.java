@@ -51,7 +51,7 @@ final class OperatorsProfiles {
     for (var file : given) {
       var inside = file.listFiles();
       if (inside == null && file.isDirectory()) {
-        throw new BadSetting("profile folder: cannot be listed by this user");
+        throw BadSetting.ofProfile("folder: cannot be listed by this user");
       } else if (inside == null) {
         files.add(file);
       } else {
@@ -62,7 +62,7 @@ final class OperatorsProfiles {
           }
         }
         if (inside.length > 0 && files.isEmpty()) {
-          throw new BadSetting("profile folder: has no file that ends with .json or .jsonc");
+          throw BadSetting.ofProfile("folder: has no file that ends with .json or .jsonc");
         }
       }
     }
@@ -81,9 +81,9 @@ final class OperatorsProfiles {
     try {
       return ProfileReader.read(NamedFile.text(file, LONGEST));
     } catch (ProfileException problem) {
-      throw new BadSetting("profile " + problem.messageIn(file.getName()));
+      throw BadSetting.ofProfile(problem.messageIn(file.getName()));
     } catch (UnusableFile problem) {
-      throw new BadSetting("profile " + file.getName() + ": " + problem.problem());
+      throw BadSetting.ofProfile(file.getName() + ": " + problem.problem());
     }
   }
 }

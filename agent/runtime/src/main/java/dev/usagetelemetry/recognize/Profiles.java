@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The profiles for this JVM: the built-in ones and the operator's. Of the built-in ones, the agent
@@ -40,6 +41,8 @@ public final class Profiles {
 
   /** The heads that were requested so far. */
   private final Map<String, Head> heads = new ConcurrentHashMap<>();
+
+  private volatile @Nullable List<Head> known;
 
   private Profiles(
       HookIndex index,
@@ -100,6 +103,11 @@ public final class Profiles {
     }
   }
 
+  /** The heads of the built-in profiles, without their ways to the log. */
+  public static List<Head> builtInHeads() throws IOException {
+    return HeadLine.allWithoutLog(text(HEADS));
+  }
+
   /** What the operator should know about their profiles, a line each. */
   public List<String> notes() {
     return notes;
@@ -127,6 +135,25 @@ public final class Profiles {
       heads.put(id, known);
     }
     return known;
+  }
+
+  /** The heads of all profiles, to tell whose process this is. Not for their ways to the log. */
+  public List<Head> known() throws IOException {
+    var all = known;
+    if (all == null) {
+      var read = new ArrayList<Head>();
+      for (var profile : operators.values()) {
+        read.add(profile.head());
+      }
+      for (var head : builtInHeads()) {
+        if (!operators.containsKey(head.id())) {
+          read.add(head);
+        }
+      }
+      all = List.copyOf(read);
+      known = all;
+    }
+    return all;
   }
 
   private Head find(String id) throws IOException {

@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ public final class Server {
   private final List<Hook> missed = new CopyOnWriteArrayList<>();
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
 
+  private volatile List<String> starters = List.of();
   private volatile boolean everStarted;
   private volatile boolean stopped;
   private volatile long startedAt;
@@ -146,6 +148,20 @@ public final class Server {
       return "its \"if\" was never met";
     }
     return hook.point() == Hook.Point.ENTRY ? "never called" : "never called, or it never returned";
+  }
+
+  /** Notes which code has started it, from the stack of the thread that signals its first start. */
+  public void recordStarters(StackTraceElement[] stack) {
+    var classes = new ArrayList<String>(stack.length);
+    for (var frame : stack) {
+      classes.add(frame.getClassName());
+    }
+    starters = classes;
+  }
+
+  /** The names of the classes that have started it; none before its start. */
+  List<String> starters() {
+    return starters;
   }
 
   public boolean hasEverStarted() {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +32,6 @@ final class Cycle {
     boolean until(long nanos);
   }
 
-  private final Supplier<Consent> consents;
   private final MessageSender sender;
   private final RetryPlan retries;
   private final TelemetryLog log;
@@ -43,14 +41,13 @@ final class Cycle {
   private boolean saidToBeOver;
 
   Cycle(
-      Supplier<Consent> consents,
       MessageSender sender,
       RetryPlan retries,
       TelemetryLog log,
       Ticker ticker,
       List<CycleListener> listeners,
       SwallowedErrors swallowed) {
-    this.consents = consents;
+
     this.sender = sender;
     this.retries = retries;
     this.log = log;
@@ -65,13 +62,13 @@ final class Cycle {
    * @param disclosed whether the disclosure was shown
    */
   void run(boolean disclosed, Pause pause) throws Exception {
-    if (consents.get() instanceof Consent.Over over) {
+    if (sender.consent() instanceof Consent.Over over) {
       end(over);
       return;
     }
     Report whole = sender.report();
     // Ask again: creating the message can take 10 s, and an opt-out in that time counts.
-    Consent consent = consents.get();
+    Consent consent = sender.consent();
     Report report = whole.sending(consent::covers);
     Payload payload =
         consent instanceof Consent.Granted granted
@@ -166,7 +163,7 @@ final class Cycle {
     long next = first;
     for (int attempt = 1; pause.until(next); attempt++) {
       // Attempts go on for minutes, and an opt-out meanwhile counts.
-      Consent now = attempt == 1 ? granted : consents.get();
+      Consent now = attempt == 1 ? granted : sender.consent();
       if (!(now instanceof Consent.Granted)) {
         log.info("Usage telemetry: no further attempt is made, " + now.because());
         return new CycleOutcome(withoutConsent(now));

@@ -1,5 +1,8 @@
 package dev.usagetelemetry.schedule;
 
+import java.util.Arrays;
+import java.util.Optional;
+
 /**
  * How the cycle of one message ended.
  *
@@ -7,7 +10,10 @@ package dev.usagetelemetry.schedule;
  */
 public record CycleOutcome(Kind kind, String reason) {
 
-  /** The outcome of the message. */
+  /**
+   * The outcome of the message. Its token is a stored format, although it reads like English:
+   * ledgers have it, and {@code ledger send} decides by it. Never change one.
+   */
   public enum Kind {
     /** The endpoint accepted the message. */
     SENT("sent"),
@@ -28,10 +34,10 @@ public record CycleOutcome(Kind kind, String reason) {
     /** No endpoint is set. */
     NO_ENDPOINT("not sent: no endpoint");
 
-    private final String words;
+    private final String token;
 
-    Kind(String words) {
-      this.words = words;
+    Kind(String token) {
+      this.token = token;
     }
   }
 
@@ -40,9 +46,18 @@ public record CycleOutcome(Kind kind, String reason) {
     this(kind, "");
   }
 
-  /** In words, such as {@code failed: status 500}. */
+  /** The kind of an outcome that a ledger has stored; empty if it is none of ours. */
+  public static Optional<Kind> kindOf(String stored) {
+    return Arrays.stream(Kind.values())
+        .filter(kind -> stored.equals(kind.token) || stored.startsWith(kind.token + ": "))
+        .findFirst();
+  }
+
+  /**
+   * As a ledger stores it: the token, and a reason for people, such as {@code failed: status 500}.
+   */
   @Override
   public String toString() {
-    return reason.isEmpty() ? kind.words : kind.words + ": " + reason;
+    return reason.isEmpty() ? kind.token : kind.token + ": " + reason;
   }
 }

@@ -8,6 +8,9 @@ import dev.usagetelemetry.transmit.Payload;
 /** Makes and sends the messages of one server. */
 public interface MessageSender {
 
+  /** Whether a message may be sent now. Ask before each: a server can opt out at any time. */
+  Consent consent();
+
   /** Reads the server. */
   Report report() throws Exception;
 

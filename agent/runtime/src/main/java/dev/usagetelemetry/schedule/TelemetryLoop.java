@@ -1,6 +1,5 @@
 package dev.usagetelemetry.schedule;
 
-import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
@@ -9,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +37,6 @@ public final class TelemetryLoop implements Runnable {
   }
 
   private final Identity identity;
-  private final Supplier<Consent> consents;
   private final Schedule schedule;
   private final TelemetryLog log;
   private final Ticker ticker;
@@ -62,7 +59,6 @@ public final class TelemetryLoop implements Runnable {
    */
   public TelemetryLoop(
       Identity identity,
-      Supplier<Consent> consents,
       MessageSender sender,
       Schedule schedule,
       TelemetryLog log,
@@ -70,7 +66,6 @@ public final class TelemetryLoop implements Runnable {
       List<CycleListener> listeners,
       SwallowedErrors swallowed) {
     this.identity = identity;
-    this.consents = consents;
     this.schedule = schedule;
     this.log = log;
     this.ticker = ticker;
@@ -130,7 +125,7 @@ public final class TelemetryLoop implements Runnable {
   }
 
   private void disclose() {
-    var consent = consents.get();
+    var consent = sender.consent();
     disclosed = log.disclose(Disclosure.text(identity, consent));
     if (!consent.unclearOptOuts().isEmpty()) {
       log.info(
@@ -164,7 +159,7 @@ public final class TelemetryLoop implements Runnable {
     var ready = cycle;
     if (ready == null) {
       var retries = RetryPlan.within(schedule.interval());
-      ready = new Cycle(consents, sender, retries, log, ticker, listeners, swallowed);
+      ready = new Cycle(sender, retries, log, ticker, listeners, swallowed);
       cycle = ready;
     }
     return ready;

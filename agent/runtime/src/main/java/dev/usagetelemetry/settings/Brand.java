@@ -1,7 +1,7 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.io.File;
 import java.io.IOException;
 import java.util.HashMap;
@@ -25,8 +25,6 @@ public final class Brand {
    */
   public static final String PROFILES_OF_THE_BRAND = "profiles-of-the-brand";
 
-  static final String ORIGIN = "the vendor's jar";
-
   private static final List<String> OF_OPERATORS =
       List.of(Key.CONFIG, Key.PROFILES, Key.LEDGER, Key.DEBUG, Key.OPTOUT, Key.OPTIN);
 
@@ -39,7 +37,7 @@ public final class Brand {
           ? new HashMap<>(0)
           : SettingsFile.read(in.readAllBytes());
     } catch (IOException | BadSetting damaged) {
-      throw new BadSetting("brand", ORIGIN, "cannot be read");
+      throw new BadSetting("brand", Origin.of(Origin.Kind.VENDORS_JAR), "cannot be read");
     }
   }
 
@@ -94,9 +92,9 @@ public final class Brand {
 
   /** Reads the defaults of a distribution. If they are invalid, the agent stays off. */
   static List<Statement> ofDistribution(File defaults) throws BadSetting {
-    var place = "the distribution's defaults";
-    var named = new Statement("defaults", defaults.getPath(), place, Speaker.SUPPLIER);
-    var said = SettingsFile.read(named, place, Key.ALL);
+    var origin = Origin.of(Origin.Kind.DISTRIBUTION);
+    var named = new Statement("defaults", defaults.getPath(), origin, Authority.VALUE_ONLY);
+    var said = SettingsFile.read(named, origin.kind(), Key.ALL);
     for (var each : said) {
       if (!mayHold(each.key(), each.value())) {
         throw each.bad("can only be set by an operator; to ask first, set consent=opt-in");

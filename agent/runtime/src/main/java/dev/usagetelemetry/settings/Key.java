@@ -1,53 +1,60 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.profile.NearestKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The names of the settings. Not an enum, so that a start loads fewer classes. */
+/**
+ * The names of the settings, and the only list of them: the build writes premain's from it. They
+ * are texts, since the same readers also serve files with other keys, such as a policy.
+ */
 public final class Key {
 
-  static final String ENDPOINT = "endpoint";
-  public static final String PRODUCT = "product";
-  static final String COMPANY = "company";
-  static final String MORE_INFORMATION = "more-information";
-  public static final String OPT_OUT_VARIABLE = "opt-out-variable";
-  public static final String PROFILES = "profiles";
-  static final String FIRST_REPORT = "first-report";
-  static final String INTERVAL = "interval";
-  static final String CONSOLE = "console";
-  static final String CONFIG = "config";
-  public static final String OPTOUT = "optout";
-  static final String VERSION = "version";
-  static final String PRECISION = "precision";
-  static final String ROTATION = "rotation";
-  static final String LEDGER = "ledger";
-  static final String DEBUG = "debug";
-  public static final String CONSENT = "consent";
-  public static final String OPTIN = "optin";
-  static final String IDS = "ids";
-  static final String PRIVACY = "privacy";
-  static final String UNTIL = "until";
-  static final String RECEIPT = "receipt";
-  static final String THIRD_PARTY = "third-party";
-  static final String FORMAT = "format";
-  static final String HEADERS = "headers";
-  static final String SPREAD = "spread";
+  private static final List<String> DECLARED = new ArrayList<>();
+
+  static final String ENDPOINT = declare("endpoint");
+  public static final String PRODUCT = declare("product");
+  static final String COMPANY = declare("company");
+  static final String MORE_INFORMATION = declare("more-information");
+  public static final String OPT_OUT_VARIABLE = declare("opt-out-variable");
+  public static final String PROFILES = declare("profiles");
+  static final String FIRST_REPORT = declare("first-report");
+  static final String INTERVAL = declare("interval");
+  static final String CONSOLE = declare("console");
+  public static final String CONFIG = declare("config");
+  public static final String OPTOUT = declare("optout");
+  static final String VERSION = declare("version");
+  static final String PRECISION = declare("precision");
+  static final String ROTATION = declare("rotation");
+  static final String LEDGER = declare("ledger");
+  public static final String DEBUG = declare("debug");
+  public static final String CONSENT = declare("consent");
+  public static final String OPTIN = declare("optin");
+  static final String IDS = declare("ids");
+  static final String PRIVACY = declare("privacy");
+  static final String UNTIL = declare("until");
+  static final String RECEIPT = declare("receipt");
+  static final String THIRD_PARTY = declare("third-party");
+  static final String FORMAT = declare("format");
+  static final String HEADERS = declare("headers");
+  static final String SPREAD = declare("spread");
 
   static final String PROPERTY = "usage.telemetry.";
 
   /** Not a setting, and refused: an operator who names a policy here would get no policy. */
   static final String POLICY_PROPERTY = "usage.telemetry.policy";
 
-  /** All of them. {@code SettingsListTest} holds the documents and premain's own list to it. */
-  static final String[] ALL =
-      ("endpoint product company more-information opt-out-variable profiles first-report interval"
-              + " console config optout version precision rotation ledger debug consent optin ids"
-              + " privacy until receipt third-party format headers spread")
-          .split(" ", -1);
+  /** Stands after the last key. */
+  static final String[] ALL = DECLARED.toArray(new String[0]);
 
   private Key() {}
+
+  private static String declare(String key) {
+    DECLARED.add(key);
+    return key;
+  }
 
   /** All of them, for the command line. */
   public static List<String> all() {
@@ -85,6 +92,21 @@ public final class Key {
         return false;
       }
     }
+  }
+
+  /**
+   * The letters and digits of a name, in one case: equal for names that are {@linkplain #isLike
+   * alike}.
+   */
+  public static String spelling(String name) {
+    char[] letters = name.toCharArray();
+    int length = 0;
+    for (char letter : letters) {
+      if (Character.isLetterOrDigit(letter)) {
+        letters[length++] = (char) withoutCase(letter);
+      }
+    }
+    return new String(letters, 0, length);
   }
 
   /** In ASCII, one bit tells lower case from upper case. */

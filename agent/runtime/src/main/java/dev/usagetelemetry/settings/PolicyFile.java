@@ -32,7 +32,9 @@ final class PolicyFile {
   static Optional<Policy> read(ProcessValues process, List<BadSetting> notes) throws BadSetting {
     if (process.property(Key.POLICY_PROPERTY) != null) {
       throw new BadSetting(
-          "policy", Statements.PROPERTIES, "works only as the variable ".concat(VARIABLE));
+          "policy",
+          Origin.of(Origin.Kind.PROPERTIES),
+          "works only as the variable ".concat(VARIABLE));
     }
     // Not by os.name: the host can change a property before the agent reads the policy.
     var isMac = new File("/System/Library/CoreServices").isDirectory();
@@ -67,14 +69,16 @@ final class PolicyFile {
     for (File place : standard) {
       Presence presence = Presence.of(place);
       if (presence == Presence.THERE) {
-        Policy found = PolicyReader.read(place, "the standard location", notes);
+        Policy found = PolicyReader.read(place, Origin.of(Origin.Kind.POLICY_LOCATION), notes);
         policy = Optional.of(policy.isEmpty() ? found : policy.get().and(found));
       } else if (presence != Presence.NOT_THERE) {
-        throw new BadSetting("policy", "the standard location", presence.description());
+        throw new BadSetting(
+            "policy", Origin.of(Origin.Kind.POLICY_LOCATION), presence.description());
       }
     }
     return policy.isPresent() || named == null || named.isBlank()
         ? policy
-        : Optional.of(PolicyReader.read(new File(named.strip()), "the environment", notes));
+        : Optional.of(
+            PolicyReader.read(new File(named.strip()), Origin.of(Origin.Kind.ENVIRONMENT), notes));
   }
 }

@@ -4,7 +4,7 @@ import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Policy.Mode;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.io.File;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  * message, separated by commas. A missing list does not restrict. An empty list is ambiguous and is
  * rejected, and so is a policy without any list.
  */
-record PolicyReader(Map<String, Statement> said, List<BadSetting> notes) {
+final class PolicyReader {
 
-  private static final String KIND = "the policy file";
   private static final String MODE = "mode";
   private static final String PRODUCTS = "products";
   private static final String ENDPOINTS = "endpoints";
@@ -33,16 +32,24 @@ record PolicyReader(Map<String, Statement> said, List<BadSetting> notes) {
     MODE, Key.ENDPOINT, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN
   };
 
+  private final Map<String, Statement> said;
+  private final List<BadSetting> notes;
+
+  PolicyReader(Map<String, Statement> said, List<BadSetting> notes) {
+    this.said = said;
+    this.notes = notes;
+  }
+
   /**
    * Reads a policy file.
    *
    * @param origin where the file's name comes from, for the operator
    * @param notes receives what can match nothing
    */
-  static Policy read(File file, String origin, List<BadSetting> notes) throws BadSetting {
+  static Policy read(File file, Origin origin, List<BadSetting> notes) throws BadSetting {
     var reader = new PolicyReader(new LinkedHashMap<>(), notes);
-    var named = new Statement("policy", file.getPath(), origin, Speaker.OPERATOR);
-    for (var each : SettingsFile.read(named, KIND, KEYS)) {
+    var named = new Statement("policy", file.getPath(), origin, Authority.FULL);
+    for (var each : SettingsFile.read(named, Origin.Kind.POLICY_FILE, KEYS)) {
       var before = reader.said.put(each.key(), each);
       if (before != null && !before.agreesWith(each)) {
         throw each.bad("is given twice, with different values");
@@ -52,7 +59,8 @@ record PolicyReader(Map<String, Statement> said, List<BadSetting> notes) {
   }
 
   private Statement given(String key) {
-    return said.getOrDefault(key, new Statement(key, "", KIND, Speaker.OPERATOR));
+    return said.getOrDefault(
+        key, new Statement(key, "", Origin.of(Origin.Kind.POLICY_FILE), Authority.FULL));
   }
 
   private Policy policy(Statement given) throws BadSetting {

@@ -43,13 +43,20 @@ public interface ProcessValues {
     return new OfThisProcess(null);
   }
 
-  /**
-   * The values of this process.
-   *
-   * @param inPremain the agent's system properties as they were in premain, since a server may have
-   *     set others; null for the current ones
-   */
-  record OfThisProcess(@Nullable Map<String, String> inPremain) implements ProcessValues {
+  /** The values of this process. */
+  final class OfThisProcess implements ProcessValues {
+
+    private final @Nullable Map<String, String> inPremain;
+
+    /**
+     * Reads them when asked.
+     *
+     * @param inPremain the agent's system properties as they were in premain, since a server may
+     *     have set others; null for the current ones
+     */
+    public OfThisProcess(@Nullable Map<String, String> inPremain) {
+      this.inPremain = inPremain;
+    }
 
     @Override
     public @Nullable String property(String name) {

@@ -11,66 +11,207 @@ import java.io.File;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The settings of vendor and operator. If a value is empty, the profile or a default applies.
- *
- * @param endpoint where messages are posted; empty: nothing is sent
- * @param product the product, as the disclosure names it
- * @param company who collects the data, as the disclosure names it
- * @param moreInformation URL with more information, {@code http} or {@code https}
- * @param optOutVariable the environment variable with which the operator opts out
- * @param profiles files or folders with additional profiles, not yet read
- * @param firstReport from the server's start to the first message; empty: one hour
- * @param interval from one message to the next; empty: 24 hours
- * @param version of a product that no profile knows
- * @param precision how exact the values in a message are
- * @param rotation any text; changing it changes all pseudonyms at once
- * @param ledger file that keeps every message
- * @param policy of the organization, which overrides the rest
- * @param console whether lines go to the console as well
- * @param debug file for the errors that the agent hides
- * @param ids how long the ids in messages last
- * @param until the first day, in UTC, on which nothing is sent
- * @param hasReceipt whether each message has its own random id
- * @param isThirdParty whether somebody other than the maker of the product collects the data
- * @param brandedFor ids of the profiles that a vendor's jar is for; empty: for all
- * @param format in which messages are posted
- * @param headers header fields that the endpoint asks for
- * @param spread a random part of it is added once, before the second message
- * @param said all that these settings come from, with what it says about consent
- */
-public record Settings(
-    Optional<Endpoint> endpoint,
-    Optional<String> product,
-    Optional<String> company,
-    Optional<String> moreInformation,
-    Optional<String> optOutVariable,
-    List<File> profiles,
-    Optional<Duration> firstReport,
-    Optional<Duration> interval,
-    Optional<String> version,
-    Precision precision,
-    Optional<String> rotation,
-    Optional<File> ledger,
-    Optional<Policy> policy,
-    ConsoleMode console,
-    Optional<File> debug,
-    Ids ids,
-    Optional<LocalDate> until,
-    boolean hasReceipt,
-    boolean isThirdParty,
-    List<String> brandedFor,
-    Format format,
-    List<HeaderField> headers,
-    Optional<Duration> spread,
-    Statements said) {
+/** The settings of vendor and operator. If a value is empty, the profile or a default applies. */
+public final class Settings {
 
-  /** Copies the lists. */
-  public Settings {
-    profiles = List.copyOf(profiles);
-    brandedFor = List.copyOf(brandedFor);
-    headers = List.copyOf(headers);
+  /** No setting can change this path, since that would bypass a distribution's defaults. */
+  private static final String DEFAULTS = "/usr/share/usage-telemetry/defaults.properties";
+
+  private final @Nullable Endpoint endpoint;
+  private final @Nullable String product;
+  private final @Nullable String company;
+  private final @Nullable String moreInformation;
+  private final @Nullable String optOutVariable;
+  private final List<File> profiles;
+  private final @Nullable Duration firstReport;
+  private final @Nullable Duration interval;
+  private final @Nullable String version;
+  private final Precision precision;
+  private final @Nullable String rotation;
+  private final @Nullable File ledger;
+  private final @Nullable Policy policy;
+  private final ConsoleMode console;
+  private final @Nullable File debug;
+  private final Ids ids;
+  private final @Nullable LocalDate until;
+  private final boolean hasReceipt;
+  private final boolean isThirdParty;
+  private final List<String> brandedFor;
+  private final @Nullable Format format;
+  private final List<HeaderField> headers;
+  private final @Nullable Duration spread;
+  private final Statements said;
+
+  private Settings(Statements said, ProcessValues process, Map<String, String> brand)
+      throws BadSetting {
+    SettingsReader reader = new SettingsReader(said);
+    reader.requireClearConsent();
+    endpoint = reader.endpoint().orElse(null);
+    product = reader.text(Key.PRODUCT).orElse(null);
+    company = reader.text(Key.COMPANY).orElse(null);
+    moreInformation = reader.webPage().orElse(null);
+    optOutVariable = reader.variable().orElse(null);
+    profiles = List.copyOf(SettingsReader.files(said.inEffect(Key.PROFILES)));
+    firstReport = reader.duration(Key.FIRST_REPORT).orElse(null);
+    interval = reader.duration(Key.INTERVAL).orElse(null);
+    version = reader.version().orElse(null);
+    precision = reader.precision();
+    rotation = reader.text(Key.ROTATION).orElse(null);
+    ledger = reader.file(Key.LEDGER).orElse(null);
+    policy = PolicyFile.read(process, said.notes()).orElse(null);
+    console = reader.console();
+    debug = reader.file(Key.DEBUG).orElse(null);
+    ids = reader.ids();
+    until = reader.until().orElse(null);
+    hasReceipt = reader.isOn(Key.RECEIPT);
+    isThirdParty = reader.isOn(Key.THIRD_PARTY);
+    brandedFor = Brand.productsOf(brand);
+    format = SettingsReader.format(said.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
+    headers = List.copyOf(SettingsReader.headers(said.inEffectForEndpoint(Key.HEADERS, brand)));
+    spread = reader.duration(Key.SPREAD).orElse(null);
+    this.said = said;
+  }
+
+  /**
+   * Reads all settings.
+   *
+   * @param arguments what follows {@code -javaagent:JAR=}, null if there is nothing
+   * @param brand the result of {@link Brand#read}
+   * @throws BadSetting on the first one that cannot be used
+   */
+  public static Settings read(
+      @Nullable String arguments, ProcessValues process, Map<String, String> brand)
+      throws BadSetting {
+    return read(arguments, process, brand, new File(DEFAULTS));
+  }
+
+  static Settings read(
+      @Nullable String arguments, ProcessValues process, Map<String, String> brand, File defaults)
+      throws BadSetting {
+    return new Settings(new Statements(arguments, process, brand, defaults), process, brand);
+  }
+
+  /** Where messages are posted; empty: nothing is sent. */
+  public Optional<Endpoint> endpoint() {
+    return Optional.ofNullable(endpoint);
+  }
+
+  /** The product, as the disclosure names it. */
+  public Optional<String> product() {
+    return Optional.ofNullable(product);
+  }
+
+  /** Who collects the data, as the disclosure names it. */
+  public Optional<String> company() {
+    return Optional.ofNullable(company);
+  }
+
+  /** An {@code http} or {@code https} URL with more information. */
+  public Optional<String> moreInformation() {
+    return Optional.ofNullable(moreInformation);
+  }
+
+  /** The environment variable with which the operator opts out. */
+  public Optional<String> optOutVariable() {
+    return Optional.ofNullable(optOutVariable);
+  }
+
+  /** Files or folders with additional profiles, not yet read. */
+  public List<File> profiles() {
+    return profiles;
+  }
+
+  /** From the server's start to the first message; empty: one hour. */
+  public Optional<Duration> firstReport() {
+    return Optional.ofNullable(firstReport);
+  }
+
+  /** From one message to the next; empty: 24 hours. */
+  public Optional<Duration> interval() {
+    return Optional.ofNullable(interval);
+  }
+
+  /** The version of a product that does not state its own. */
+  public Optional<String> version() {
+    return Optional.ofNullable(version);
+  }
+
+  /** How exact the values in a message are. */
+  public Precision precision() {
+    return precision;
+  }
+
+  /** Any text; changing it changes all pseudonyms at once. */
+  public Optional<String> rotation() {
+    return Optional.ofNullable(rotation);
+  }
+
+  /** The file that keeps every message. */
+  public Optional<File> ledger() {
+    return Optional.ofNullable(ledger);
+  }
+
+  /** The organization's policy, which overrides the rest. */
+  public Optional<Policy> policy() {
+    return Optional.ofNullable(policy);
+  }
+
+  /** Whether lines go to the console as well. */
+  public ConsoleMode console() {
+    return console;
+  }
+
+  /** The file for the errors that the agent hides. */
+  public Optional<File> debug() {
+    return Optional.ofNullable(debug);
+  }
+
+  /** How long the ids in messages last. */
+  public Ids ids() {
+    return ids;
+  }
+
+  /** The first day, in UTC, on which nothing is sent. */
+  public Optional<LocalDate> until() {
+    return Optional.ofNullable(until);
+  }
+
+  /** Whether each message has its own random id. */
+  public boolean hasReceipt() {
+    return hasReceipt;
+  }
+
+  /** Whether somebody other than the maker of the product collects the data. */
+  public boolean isThirdParty() {
+    return isThirdParty;
+  }
+
+  /** The ids of the profiles that a vendor's jar is for; empty: for all. */
+  public List<String> brandedFor() {
+    return brandedFor;
+  }
+
+  /** The format in which messages are posted. */
+  public Format format() {
+    return format == null ? Format.JSON : format;
+  }
+
+  /** The header fields that the endpoint asks for. */
+  public List<HeaderField> headers() {
+    return headers;
+  }
+
+  /** A random part of it is added once, before the second message. */
+  public Optional<Duration> spread() {
+    return Optional.ofNullable(spread);
+  }
+
+  /** All that these settings come from, with what it says about consent. */
+  public Statements said() {
+    return said;
   }
 }

@@ -2,7 +2,7 @@ package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.UnusableFile;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,34 +20,34 @@ final class SettingsFile {
   private static final int LONGEST = 64 * 1024;
 
   private final File file;
-  private final String kind;
+  private final Origin.Kind kind;
   private final String[] keys;
-  private final Speaker speaker;
+  private final Authority authority;
 
-  private SettingsFile(File file, String kind, String[] keys, Speaker speaker) {
+  private SettingsFile(File file, Origin.Kind kind, String[] keys, Authority authority) {
     this.file = file;
     this.kind = kind;
     this.keys = keys;
-    this.speaker = speaker;
+    this.authority = authority;
   }
 
   /**
    * Reads what a file says, in its order.
    *
    * @param named what names the file
-   * @param kind such as "the configuration file"
+   * @param kind of the file
    * @param keys that it may have
    * @throws BadSetting if it cannot be read, and on the first line that is unclear
    */
-  static List<Statement> read(Statement named, String kind, String[] keys) throws BadSetting {
+  static List<Statement> read(Statement named, Origin.Kind kind, String[] keys) throws BadSetting {
     try {
       File file = new File(named.value());
       String text = NamedFile.text(file, LONGEST);
-      if (text.isBlank() && named.speaker() == Speaker.SUPPLIER) {
+      if (text.isBlank() && named.authority() == Authority.VALUE_ONLY) {
         // A distribution that asks first may have lost this.
         throw new UnusableFile("is empty");
       }
-      return new SettingsFile(file, kind, keys, named.speaker())
+      return new SettingsFile(file, kind, keys, named.authority())
           .statements(text.replace("\r\n", "\n").replace('\r', '\n').split("\n", -1));
     } catch (UnusableFile unusable) {
       throw named.bad("names a file that ".concat(unusable.problem()));
@@ -60,7 +60,8 @@ final class SettingsFile {
     String[] keys = (String.join(" ", Key.ALL) + " " + Brand.PROFILES_OF_THE_BRAND).split(" ", -1);
     Map<String, String> values = new HashMap<>();
     SettingsFile file =
-        new SettingsFile(new File(Brand.RESOURCE), Brand.ORIGIN, keys, Speaker.SUPPLIER);
+        new SettingsFile(
+            new File(Brand.RESOURCE), Origin.Kind.VENDORS_JAR, keys, Authority.VALUE_ONLY);
     for (Statement each : file.statements(lines)) {
       values.put(each.key(), each.value());
     }
@@ -89,17 +90,17 @@ final class SettingsFile {
     String typed = line.substring(0, endOfKey(line));
     String key = Key.named(typed, keys);
     if (key == null) {
-      throw new BadSetting(Key.shown(typed), place(number), Key.unknown(typed, keys));
+      throw new BadSetting(Key.shown(typed), origin(number), Key.unknown(typed, keys));
     }
     try {
-      return new Statement(key, unescaped(valueIn(line)), place(number), speaker);
+      return new Statement(key, unescaped(valueIn(line)), origin(number), authority);
     } catch (NumberFormatException | StringIndexOutOfBoundsException noDigits) {
-      throw new BadSetting(key, place(number), "has a malformed \\u escape");
+      throw new BadSetting(key, origin(number), "has a malformed \\u escape");
     }
   }
 
-  private String place(int line) {
-    return kind + " (" + file.getName() + ", line " + line + ")";
+  private Origin origin(int line) {
+    return new Origin(kind, file.getName(), line, false);
   }
 
   /**
@@ -119,7 +120,7 @@ final class SettingsFile {
     if (isSetting || mayOptOut || (!next.isEmpty() && isWindowsPath(valueIn(line)))) {
       throw new BadSetting(
           Key.shown(line.substring(0, endOfKey(line))),
-          place(number),
+          origin(number),
           "ends with a backslash, which hides line " + hidden + "; write D:/logs for D:\\logs\\");
     }
   }

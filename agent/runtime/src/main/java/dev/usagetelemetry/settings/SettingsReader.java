@@ -2,6 +2,7 @@ package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.ConsoleMode;
+import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.model.HostAndPort;
@@ -14,83 +15,48 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes settings of what everybody has said ({@link Statements}) while the server waits. So this
- * package uses no lambda, stream or regular expression unless something is set. Until the server
- * has started, it uses nothing that the server may want to configure first ({@code java.nio.file},
- * logging, JMX).
+ * Checks what everybody has said ({@link Statements}), and turns it into typed values, while the
+ * server waits. So this package uses no lambda, stream or regular expression unless something is
+ * set. Until the server has started, it uses nothing that the server may want to configure first
+ * ({@code java.nio.file}, logging, JMX).
  */
-public record SettingsReader(Statements all) {
+public final class SettingsReader {
 
-  /**
-   * The defaults of a distribution. No setting can change this path, since that would bypass them.
-   */
-  private static final String DEFAULTS = "/usr/share/usage-telemetry/defaults.properties";
+  private final Statements all;
 
-  /**
-   * Reads all settings.
-   *
-   * @param arguments what follows {@code -javaagent:JAR=}, null if there is nothing
-   * @param brand the result of {@link Brand#read}
-   * @throws BadSetting on the first one that cannot be used
-   */
-  public static Settings read(
-      @Nullable String arguments, ProcessValues process, Map<String, String> brand)
-      throws BadSetting {
-    return read(arguments, process, brand, new File(DEFAULTS));
+  SettingsReader(Statements all) {
+    this.all = all;
   }
 
-  static Settings read(
-      @Nullable String arguments, ProcessValues process, Map<String, String> brand, File defaults)
-      throws BadSetting {
-    Statements all = new Statements(arguments, process, brand, defaults);
-    return new SettingsReader(all).settings(process, brand);
+  Optional<Endpoint> endpoint() throws BadSetting {
+    Statement said = all.inEffect(Key.ENDPOINT);
+    return said == null ? Optional.empty() : Optional.of(said.endpoint(said.value()));
   }
 
-  private Settings settings(ProcessValues process, Map<String, String> brand) throws BadSetting {
-    requireClearConsent();
-    Statement endpoint = all.inEffect(Key.ENDPOINT);
-    boolean isStrict = isStrict();
-    return new Settings(
-        endpoint == null ? Optional.empty() : Optional.of(endpoint.endpoint(endpoint.value())),
-        text(Key.PRODUCT),
-        text(Key.COMPANY),
-        webPage(),
-        variable(),
-        files(all.inEffect(Key.PROFILES)),
-        duration(Key.FIRST_REPORT),
-        duration(Key.INTERVAL),
-        version(),
-        isStrict
-            ? Precision.STRICT
-            : Statements.oneOf(all.inEffect(Key.PRECISION), Precision.EXACT, Precision.COARSE),
-        text(Key.ROTATION),
-        file(Key.LEDGER),
-        PolicyFile.read(process, all.notes()),
-        console(),
-        file(Key.DEBUG),
-        isStrict
-            ? Ids.NONE
-            : Statements.oneOf(all.inEffect(Key.IDS), Ids.PERIOD, Ids.PROCESS, Ids.NONE),
-        until(),
-        isOn(Key.RECEIPT),
-        isOn(Key.THIRD_PARTY),
-        Brand.productsOf(brand),
-        Statements.oneOf(
-            all.inEffectForEndpoint(Key.FORMAT, brand),
-            Format.JSON,
-            Format.OTLP,
-            Format.CLOUDEVENTS),
-        headers(all.inEffectForEndpoint(Key.HEADERS, brand)),
-        duration(Key.SPREAD),
-        all);
+  Precision precision() throws BadSetting {
+    return isStrict()
+        ? Precision.STRICT
+        : Statements.oneOf(all.inEffect(Key.PRECISION), Precision.EXACT, Precision.COARSE);
   }
 
-  private void requireClearConsent() throws BadSetting {
+  Ids ids() throws BadSetting {
+    return isStrict()
+        ? Ids.NONE
+        : Statements.oneOf(all.inEffect(Key.IDS), Ids.PERIOD, Ids.PROCESS, Ids.NONE);
+  }
+
+  /** Empty unless it is set: a start does not need the formats. */
+  static Optional<Format> format(@Nullable Statement said) throws BadSetting {
+    return said == null
+        ? Optional.empty()
+        : Optional.of(Statements.oneOf(said, Format.JSON, Format.OTLP, Format.CLOUDEVENTS));
+  }
+
+  void requireClearConsent() throws BadSetting {
     for (Statement said : all.all(Key.CONSENT)) {
       if (Brand.requiresOptIn(said.value()) && !Key.isLike(said.value(), "opt-in")) {
         throw said.isNot("opt-out or opt-in");
@@ -99,7 +65,7 @@ public record SettingsReader(Statements all) {
   }
 
   /** One line of text, since it is shown to the operator. */
-  private Optional<String> text(String key) throws BadSetting {
+  Optional<String> text(String key) throws BadSetting {
     Statement said = all.inEffect(key);
     if (said == null) {
       return Optional.empty();
@@ -111,7 +77,7 @@ public record SettingsReader(Statements all) {
     return Optional.of(said.value());
   }
 
-  private Optional<String> webPage() throws BadSetting {
+  Optional<String> webPage() throws BadSetting {
     Statement said = all.inEffect(Key.MORE_INFORMATION);
     if (said != null && !HostAndPort.isWebPage(said.value())) {
       throw said.bad("is not an http or https URL");
@@ -120,7 +86,7 @@ public record SettingsReader(Statements all) {
   }
 
   /** Accepts names that every shell can set, but no opt-in variable. */
-  private Optional<String> variable() throws BadSetting {
+  Optional<String> variable() throws BadSetting {
     Statement said = all.inEffect(Key.OPT_OUT_VARIABLE);
     if (said == null) {
       return Optional.empty();
@@ -151,7 +117,7 @@ public record SettingsReader(Statements all) {
     return files;
   }
 
-  private Optional<File> file(String key) throws BadSetting {
+  Optional<File> file(String key) throws BadSetting {
     Statement said = all.inEffect(key);
     return said == null ? Optional.empty() : Optional.of(file(said, said.value()));
   }
@@ -164,7 +130,7 @@ public record SettingsReader(Statements all) {
   }
 
   /** Loads no java.time classes unless a duration is set. */
-  private Optional<Duration> duration(String key) throws BadSetting {
+  Optional<Duration> duration(String key) throws BadSetting {
     Statement said = all.inEffect(key);
     if (said == null) {
       return Optional.empty();
@@ -185,11 +151,12 @@ public record SettingsReader(Statements all) {
   }
 
   /** Header fields hold secret keys, and every user of a machine can read a command line. */
-  private static List<HeaderField> headers(@Nullable Statement said) throws BadSetting {
+  static List<HeaderField> headers(@Nullable Statement said) throws BadSetting {
     if (said == null) {
       return List.of();
     }
-    if (said.place().equals(Statements.ARGUMENTS) || said.place().equals(Statements.PROPERTIES)) {
+    Origin.Kind kind = said.origin().kind();
+    if (kind == Origin.Kind.ARGUMENTS || kind == Origin.Kind.PROPERTIES) {
       throw said.bad("could be read by others; set it in the environment or in a file");
     }
     try {
@@ -200,7 +167,7 @@ public record SettingsReader(Statements all) {
   }
 
   /** Loads no regular expression classes unless a version is set. */
-  private Optional<String> version() throws BadSetting {
+  Optional<String> version() throws BadSetting {
     Statement said = all.inEffect(Key.VERSION);
     Optional<String> version = said == null ? Optional.empty() : VersionText.find(said.value());
     if (said != null && version.isEmpty()) {
@@ -218,7 +185,7 @@ public record SettingsReader(Statements all) {
     return said != null;
   }
 
-  private Optional<LocalDate> until() throws BadSetting {
+  Optional<LocalDate> until() throws BadSetting {
     Statement said = all.inEffect(Key.UNTIL);
     if (said == null) {
       return Optional.empty();
@@ -230,7 +197,7 @@ public record SettingsReader(Statements all) {
     }
   }
 
-  private boolean isOn(String key) throws BadSetting {
+  boolean isOn(String key) throws BadSetting {
     Statement said = all.inEffect(key);
     if (said == null || Typed.saysNo(said.value())) {
       return false;
@@ -241,11 +208,13 @@ public record SettingsReader(Statements all) {
   }
 
   /** Only an operator may choose to see less, not a vendor. */
-  private ConsoleMode console() throws BadSetting {
+  ConsoleMode console() throws BadSetting {
     Statement said = all.inEffect(Key.CONSOLE);
     ConsoleMode mode =
         Statements.oneOf(said, ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER);
-    if (mode == ConsoleMode.NEVER && said != null && said.place().equals(Brand.ORIGIN)) {
+    if (mode == ConsoleMode.NEVER
+        && said != null
+        && said.origin().kind() == Origin.Kind.VENDORS_JAR) {
       throw said.bad("cannot be never: only an operator can choose that");
     }
     return mode;

@@ -8,26 +8,20 @@ import dev.usagetelemetry.model.Endpoint;
  *
  * @param key one of {@link Key}
  * @param value without the blanks and quotes that people and platforms put around it
- * @param place where it was said, in words that follow "in", or the name of a variable or property
  */
-public record Statement(String key, String value, String place, Speaker speaker) {
+public record Statement(String key, String value, Origin origin, Authority authority) {
 
-  /** Who speaks decides what a statement counts for. A "no" counts whoever says it. */
-  public enum Speaker {
-    /** Sets values, and may say yes. */
-    OPERATOR,
-    /** An operator whose file another one replaces: may say yes. */
-    OVERRULED,
-    /** A vendor or a distribution: sets values. */
-    SUPPLIER,
-    /** A server that is starting, or another copy of the agent: can only say no. */
-    BYSTANDER
+  /** What a statement can do. With any of them it can opt out. */
+  public enum Authority {
+    /** Sets a value, and may opt in: an operator. */
+    FULL,
+    /** May opt in, but sets no value: an operator's file that another one replaces. */
+    CONSENT_ONLY,
+    /** Sets a value, but cannot opt in: a vendor or a distribution. */
+    VALUE_ONLY,
+    /** Can only say no: a server that is starting, or another copy of the agent. */
+    OPT_OUT_ONLY
   }
-
-  /** Begins the place of a variable. An operator who has set one needs no full disclosure. */
-  public static final String VARIABLE = "the environment variable ";
-
-  public static final String SYSTEM_PROPERTY = "the system property ";
 
   /** Cleans the value. */
   public Statement {
@@ -36,25 +30,42 @@ public record Statement(String key, String value, String place, Speaker speaker)
 
   /** The "no" that it may have said, if it names something that cannot be read. */
   public Statement unreadable() {
-    return new Statement(Key.OPTOUT, "true", place + ", which cannot be understood", speaker);
+    return new Statement(Key.OPTOUT, "true", origin.unreadable(), authority);
   }
 
   /** Whether it counts as a value. */
   boolean hasEffect() {
-    return !value.isEmpty() && (speaker == Speaker.OPERATOR || speaker == Speaker.SUPPLIER);
+    return !value.isEmpty() && (authority == Authority.FULL || authority == Authority.VALUE_ONLY);
   }
 
   /** What was set, in words that can end "... by setting"; ledgers and {@code status} have them. */
   public String source() {
-    int file = place.indexOf(" (");
-    return file < 0 ? exactSource() : key + " in " + place.substring(0, file);
+    return origin.namesTheSetting() ? origin.brief() : key + " in " + origin.brief();
   }
 
   /** The same for somebody who has to correct it, with the file's name and the line's number. */
   public String exactSource() {
-    return place.startsWith("the environment ") || place.startsWith(SYSTEM_PROPERTY)
-        ? place
-        : key + " in " + place;
+    return origin.namesTheSetting() ? origin.exact() : key + " in " + origin.exact();
+  }
+
+  /** Whether it opts out. A value that is unclear does. */
+  public boolean optsOut() {
+    return key.equals(Key.OPTOUT) && !Typed.saysNo(value);
+  }
+
+  /** Whether it is a "no" to an opt-in. */
+  public boolean declines() {
+    return key.equals(Key.OPTIN) && Typed.saysNo(value);
+  }
+
+  /** Whether an environment variable that opts out or in has said it. */
+  public boolean isByVariable() {
+    return origin.kind() == Origin.Kind.VARIABLE;
+  }
+
+  /** Whether it is the other one, heard once more. */
+  public boolean repeats(Statement other) {
+    return key.equals(other.key) && value.equals(other.value) && origin.isSameAs(other.origin);
   }
 
   /** Whether both say the same, however it is typed. */
@@ -64,12 +75,12 @@ public record Statement(String key, String value, String place, Speaker speaker)
         || (Typed.saysNo(value) && Typed.saysNo(other.value));
   }
 
-  Statement by(Speaker another) {
-    return new Statement(key, value, place, another);
+  Statement by(Authority another) {
+    return new Statement(key, value, origin, another);
   }
 
   BadSetting bad(String problem) {
-    return new BadSetting(key, place, problem);
+    return new BadSetting(key, origin, problem);
   }
 
   /** The endpoint that this value or a part of it names. */

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.file.Presence;
-import dev.usagetelemetry.settings.Statement.Speaker;
+import dev.usagetelemetry.settings.Statement.Authority;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,29 +10,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that anybody has said about the settings of this JVM. Each place is read once, in the
- * order of precedence: the agent's arguments {@code key=value,key=value}, system properties {@code
- * usage.telemetry.KEY}, environment {@code USAGE_TELEMETRY_KEY}, the file named by {@code config},
- * a distribution's defaults, a vendor's jar.
+ * What anybody had said about the settings of this JVM when the agent woke up. Each place is read
+ * once, in the order of precedence: the agent's arguments {@code key=value,key=value}, system
+ * properties {@code usage.telemetry.KEY}, environment {@code USAGE_TELEMETRY_KEY}, the file named
+ * by {@code config}, a distribution's defaults, a vendor's jar.
  *
- * <p>Precedence is for values only. What an overruled file, a starting server or another copy of
- * the agent says is here too, and nothing is ever removed: a "no" stays until the restart.
+ * <p>Precedence is for values only. What an overruled file says is here too, since it may say no.
+ * For what is said later, see {@link LateStatements}.
  *
  * <p>In properties and environment, the agent looks up only known keys, since others may use the
  * prefix, as Kubernetes does for a service named {@code usage-telemetry}.
  */
 public final class Statements {
 
-  static final String ARGUMENTS = "the agent's arguments";
-  static final String PROPERTIES = "the system properties";
-
   /** The settings that can say no; a server may set them long after premain. */
-  private static final String[] OF_CONSENT = {Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG};
+  static final String[] OF_CONSENT = {Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG};
 
   private final List<Statement> all = new ArrayList<>();
   private final List<BadSetting> notes = new ArrayList<>(0);
   private final String arguments;
-  private int heardCopies;
 
   /**
    * Reads every place.
@@ -44,12 +40,19 @@ public final class Statements {
       @Nullable String arguments, ProcessValues process, Map<String, String> brand, File defaults)
       throws BadSetting {
     this.arguments = arguments == null ? "" : arguments;
-    addOnce(inArguments(this.arguments, ARGUMENTS, Speaker.OPERATOR));
+    if (!this.arguments.isBlank()) {
+      addOnce(inArguments(this.arguments, Origin.Kind.ARGUMENTS, Authority.FULL));
+    }
     for (String key : Key.ALL) {
-      add(key, process.property(Key.propertyOf(key)), PROPERTIES, Speaker.OPERATOR);
+      String property = process.property(Key.propertyOf(key));
+      if (property != null) {
+        add(key, property, Origin.Kind.PROPERTIES, Authority.FULL);
+      }
       // Consent looks up the variables that opt out or in, under each name that they can have.
-      if (!key.equals(Key.OPTOUT) && !key.equals(Key.OPTIN)) {
-        add(key, process.variable(Key.variableOf(key)), "the environment", Speaker.OPERATOR);
+      boolean isAnswer = key.equals(Key.OPTOUT) || key.equals(Key.OPTIN);
+      String variable = isAnswer ? null : process.variable(Key.variableOf(key));
+      if (variable != null) {
+        add(key, variable, Origin.Kind.ENVIRONMENT, Authority.FULL);
       }
     }
     Statement config = inEffect(Key.CONFIG);
@@ -57,14 +60,14 @@ public final class Statements {
       if (!named.value().isEmpty()) {
         boolean isOverruled =
             named.hasEffect() && config != null && !named.value().equals(config.value());
-        addFile(isOverruled ? named.by(Speaker.OVERRULED) : named);
+        addOnce(inFile(isOverruled ? named.by(Authority.CONSENT_ONLY) : named));
       }
     }
     if (Presence.of(defaults) != Presence.NOT_THERE) {
       addOnce(Brand.ofDistribution(defaults));
     }
     for (Map.Entry<String, String> each : brand.entrySet()) {
-      add(each.getKey(), each.getValue(), Brand.ORIGIN, Speaker.SUPPLIER);
+      add(each.getKey(), each.getValue(), Origin.Kind.VENDORS_JAR, Authority.VALUE_ONLY);
     }
   }
 
@@ -86,7 +89,7 @@ public final class Statements {
     Statement said = inEffect(key);
     Statement endpoint = inEffect(Key.ENDPOINT);
     return said == null
-            || !said.place().equals(Brand.ORIGIN)
+            || said.origin().kind() != Origin.Kind.VENDORS_JAR
             || (endpoint != null && endpoint.value().equals(brand.get(Key.ENDPOINT)))
         ? said
         : null;
@@ -110,7 +113,7 @@ public final class Statements {
   }
 
   /** What all places say about a key. */
-  public synchronized List<Statement> all(String key) {
+  public List<Statement> all(String key) {
     List<Statement> about = new ArrayList<>(0);
     for (Statement each : all) {
       if (each.key().equals(key)) {
@@ -125,107 +128,42 @@ public final class Statements {
     return notes;
   }
 
-  /**
-   * Also hears what has been said since premain, by the server and by other copies of the agent.
-   *
-   * @param process with its current properties
-   * @param copies the arguments of each copy, including this one
-   */
-  public synchronized List<Statement> now(ProcessValues process, List<String> copies) {
-    boolean mayReplaceOptions = false;
+  /** Everything, in the order of precedence. */
+  public List<Statement> all() {
+    return new ArrayList<>(all);
+  }
+
+  /** The arguments of this copy of the agent. */
+  public String arguments() {
+    return arguments;
+  }
+
+  /** What the system properties say about consent now: a server may set them at any time. */
+  public static List<Statement> inCurrentProperties(ProcessValues process) {
+    List<Statement> said = new ArrayList<>(0);
     for (String key : OF_CONSENT) {
       String value = process.property(Key.propertyOf(key));
       if (value != null) {
-        mayReplaceOptions = true;
-        hear(key, value, PROPERTIES);
+        said.add(
+            new Statement(key, value, Origin.of(Origin.Kind.PROPERTIES), Authority.OPT_OUT_ONLY));
       }
     }
-    // Usually none of them is set, and then a start loads no class for the options.
-    if (mayReplaceOptions) {
-      hearOptions(process);
-    }
-    for (; heardCopies < copies.size(); heardCopies++) {
-      if (!copies.get(heardCopies).equals(arguments)) {
-        hearCopy(copies.get(heardCopies));
-      }
-      if (copies.size() > 1 && Brand.anyRequiresOptIn()) {
-        hear(Key.CONSENT, "opt-in", "the jar of another copy");
-      }
-    }
-    return new ArrayList<>(all);
+    return said;
   }
 
-  /** Keeps what has been heard elsewhere, and returns all. */
-  public synchronized List<Statement> hear(List<Statement> said) {
-    for (Statement each : said) {
-      hear(each);
-    }
-    return new ArrayList<>(all);
+  private void add(String key, String value, Origin.Kind kind, Authority authority) {
+    all.add(new Statement(key, value, Origin.of(kind), authority));
   }
 
-  private void hear(String key, String value, String place) {
-    hear(new Statement(key, value, place, Speaker.BYSTANDER));
-  }
-
-  private void hear(Statement said) {
-    for (Statement each : all) {
-      if (each.by(said.speaker()).equals(said)) {
-        return;
-      }
-    }
-    all.add(said);
-    if (said.key().equals(Key.CONFIG) && !said.value().isEmpty()) {
-      try {
-        addFile(said);
-      } catch (BadSetting unreadable) {
-        all.add(said.unreadable());
-      }
-    }
-  }
-
-  /** If an option is given twice, as by an image and a start script, the JVM shows the last one. */
-  private void hearOptions(ProcessValues process) {
-    try {
-      for (String option : process.options()) {
-        String[] parts = option.split("=", 2);
-        for (String key : OF_CONSENT) {
-          String value = parts.length > 1 ? parts[1] : "";
-          if (parts[0].equals("-D".concat(Key.propertyOf(key)))
-              && !value.equals(process.property(Key.propertyOf(key)))) {
-            hear(key, value, "the options of the JVM");
-          }
-        }
-      }
-    } catch (LinkageError noManagement) {
-      if (process.property(Key.propertyOf(Key.OPTOUT)) != null) {
-        hear(Key.OPTOUT, "true", "options of the JVM that this runtime cannot show");
-      }
-    }
-  }
-
-  /** An operator who adds {@code optout=true} may not know of another copy in the image. */
-  private void hearCopy(String given) {
-    try {
-      hear(inArguments(given, "the arguments of another copy", Speaker.BYSTANDER));
-    } catch (BadSetting notUnderstood) {
-      hear(Key.OPTOUT, "true", "arguments of a second copy that cannot be understood");
-    }
-  }
-
-  private void add(String key, @Nullable String value, String place, Speaker speaker) {
-    if (value != null) {
-      all.add(new Statement(key, value, place, speaker));
-    }
-  }
-
-  private void addFile(Statement config) throws BadSetting {
-    List<Statement> said = SettingsFile.read(config, "the configuration file", Key.ALL);
+  /** What the file says that {@code config} names. */
+  static List<Statement> inFile(Statement config) throws BadSetting {
+    List<Statement> said = SettingsFile.read(config, Origin.Kind.CONFIGURATION_FILE, Key.ALL);
     for (Statement each : said) {
       if (each.key().equals(Key.CONFIG)) {
         throw each.bad("cannot name another file");
       }
     }
-    addOnce(said);
+    return said;
   }
 
   /** Adds what one place says. The last value for a key counts; what others name can say no. */
@@ -234,8 +172,8 @@ public final class Statements {
     for (Statement said : place) {
       for (int i = before; i < all.size(); i++) {
         Statement earlier = all.get(i);
-        if (earlier.key().equals(said.key()) && earlier.speaker() != Speaker.BYSTANDER) {
-          all.set(i, earlier.by(Speaker.BYSTANDER));
+        if (earlier.key().equals(said.key()) && earlier.authority() != Authority.OPT_OUT_ONLY) {
+          all.set(i, earlier.by(Authority.OPT_OUT_ONLY));
           if (!said.agreesWith(earlier) && Key.isAboutConsent(said.key())) {
             throw said.bad("is given twice, with different values");
           } else if (!said.agreesWith(earlier)) {
@@ -248,12 +186,10 @@ public final class Statements {
   }
 
   /** Parses {@code key=value,key=value}. Ignores empty pieces. */
-  private static List<Statement> inArguments(String text, String place, Speaker speaker)
+  static List<Statement> inArguments(String text, Origin.Kind kind, Authority authority)
       throws BadSetting {
     List<Statement> said = new ArrayList<>(0);
-    if (text.isBlank()) {
-      return said;
-    }
+    Origin origin = Origin.of(kind);
     for (String piece : text.split(",", -1)) {
       int equals = piece.indexOf('=');
       String typed = piece.substring(0, Math.max(equals, 0)).strip();
@@ -261,13 +197,13 @@ public final class Statements {
       if (equals < 0 && !piece.isBlank()) {
         throw new BadSetting(
             Key.shown(piece.strip()),
-            place,
+            origin,
             "has no value; write key=value,key=value (a value with a comma can be set as a system"
                 + " property, in the environment or in the configuration file)");
       } else if (key != null) {
-        said.add(new Statement(key, piece.substring(equals + 1), place, speaker));
+        said.add(new Statement(key, piece.substring(equals + 1), origin, authority));
       } else if (!piece.isBlank()) {
-        throw new BadSetting(Key.shown(typed), place, Key.unknown(typed, Key.ALL));
+        throw new BadSetting(Key.shown(typed), origin, Key.unknown(typed, Key.ALL));
       }
     }
     return said;

@@ -6,7 +6,7 @@ import dev.usagetelemetry.capture.HookedFields;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
 import dev.usagetelemetry.model.Hook;
-import dev.usagetelemetry.recognize.Listener;
+import dev.usagetelemetry.recognize.ListeningThread;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.wiring.AgentContext;
@@ -78,7 +78,7 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public void fired(Hook hook, Class<?> host, @Nullable Object captured) {
-    if (hook.profile().equals(NamedServer.ID) && !Listener.isProgramListening()) {
+    if (hook.profile().equals(NamedServer.ID) && !ListeningThread.isOfTheProgram()) {
       return;
     }
     var server = server(hook);
@@ -88,6 +88,9 @@ final class SignalHandler implements SignalReceiver {
     var fields = hook.valueToCapture().fields();
     server.captured().keep(hook, host, fields.isEmpty() ? captured : read(captured, fields));
     if (hook.meaning() == Hook.Meaning.STARTED) {
+      if (!server.hasEverStarted()) {
+        server.recordStarters(new Throwable().getStackTrace());
+      }
       server.started();
       wake();
     } else if (hook.meaning() == Hook.Meaning.STOPPING) {

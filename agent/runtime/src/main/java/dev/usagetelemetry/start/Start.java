@@ -10,9 +10,9 @@ import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
+import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
-import dev.usagetelemetry.settings.SettingsReader;
 import dev.usagetelemetry.wiring.AgentContext;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
@@ -21,7 +21,6 @@ import java.security.PrivilegedAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,17 +71,19 @@ public final class Start
     var arguments = (String) given[1];
     var process = new ProcessValues.OfThisProcess((Map<String, String>) given[3]);
     try {
-      var settings = SettingsReader.read(arguments, process, Brand.read());
+      var settings = Settings.read(arguments, process, Brand.read());
       if (settings.policy().isPresent() && settings.policy().get().isOff()) {
         refusal = "the policy of your organization switches it off";
         return Optional.empty();
       }
       return Optional.of(watcher(settings, instrumentation, registered, (List<String>) given[2]));
     } catch (BadSetting unusable) {
-      off(unusable.getMessage());
+      refusal = String.valueOf(unusable.getMessage());
+      System.err.println(unusable.printedLine());
       return arguments == null ? Optional.empty() : keepOthersOff(instrumentation, registered);
     } catch (IOException unreadable) {
-      off(unreadable.getMessage());
+      refusal = String.valueOf(unreadable.getMessage());
+      System.err.println("Usage telemetry stays off: " + refusal);
       return Optional.empty();
     }
   }
@@ -99,7 +100,6 @@ public final class Start
             settings,
             profiles,
             instrumentation,
-            new ConcurrentHashMap<>(),
             ProcessValues.ofThisProcess(),
             allArguments,
             swallowed(settings));
@@ -118,7 +118,7 @@ public final class Start
     try {
       return SwallowedErrors.into(DebugFile.in(settings.debug().get()));
     } catch (IOException unusable) {
-      throw new BadSetting("setting debug names a file that " + unusable.getMessage());
+      throw BadSetting.ofFile(Key.DEBUG, String.valueOf(unusable.getMessage()));
     }
   }
 
@@ -133,10 +133,5 @@ public final class Start
       // A second copy does not start either: it is the same jar, without a readable index.
       return Optional.empty();
     }
-  }
-
-  private void off(@Nullable String why) {
-    refusal = String.valueOf(why);
-    System.err.println("Usage telemetry stays off: " + why);
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.transmit;
 
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,10 +16,26 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to an endpoint, directly or through a proxy, and encrypted if the endpoint is. */
-record Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls tls) {
+final class Connector {
+
+  private final Endpoint endpoint;
+  private final ProxySettings proxies;
+  private final Duration atMost;
+  private final Tls tls;
+
+  Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls tls) {
+    this.endpoint = endpoint;
+    this.proxies = proxies;
+    this.atMost = atMost;
+    this.tls = tls;
+  }
+
+  Endpoint endpoint() {
+    return endpoint;
+  }
 
   /** Gets each socket before it connects, so that another thread can close it. */
-  interface Keeper {
+  interface SocketOwner {
     /**
      * Keeps the socket.
      *
@@ -28,46 +45,46 @@ record Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls 
   }
 
   /** Returns a socket that is ready for the request. */
-  Socket connect(Keeper keeper) throws IOException {
+  Socket connect(SocketOwner owner) throws IOException {
     if (!endpoint.isEncrypted()) {
-      return reach(keeper);
+      return reach(owner);
     }
     try {
-      return tls.wrap(reach(keeper), endpoint.host(), endpoint.port(), true);
+      return tls.wrap(reach(owner), endpoint.host(), endpoint.port(), true);
     } catch (SSLException refused) {
       if (!Tls.isUnderscored(endpoint.host())) {
         throw refused;
       }
-      return tls.wrap(reach(keeper), endpoint.host(), endpoint.port(), false);
+      return tls.wrap(reach(owner), endpoint.host(), endpoint.port(), false);
     }
   }
 
-  private Socket reach(Keeper keeper) throws IOException {
+  private Socket reach(SocketOwner owner) throws IOException {
     Route route = proxies.routeTo(endpoint);
     if (route instanceof Route.Unusable) {
-      throw new Refusal("the proxy setting cannot be used");
+      throw new SendingException(Kind.PROXY_UNUSABLE);
     }
     return route instanceof Route.Tunnel tunnel
-        ? throughProxy(tunnel, keeper)
-        : open(endpoint.host(), endpoint.port(), keeper);
+        ? throughProxy(tunnel, owner)
+        : open(endpoint.host(), endpoint.port(), owner);
   }
 
-  private Socket open(String host, int port, Keeper keeper) throws IOException {
-    return open(InetAddress.getAllByName(host), port, keeper);
+  private Socket open(String host, int port, SocketOwner owner) throws IOException {
+    return open(InetAddress.getAllByName(host), port, owner);
   }
 
   /**
    * Tries the addresses of a host one after the other. Each gets half of the time that is left, and
    * the last one all of it, so that one that hangs does not keep the agent from the others.
    */
-  Socket open(InetAddress[] addresses, int port, Keeper keeper) throws IOException {
+  Socket open(InetAddress[] addresses, int port, SocketOwner owner) throws IOException {
     IOException failure = new SocketTimeoutException();
     long end = System.nanoTime() + atMost.toNanos();
     for (int i = 0; i < addresses.length; i++) {
       InetAddress address = addresses[i];
       // The machine's hosts file can point localhost anywhere.
       if (!endpoint.isEncrypted() && !address.isLoopbackAddress()) {
-        throw new Refusal("localhost does not point to this machine");
+        throw new SendingException(Kind.LOCALHOST_ELSEWHERE);
       }
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
       long millis = i == addresses.length - 1 ? left : left / 2;
@@ -76,7 +93,7 @@ record Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls 
       }
       // NO_PROXY, because a plain socket asks the server's ProxySelector for a SOCKS proxy.
       Socket socket = new Socket(Proxy.NO_PROXY);
-      keeper.keep(socket);
+      owner.keep(socket);
       try {
         socket.connect(new InetSocketAddress(address, port), Math.toIntExact(millis));
         return socket;
@@ -88,8 +105,8 @@ record Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls 
     throw failure;
   }
 
-  private Socket throughProxy(Route.Tunnel tunnel, Keeper keeper) throws IOException {
-    Socket socket = open(tunnel.host(), tunnel.port(), keeper);
+  private Socket throughProxy(Route.Tunnel tunnel, SocketOwner owner) throws IOException {
+    Socket socket = open(tunnel.host(), tunnel.port(), owner);
     String target = endpoint.hostInUrl().replaceFirst("%.*]", "]") + ":" + endpoint.port();
     String request =
         "CONNECT "
@@ -103,10 +120,10 @@ record Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls 
     ResponseHead answer = ResponseHead.read(socket.getInputStream());
     if (!answer.isComplete()) {
       // The rest of it would be read as the start of TLS.
-      throw new Refusal("the proxy's response is too long");
+      throw new SendingException(Kind.PROXY_RESPONSE_TOO_LONG);
     }
     if (!answer.isSuccess()) {
-      throw new Refusal("the proxy answered with status " + answer.status());
+      throw new SendingException(Kind.PROXY_STATUS, answer.status());
     }
     return socket;
   }

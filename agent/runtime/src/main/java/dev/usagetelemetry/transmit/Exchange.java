@@ -2,6 +2,7 @@ package dev.usagetelemetry.transmit;
 
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Format;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Clock;
@@ -38,7 +39,7 @@ final class Exchange implements Runnable {
       conclude(post());
     } catch (Throwable failure) {
       swallowed.note("sending", failure);
-      conclude(new Outcome.Failed(Refusal.reason(failure)));
+      conclude(new Outcome.Failed(SendingException.failureOf(failure)));
     } finally {
       close();
     }
@@ -48,7 +49,7 @@ final class Exchange implements Runnable {
   synchronized Outcome end() {
     ended = true;
     close();
-    return outcome == null ? new Outcome.Failed(Refusal.TIMED_OUT) : outcome;
+    return outcome == null ? new Outcome.Failed(Failure.of(Kind.TIMED_OUT)) : outcome;
   }
 
   private Outcome post() throws IOException {
@@ -85,7 +86,7 @@ final class Exchange implements Runnable {
     try {
       if (answer.isComplete() && OtlpResponse.isRejection(answer, connected.getInputStream())) {
         return replace(
-            new Outcome.Failed("the endpoint rejected the record", OptionalLong.empty(), true));
+            new Outcome.Failed(Failure.of(Kind.RECORD_REJECTED), OptionalLong.empty(), true));
       }
     } catch (IOException cutOff) {
       swallowed.note("reading the response", cutOff);
@@ -107,8 +108,8 @@ final class Exchange implements Runnable {
             ? OptionalLong.of(RetryAfter.addJitter(asked.getAsLong(), new SplittableRandom()))
             : asked;
     boolean isFinal = !payload.format().isRetryable(answer.status());
-    String note = answer.isRedirect() ? ", redirects are not followed" : "";
-    return new Outcome.Failed("status " + answer.status() + note, wait, isFinal);
+    Kind kind = answer.isRedirect() ? Kind.REDIRECT : Kind.STATUS;
+    return new Outcome.Failed(Failure.of(kind, answer.status()), wait, isFinal);
   }
 
   /** Tells the peer that we close the connection on purpose. Does not wait for its reply. */
@@ -123,7 +124,7 @@ final class Exchange implements Runnable {
   private synchronized void keep(Socket next) throws IOException {
     if (ended) {
       next.close();
-      throw new Refusal("ended");
+      throw new SendingException(Kind.TIMED_OUT);
     }
     // An earlier attempt has failed.
     close();

@@ -12,7 +12,13 @@ import org.jspecify.annotations.Nullable;
  * The JVM's settings for connections, as its own clients see them: system properties, and for those
  * that are not set the defaults in {@code conf/net.properties} of the Java installation.
  */
-record JvmProperties(File javaHome) implements UnaryOperator<@Nullable String> {
+final class JvmProperties implements UnaryOperator<@Nullable String> {
+
+  private final File javaHome;
+
+  JvmProperties(File javaHome) {
+    this.javaHome = javaHome;
+  }
 
   /** The settings of this JVM. */
   JvmProperties() {

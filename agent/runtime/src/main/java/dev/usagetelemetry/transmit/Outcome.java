@@ -11,14 +11,24 @@ public sealed interface Outcome {
   /**
    * The attempt failed.
    *
-   * @param reason a few words for the log, with no name, address or path in them
    * @param retryAfterSeconds how long the endpoint asked us to wait, if it did
    * @param isFinal whether a retry with the same message would fail again
    */
-  record Failed(String reason, OptionalLong retryAfterSeconds, boolean isFinal) implements Outcome {
+  record Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal)
+      implements Outcome {
     /** A failure after which a retry may succeed. */
-    public Failed(String reason) {
-      this(reason, OptionalLong.empty(), false);
+    public Failed(Failure failure) {
+      this(failure, OptionalLong.empty(), false);
+    }
+
+    /** A few words for the log. */
+    public String reason() {
+      return failure.toString();
+    }
+
+    /** Whether any other message would fail now, too. */
+    public boolean concernsAllMessages() {
+      return !isFinal && (retryAfterSeconds.isPresent() || !failure.mayBeDueToTheMessage());
     }
   }
 }

@@ -8,9 +8,14 @@ import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.settings.Settings;
+import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * What is posted for a message: the message in the format that the endpoint expects, with the
@@ -21,36 +26,7 @@ import java.util.UUID;
  */
 public record Payload(Format format, String json, List<HeaderField> headers) {
 
-  /** Log engines store a record under its time, and a record without a time under 1970. */
-  private static final String LOG_RECORD =
-      """
-      {"resourceLogs": [{
-        "resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "PROFILE"}}]},
-        "scopeLogs": [{
-          "scope": {"name": "dev.usagetelemetry"},
-          "logRecords": [{
-            "timeUnixNano": "SECONDS000000000",
-            "observedTimeUnixNano": "SECONDS000000000",
-            "severityNumber": 9,
-            "severityText": "INFO",
-            "eventName": "dev.usagetelemetry.message",
-            "body": MESSAGE
-          }]
-        }]
-      }]}
-      """;
-
-  private static final String EVENT =
-      """
-      {
-        "specversion": "1.0",
-        "id": "ID",
-        "source": "/usage-telemetry/PROFILE",
-        "type": "dev.usagetelemetry.message",
-        "datacontenttype": "application/json",
-        "data": MESSAGE
-      }
-      """;
+  private static final String EVENT = "dev.usagetelemetry.message";
 
   /** Copies the list. */
   public Payload {
@@ -82,19 +58,30 @@ public record Payload(Format format, String json, List<HeaderField> headers) {
     var format = settings.format();
     var json =
         switch (format) {
-          case JSON -> message;
-          case OTLP ->
-              LOG_RECORD
-                  .replace("PROFILE", profile)
-                  .replace("SECONDS", Long.toString(time.getEpochSecond()))
-                  .replace("MESSAGE", OtlpValue.of(message));
-          case CLOUDEVENTS ->
-              EVENT
-                  .replace("PROFILE", profile)
-                  .replace("ID", UUID.randomUUID().toString())
-                  .replace("MESSAGE", message);
+          case JSON -> MessageJson.compact(message);
+          case OTLP -> written(out -> OtlpRecord.write(EVENT, profile, time, message, out));
+          case CLOUDEVENTS -> written(out -> writeCloudEvent(profile, message, out));
         };
-    return new Payload(format, MessageJson.compact(json), settings.headers());
+    return new Payload(format, json, settings.headers());
+  }
+
+  private static String written(Consumer<JsonGenerator> content) {
+    var text = new StringWriter();
+    try (var out = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
+      content.accept(out);
+    }
+    return text.toString();
+  }
+
+  private static void writeCloudEvent(String profile, String message, JsonGenerator out) {
+    out.writeStartObject();
+    out.writeStringProperty("specversion", "1.0");
+    out.writeStringProperty("id", UUID.randomUUID().toString());
+    out.writeStringProperty("source", "/usage-telemetry/" + profile);
+    out.writeStringProperty("type", EVENT);
+    out.writeStringProperty("datacontenttype", "application/json");
+    out.writeName("data").writeRawValue(MessageJson.compact(message));
+    out.writeEndObject();
   }
 
   /**

@@ -25,14 +25,25 @@ import org.jspecify.annotations.Nullable;
  * connection of a process, so this includes connections to this machine, unless {@code
  * socksNonProxyHosts} or {@code no_proxy} names it. The JDK would exclude this machine by default,
  * the variables would not.
- *
- * @param properties looks one up, again for each attempt; null if it is not set
- * @param environment the same for a variable
  */
-record ProxySettings(
-    UnaryOperator<@Nullable String> properties, UnaryOperator<@Nullable String> environment) {
+final class ProxySettings {
 
   private static final String OF_THE_JDK = "sun.net.spi.DefaultProxySelector";
+
+  private final UnaryOperator<@Nullable String> properties;
+  private final UnaryOperator<@Nullable String> environment;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param properties looks one up, again for each attempt; null if it is not set
+   * @param environment the same for a variable
+   */
+  ProxySettings(
+      UnaryOperator<@Nullable String> properties, UnaryOperator<@Nullable String> environment) {
+    this.properties = properties;
+    this.environment = environment;
+  }
 
   Route routeTo(Endpoint endpoint) {
     Route direct = new Route.Direct();

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.transmit;
 
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +70,7 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     while (!whole && (read.size() < LONGEST || mustEnd)) {
       int b = in.read();
       if (b < 0) {
-        throw new Refusal("the response was cut off");
+        throw new SendingException(Kind.RESPONSE_CUT_OFF);
       }
       if (read.size() < LONGEST) {
         read.write(b);
@@ -86,14 +87,15 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     return headIn(read, whole);
   }
 
-  private static ResponseHead headIn(ByteArrayOutputStream read, boolean whole) throws Refusal {
+  private static ResponseHead headIn(ByteArrayOutputStream read, boolean whole)
+      throws SendingException {
     String text = read.toString(StandardCharsets.ISO_8859_1).replaceAll("\r?\n[ \t]+", " ");
     List<String> lines = List.of(text.split("\r?\n", -1));
     return new ResponseHead(statusIn(lines.get(0)), lines, whole);
   }
 
   /** {@code HTTP/1.1 204 No Content}. */
-  private static int statusIn(String line) throws Refusal {
+  private static int statusIn(String line) throws SendingException {
     boolean isStatusLine =
         line.length() >= 12
             && line.startsWith("HTTP/1.")
@@ -109,6 +111,6 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
         // Reported below.
       }
     }
-    throw new Refusal("the response is not HTTP");
+    throw new SendingException(Kind.RESPONSE_NOT_HTTP);
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.transmit;
 
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +68,7 @@ class Tls {
     } catch (CertificateParsingException damaged) {
       // A damaged certificate is valid for no host.
     }
-    throw new Refusal("certificate not trusted");
+    throw new SendingException(Kind.CERTIFICATE_NOT_TRUSTED);
   }
 
   /** Trusts the JVM's trust store; presents no client certificate. */
@@ -77,7 +78,7 @@ class Tls {
       context.init(null, null, null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException noTls) {
-      throw new Refusal("this JVM has no usable TLS", noTls);
+      throw new SendingException(Kind.NO_TLS, noTls);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.transmit;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -80,7 +81,7 @@ public final class Transmission {
    */
   public synchronized Outcome send(Consent.Granted consent, Payload payload) {
     if (stuck != null && stuck.isAlive()) {
-      return new Outcome.Failed("the name lookup of an earlier attempt is still running");
+      return new Outcome.Failed(Failure.of(Kind.LOOKUP_STILL_RUNNING));
     }
     Exchange exchange =
         new Exchange(

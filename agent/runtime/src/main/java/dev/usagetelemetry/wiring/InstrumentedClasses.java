@@ -6,7 +6,13 @@ import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 
 /** The loaded classes of this JVM; a JVM that is exiting may return null for a list. */
-public record InstrumentedClasses(Instrumentation instrumentation) implements JvmClasses {
+public final class InstrumentedClasses implements JvmClasses {
+
+  private final Instrumentation instrumentation;
+
+  public InstrumentedClasses(Instrumentation instrumentation) {
+    this.instrumentation = instrumentation;
+  }
 
   @Override
   public Class<?>[] loaded() {

@@ -18,14 +18,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates a server's log from the logging frameworks that its profile names, or from all if it
  * names none.
- *
- * @param reporting reads the server, in case it provides its own logger
  */
-record Logs(
-    Instrumentation instrumentation,
-    ConsoleMode console,
-    Reporting reporting,
-    SwallowedErrors swallowed) {
+final class Logs {
+
+  private final Instrumentation instrumentation;
+  private final ConsoleMode console;
+  private final Reporting reporting;
+  private final SwallowedErrors swallowed;
+
+  /**
+   * Looks for no framework yet.
+   *
+   * @param reporting reads the server, in case it provides its own logger
+   */
+  Logs(
+      Instrumentation instrumentation,
+      ConsoleMode console,
+      Reporting reporting,
+      SwallowedErrors swallowed) {
+    this.instrumentation = instrumentation;
+    this.console = console;
+    this.reporting = reporting;
+    this.swallowed = swallowed;
+  }
 
   /**
    * The log of the server that a profile has recognized.

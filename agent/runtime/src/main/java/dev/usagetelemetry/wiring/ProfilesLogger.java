@@ -14,9 +14,33 @@ import org.jspecify.annotations.Nullable;
  * finds: any object with a method {@code info(String)}. Unless a known framework is behind it, the
  * text also goes to standard error.
  */
-record ProfilesLogger(Reporting reporting, Expr path) implements LogRoute {
+final class ProfilesLogger implements LogRoute {
 
-  private record Line(ProfilesLogger route, Object logger, String text) implements LogLine {
+  private final Reporting reporting;
+  private final Expr path;
+
+  ProfilesLogger(Reporting reporting, Expr path) {
+    this.reporting = reporting;
+    this.path = path;
+  }
+
+  private static final class Line implements LogLine {
+
+    private final ProfilesLogger route;
+    private final Object logger;
+    private final String text;
+
+    Line(ProfilesLogger route, Object logger, String text) {
+      this.route = route;
+      this.logger = logger;
+      this.text = text;
+    }
+
+    @Override
+    public Object logger() {
+      return logger;
+    }
+
     @Override
     public boolean write() {
       return route.readings().log(logger, text);

@@ -14,15 +14,14 @@ import dev.usagetelemetry.schedule.CycleListener;
 import dev.usagetelemetry.schedule.Schedule;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import dev.usagetelemetry.schedule.Ticker;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * disclose and log. The classes that read a server, and create and send messages, load with the
  * first report. Every class counts, so this code uses no lambdas (docs/decisions/0012).
  */
-public final class Telemetry implements Runnable, Consumer<String> {
+public final class Telemetry implements Runnable {
 
   private final AgentContext context;
   private volatile @Nullable TelemetryStatus status;
@@ -57,14 +56,14 @@ public final class Telemetry implements Runnable, Consumer<String> {
   @Override
   public void run() {
     try {
-      var chosen = context.precedence(new Ticker()).choose(this);
+      var chosen = choose();
       // Do not count from the start of this thread: a connection pool may have woken it long before
       // the server started.
-      var sinceTheStart = new Ticker(chosen.server().uptimeNanos());
-      for (var note : context.notes()) {
+      var sinceTheStart = new Ticker(chosen.uptimeNanos());
+      for (var note : notes(context)) {
         System.err.println("Usage telemetry: " + note);
       }
-      loop(chosen.server(), chosen.head(), sinceTheStart).run();
+      loop(chosen, context.profiles().head(chosen.profile()), sinceTheStart).run();
     } catch (Throwable failure) {
       context.swallowed().note("the start", failure);
       if (!SwallowedErrors.isOfAnUnreadableJar(failure)) {
@@ -76,25 +75,40 @@ public final class Telemetry implements Runnable, Consumer<String> {
     }
   }
 
-  /** Says that the start of a product has not been seen. */
-  @Override
-  public void accept(String product) {
-    System.err.println(
-        "Usage telemetry: "
-            + product
-            + " is in this JVM, but the agent did not see it start: nothing is collected or sent.");
+  private Server choose() throws IOException {
+    var precedence = context.precedence();
+    var ticker = new Ticker();
+    var overdue = precedence.awaitStart(ticker);
+    if (overdue.isPresent()) {
+      System.err.println(
+          "Usage telemetry: "
+              + overdue.get()
+              + " is in this JVM, but the agent did not see it start: nothing is collected or sent.");
+    }
+    return precedence.choose(ticker);
+  }
+
+  /** What an operator should correct, although the agent runs. */
+  static List<String> notes(AgentContext context) throws IOException {
+    var notes = new ArrayList<>(context.profiles().notes());
+    for (var note : context.settings().said().notes()) {
+      notes.add(String.valueOf(note.getMessage()));
+    }
+    var policy = context.settings().policy();
+    if (policy.isPresent()) {
+      notes.addAll(PolicyNotes.about(policy.get(), context));
+    }
+    return notes;
   }
 
   private TelemetryLoop loop(Server server, Head head, Ticker ticker) {
     var settings = context.settings();
     var identity = Identity.of(head, settings);
-    var consent = new ConsentNow(context, head);
-    var reporting = new Reporting(context, server);
-    var known = new TelemetryStatus(server, identity, consent, reporting, Clock.systemUTC());
+    var reporting = new Reporting(context, server, head);
+    var known = new TelemetryStatus(server, identity, reporting, Clock.systemUTC());
     var loop =
         new TelemetryLoop(
             identity,
-            consent,
             reporting,
             new Schedule(
                 settings.firstReport().orElse(Schedule.FIRST),
@@ -139,17 +153,19 @@ public final class Telemetry implements Runnable, Consumer<String> {
     return listeners;
   }
 
-  /** Asks again before each message: a server can set properties at any time. */
-  private record ConsentNow(AgentContext context, Head reporting) implements Supplier<Consent> {
-    @Override
-    public Consent get() {
-      return context.consentFor(reporting);
-    }
-  }
-
   /** Looks up the names again for each message: a product that starts later also has an opt-out. */
-  private record EvidenceNow(AgentContext context, Reporting reporting, Head head)
-      implements Function<Consent, Entry.Evidence> {
+  private static final class EvidenceNow implements Function<Consent, Entry.Evidence> {
+
+    private final AgentContext context;
+    private final Reporting reporting;
+    private final Head head;
+
+    EvidenceNow(AgentContext context, Reporting reporting, Head head) {
+      this.context = context;
+      this.reporting = reporting;
+      this.head = head;
+    }
+
     @Override
     public Entry.Evidence apply(Consent consent) {
       return new Entry.Evidence(
@@ -160,7 +176,14 @@ public final class Telemetry implements Runnable, Consumer<String> {
     }
   }
 
-  private record Stopping(Server server) implements Runnable {
+  private static final class Stopping implements Runnable {
+
+    private final Server server;
+
+    Stopping(Server server) {
+      this.server = server;
+    }
+
     @Override
     public void run() {
       server.stopping();

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state of the telemetry in this JVM, as JMX and {@code explain} show it. */
@@ -23,7 +22,6 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   private final Server server;
   private final Identity identity;
-  private final Supplier<Consent> consents;
   private final Reporting reporting;
   private final Clock clock;
   private final AtomicLong sentBytes = new AtomicLong();
@@ -34,15 +32,10 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   /** A message, its outcome, and the time. */
   private record Past(Report report, String outcome, Instant at) {}
 
-  TelemetryStatus(
-      Server server,
-      Identity identity,
-      Supplier<Consent> consents,
-      Reporting reporting,
-      Clock clock) {
+  TelemetryStatus(Server server, Identity identity, Reporting reporting, Clock clock) {
+
     this.server = server;
     this.identity = identity;
-    this.consents = consents;
     this.reporting = reporting;
     this.clock = clock;
   }
@@ -101,7 +94,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getConsent() {
-    return consents.get().describe();
+    return reporting.consent().describe();
   }
 
   @Override
@@ -111,7 +104,9 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getEndpoint() {
-    return consents.get() instanceof Consent.Granted granted ? granted.endpoint().toString() : "";
+    return reporting.consent() instanceof Consent.Granted granted
+        ? granted.endpoint().toString()
+        : "";
   }
 
   @Override

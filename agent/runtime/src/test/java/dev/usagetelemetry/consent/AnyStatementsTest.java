@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.FakeProcess;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -89,10 +89,10 @@ class AnyStatementsTest {
     plain.variables.put(word.getKey(), word.getValue());
     var typed = new FakeProcess();
     typed.variables.put(word.getKey(), form.of(word.getValue()));
-    assertThat(SettingsReader.read(null, typed, Map.of()))
+    assertThat(Settings.read(null, typed, Map.of()))
         .usingRecursiveComparison()
         .ignoringFields("said")
-        .isEqualTo(SettingsReader.read(null, plain, Map.of()));
+        .isEqualTo(Settings.read(null, plain, Map.of()));
   }
 
   /** Whatever stands around it in a file: a folder that ends with a backslash, half a quote. */
@@ -252,12 +252,10 @@ class AnyStatementsTest {
       FakeProcess process,
       List<String> copies) {
     try {
-      var settings = SettingsReader.read(arguments, atTheStart, brand);
-      settings.said().now(process, copies);
-      var variables = new ProductVariables(Set.of(Decisions.VARIABLE), "KAFKA_TELEMETRY_OPTIN");
-      var said = settings.said().hear(variables.in(process));
-      var question = new OptIn(variables.optIn(), () -> "");
-      return Consent.decide(said, settings, "kafka", question, 0) instanceof Consent.Granted;
+      var settings = Settings.read(arguments, atTheStart, brand);
+      var state = new ConsentState(settings, process, copies);
+      return state.decideForRecorded("kafka", Set.of(Decisions.VARIABLE), () -> "")
+          instanceof Consent.Granted;
     } catch (BadSetting off) {
       return false;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.settings.FakeProcess;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,8 +35,7 @@ class ConsentTest {
   @ValueSource(
       strings = {VARIABLE, "DO_NOT_TRACK", "USAGE_TELEMETRY_OPTOUT", "USAGE_TELEMETRY_DISABLED"})
   void a_clear_yes_in_any_variable_opts_out_and_a_clear_no_does_not(String variable) {
-    assertThat(decide(Map.of(variable, "yes")))
-        .isEqualTo(optedOut("the environment variable " + variable));
+    assertOptedOut(decide(Map.of(variable, "yes")), "the environment variable " + variable);
     assertThat(decide(Map.of(variable, "OFF"))).isInstanceOf(Consent.Granted.class);
   }
 
@@ -44,26 +43,24 @@ class ConsentTest {
   @ValueSource(strings = {"maybe", "2", ""})
   void an_unclear_value_opts_out_and_is_reported(String value) {
     var source = "the environment variable " + VARIABLE;
-    assertThat(decide(Map.of(VARIABLE, value)))
-        .isEqualTo(new Consent.OptedOut(source, List.of(source), false));
+    assertOptedOut(decide(Map.of(VARIABLE, value)), source, source);
   }
 
   @Test
   void a_doubt_in_a_file_is_reported_with_its_line(@TempDir Path folder) throws Exception {
     var file = Files.writeString(folder.resolve("agent.properties"), "company=A\noptout=maybe\n");
-    assertThat(Decisions.of(Map.of(), ENDPOINT + ",config=" + file))
-        .isEqualTo(
-            new Consent.OptedOut(
-                "optout in the configuration file",
-                List.of("optout in the configuration file (agent.properties, line 2)"),
-                false));
+    assertOptedOut(
+        Decisions.of(Map.of(), ENDPOINT + ",config=" + file),
+        "optout in the configuration file",
+        "optout in the configuration file (agent.properties, line 2)");
   }
 
   @Test
   void one_opt_out_is_enough() {
     var variables = Map.of(VARIABLE, "false", "USAGE_TELEMETRY_OPTOUT", "0", "DO_NOT_TRACK", "1");
-    assertThat(Decisions.of(variables, ENDPOINT + ",optout=false"))
-        .isEqualTo(optedOut("the environment variable DO_NOT_TRACK"));
+    assertOptedOut(
+        Decisions.of(variables, ENDPOINT + ",optout=false"),
+        "the environment variable DO_NOT_TRACK");
   }
 
   @Test
@@ -89,12 +86,26 @@ class ConsentTest {
   @Test
   void an_opt_out_stays_although_the_server_removes_it() throws Exception {
     var process = new FakeProcess();
-    var settings = SettingsReader.read(ENDPOINT, process, Map.of());
+    var settings = Settings.read(ENDPOINT, process, Map.of());
     process.properties.put("usage.telemetry.optout", "true");
-    settings.said().now(process, List.of());
+    var state = new ConsentState(settings, process, List.of());
+    state.decideForRecorded("kafka", Set.of(), () -> "");
     process.properties.clear();
-    assertThat(Consent.decide(settings.said().now(process, List.of()), settings, "kafka", null, 0))
-        .isEqualTo(optedOut("optout in the system properties"));
+    assertOptedOut(
+        state.decideForRecorded("kafka", Set.of(), () -> ""), "optout in the system properties");
+  }
+
+  @Test
+  void a_yes_for_one_recorded_product_is_none_for_the_next() throws Exception {
+    var process = new FakeProcess();
+    process.variables.put("KAFKA_TELEMETRY_OPTIN", "true");
+    var state =
+        new ConsentState(
+            Settings.read(ENDPOINT + ",consent=opt-in", process, Map.of()), process, List.of());
+    assertThat(state.decideForRecorded("kafka", Set.of(), () -> ""))
+        .isInstanceOf(Consent.Granted.class);
+    assertThat(state.decideForRecorded("solr", Set.of(), () -> ""))
+        .isInstanceOf(Consent.NotOptedIn.class);
   }
 
   @Test
@@ -114,7 +125,7 @@ class ConsentTest {
 
   @Test
   void a_collection_ends_when_its_end_date_begins_in_utc() throws Exception {
-    var settings = SettingsReader.read(ENDPOINT + ",until=2027-06-30", new FakeProcess(), Map.of());
+    var settings = Settings.read(ENDPOINT + ",until=2027-06-30", new FakeProcess(), Map.of());
     var end = Instant.parse("2027-06-30T00:00:00Z").toEpochMilli();
     assertThat(Consent.decide(List.of(), settings, "kafka", null, end - 1))
         .isInstanceOf(Consent.Granted.class);
@@ -122,8 +133,15 @@ class ConsentTest {
         .isEqualTo("the collection ended on 2027-06-30");
   }
 
-  private static Consent.OptedOut optedOut(String source) {
-    return new Consent.OptedOut(source, List.of(), false);
+  private static void assertOptedOut(Consent consent, String source, String... unclear) {
+    assertThat(consent)
+        .isInstanceOfSatisfying(
+            Consent.OptedOut.class,
+            out -> {
+              assertThat(out.by().source()).isEqualTo(source);
+              assertThat(out.unclearOptOuts()).containsExactly(unclear);
+              assertThat(out.hasDeclinedOptIn()).isFalse();
+            });
   }
 
   private static Consent decide(Map<String, String> variables) {

@@ -2,7 +2,7 @@ package dev.usagetelemetry.consent;
 
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.FakeProcess;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -31,11 +31,9 @@ public final class Decisions {
   /** The same in a process. */
   public static Consent of(FakeProcess process, String arguments) {
     try {
-      var settings = SettingsReader.read(arguments, process, Map.of());
-      settings.said().now(process, List.of());
-      var variables = new ProductVariables(Set.of(VARIABLE), "KAFKA_TELEMETRY_OPTIN");
-      var said = settings.said().hear(variables.in(process));
-      return Consent.decide(said, settings, "kafka", new OptIn(variables.optIn(), () -> ""), 0);
+      var settings = Settings.read(arguments, process, Map.of());
+      return new ConsentState(settings, process, List.of())
+          .decideForRecorded("kafka", Set.of(VARIABLE), () -> "");
     } catch (BadSetting unusable) {
       throw new AssertionError(unusable);
     }

@@ -34,7 +34,10 @@ class EarlyArgumentsTest {
     assertThat(EarlyArguments.haveServerSetting(arguments)).isTrue();
   }
 
-  /** Premain has its own list, so that not every JVM has to load the class that reads settings. */
+  /**
+   * The build writes a list for premain, so that not every JVM has to load the class that reads
+   * settings.
+   */
   @Test
   void premain_knows_every_setting() {
     assertThat(Dormant.SETTINGS).containsExactlyInAnyOrderElementsOf(Key.all());

@@ -79,7 +79,7 @@ class LedgerTest {
         .ended(
             REPORT,
             new CycleOutcome(CycleOutcome.Kind.OPTED_OUT),
-            new Consent.OptedOut("X", List.of(), false));
+            Decisions.of(Map.of("DO_NOT_TRACK", "1"), ""));
 
     assertThat(Files.readString(file()))
         .contains("\"message\":{\"version\":\"4.4.0\"},\"outcome\":\"not sent: opted out\"")

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.schedule.SimulatedTicker;
 import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.FakeProcess;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
-import dev.usagetelemetry.settings.SettingsReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,11 +187,13 @@ class PrecedenceTest {
     var profiles =
         Profiles.read(
             List.of(new File(folder.toString())), NamedServer.of(named()), Optional.empty());
-    return new Precedence(profiles, servers, brandedFor, ticker).choose(told::add).head().id();
+    var precedence = new Precedence(profiles, servers, brandedFor, new FakeProcess());
+    precedence.awaitStart(ticker).ifPresent(told::add);
+    return precedence.choose(ticker).profile();
   }
 
   private static Settings named() throws BadSetting {
-    return SettingsReader.read(
+    return Settings.read(
         "product=My Server,version=2.4.1", ProcessValues.ofThisProcess(), Map.of());
   }
 }

@@ -16,6 +16,7 @@ import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Value;
+import dev.usagetelemetry.transmit.Failure;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import java.time.Duration;
@@ -44,9 +45,17 @@ class TelemetryLoopTest {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Identity IDENTITY =
       new Identity(
-          "Kafka", "Example", "https://example.org/more", "KAFKA_TELEMETRY_OPTOUT", false, "");
+          "Kafka",
+          "Example",
+          false,
+          "https://example.org/more",
+          "",
+          "KAFKA_TELEMETRY_OPTOUT",
+          false,
+          "");
   private static final Outcome DELIVERED = new Outcome.Delivered();
-  private static final Outcome STATUS_500 = new Outcome.Failed("status 500");
+  private static final Outcome STATUS_500 =
+      new Outcome.Failed(Failure.of(Failure.Kind.STATUS, 500));
 
   private final SimulatedTicker ticker = new SimulatedTicker();
   private final List<String> log = new ArrayList<>();
@@ -94,6 +103,11 @@ class TelemetryLoopTest {
           reported.add(ticker.now());
           Optional.ofNullable(mishaps.poll()).ifPresent(Runnable::run);
           return new Report(new Message(Map.of("a", new Value.Count(1))), leftOut, Map.of());
+        }
+
+        @Override
+        public Consent consent() {
+          return consents.get();
         }
 
         @Override
@@ -253,7 +267,11 @@ class TelemetryLoopTest {
       var parts = status.split(":", -1);
       var after =
           parts.length == 1 ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(parts[1]));
-      answers.add(new Outcome.Failed("status " + parts[0], after, status.equals("404")));
+      answers.add(
+          new Outcome.Failed(
+              Failure.of(Failure.Kind.STATUS, Integer.parseInt(parts[0])),
+              after,
+              status.equals("404")));
     }
 
     run(Duration.ofHours(26));
@@ -464,7 +482,6 @@ class TelemetryLoopTest {
   private TelemetryLoop loop(Ticker clock, Duration first, Duration interval) {
     return new TelemetryLoop(
         IDENTITY,
-        () -> consents.get(),
         sender,
         new Schedule(first, interval, Duration.ZERO),
         new TelemetryLog(

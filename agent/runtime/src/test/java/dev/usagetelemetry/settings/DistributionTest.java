@@ -49,7 +49,7 @@ class DistributionTest {
 
   private Settings read(@Nullable String arguments, String defaults) throws Exception {
     var file = Files.writeString(folder.resolve("defaults.properties"), defaults);
-    return SettingsReader.read(
+    return Settings.read(
         arguments, process, Map.of("company", "vendor", "product", "vendor"), file.toFile());
   }
 }

@@ -21,7 +21,7 @@ class SettingsCostTest {
 
     public static void main(String[] args) throws BadSetting {
       if (args.length > 0) {
-        SettingsReader.read(null, ProcessValues.ofThisProcess(), Map.of());
+        Settings.read(null, ProcessValues.ofThisProcess(), Map.of());
       }
     }
   }

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,33 +36,29 @@ class SettingsReaderTest {
   @Test
   void uses_the_defaults_if_nothing_is_set() throws BadSetting {
     Settings settings = read(null);
-    assertThat(settings)
-        .isEqualTo(
-            new Settings(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Precision.EXACT,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                ConsoleMode.AUTO,
-                Optional.empty(),
-                Ids.PERIOD,
-                Optional.empty(),
-                false,
-                false,
-                List.of(),
-                Format.JSON,
-                List.of(),
-                Optional.empty(),
-                settings.said()));
+    assertThat(settings.endpoint()).isEmpty();
+    assertThat(settings.product()).isEmpty();
+    assertThat(settings.company()).isEmpty();
+    assertThat(settings.moreInformation()).isEmpty();
+    assertThat(settings.optOutVariable()).isEmpty();
+    assertThat(settings.profiles()).isEmpty();
+    assertThat(settings.firstReport()).isEmpty();
+    assertThat(settings.interval()).isEmpty();
+    assertThat(settings.version()).isEmpty();
+    assertThat(settings.precision()).isEqualTo(Precision.EXACT);
+    assertThat(settings.rotation()).isEmpty();
+    assertThat(settings.ledger()).isEmpty();
+    assertThat(settings.policy()).isEmpty();
+    assertThat(settings.console()).isEqualTo(ConsoleMode.AUTO);
+    assertThat(settings.debug()).isEmpty();
+    assertThat(settings.ids()).isEqualTo(Ids.PERIOD);
+    assertThat(settings.until()).isEmpty();
+    assertThat(settings.hasReceipt()).isFalse();
+    assertThat(settings.isThirdParty()).isFalse();
+    assertThat(settings.brandedFor()).isEmpty();
+    assertThat(settings.format()).isEqualTo(Format.JSON);
+    assertThat(settings.headers()).isEmpty();
+    assertThat(settings.spread()).isEmpty();
   }
 
   @Test
@@ -78,33 +73,29 @@ class SettingsReaderTest {
                 + "ledger=ledger.json,debug=debug.txt,format=otlp,spread=PT24H,"
                 + "until=2027-06-30,receipt=true,ids=process,third-party=Yes");
 
-    assertThat(settings)
-        .isEqualTo(
-            new Settings(
-                Optional.of(Endpoint.of("https://example.org/t?a=b")),
-                Optional.of("Apache Kafka"),
-                Optional.of("Example"),
-                Optional.of("https://example.org/more"),
-                Optional.of("NO_THANKS"),
-                List.of(new File("a.json"), new File("b c")),
-                Optional.of(Duration.ofSeconds(1)),
-                Optional.of(Duration.ofDays(1)),
-                Optional.of("2.4.1"),
-                Precision.COARSE,
-                Optional.of("2"),
-                Optional.of(new File("ledger.json")),
-                Optional.empty(),
-                ConsoleMode.NEVER,
-                Optional.of(new File("debug.txt")),
-                Ids.PROCESS,
-                Optional.of(LocalDate.of(2027, 6, 30)),
-                true,
-                true,
-                List.of(),
-                Format.OTLP,
-                List.of(),
-                Optional.of(Duration.ofHours(24)),
-                settings.said()));
+    assertThat(settings.endpoint()).contains(Endpoint.of("https://example.org/t?a=b"));
+    assertThat(settings.product()).contains("Apache Kafka");
+    assertThat(settings.company()).contains("Example");
+    assertThat(settings.moreInformation()).contains("https://example.org/more");
+    assertThat(settings.optOutVariable()).contains("NO_THANKS");
+    assertThat(settings.profiles()).isEqualTo(List.of(new File("a.json"), new File("b c")));
+    assertThat(settings.firstReport()).contains(Duration.ofSeconds(1));
+    assertThat(settings.interval()).contains(Duration.ofDays(1));
+    assertThat(settings.version()).contains("2.4.1");
+    assertThat(settings.precision()).isEqualTo(Precision.COARSE);
+    assertThat(settings.rotation()).contains("2");
+    assertThat(settings.ledger()).contains(new File("ledger.json"));
+    assertThat(settings.policy()).isEmpty();
+    assertThat(settings.console()).isEqualTo(ConsoleMode.NEVER);
+    assertThat(settings.debug()).contains(new File("debug.txt"));
+    assertThat(settings.ids()).isEqualTo(Ids.PROCESS);
+    assertThat(settings.until()).contains(LocalDate.of(2027, 6, 30));
+    assertThat(settings.hasReceipt()).isTrue();
+    assertThat(settings.isThirdParty()).isTrue();
+    assertThat(settings.brandedFor()).isEmpty();
+    assertThat(settings.format()).isEqualTo(Format.OTLP);
+    assertThat(settings.headers()).isEmpty();
+    assertThat(settings.spread()).contains(Duration.ofHours(24));
   }
 
   @Test
@@ -152,13 +143,12 @@ class SettingsReaderTest {
 
   @Test
   void a_vendors_jar_can_list_its_profiles_but_not_silence_the_console() throws Exception {
-    assertThatThrownBy(() -> SettingsReader.read(null, process, Map.of("console", "never")))
+    assertThatThrownBy(() -> Settings.read(null, process, Map.of("console", "never")))
         .hasMessage(
             "setting console in the vendor's jar cannot be never: only an operator can choose"
                 + " that");
     assertThat(
-            SettingsReader.read(
-                    null, process, Map.of(Brand.PROFILES_OF_THE_BRAND, "kafka, my-server"))
+            Settings.read(null, process, Map.of(Brand.PROFILES_OF_THE_BRAND, "kafka, my-server"))
                 .brandedFor())
         .containsExactly("kafka", "my-server");
   }
@@ -166,9 +156,9 @@ class SettingsReaderTest {
   @Test
   void uses_a_vendors_headers_only_for_the_vendors_endpoint() throws Exception {
     var brand = Map.of("endpoint", "https://example.com/", "format", "otlp", "headers", "X-Key=1");
-    assertThat(SettingsReader.read(null, process, brand).headers()).hasToString("[X-Key]");
+    assertThat(Settings.read(null, process, brand).headers()).hasToString("[X-Key]");
 
-    var elsewhere = SettingsReader.read("endpoint=https://example.org/", process, brand);
+    var elsewhere = Settings.read("endpoint=https://example.org/", process, brand);
     assertThat(elsewhere.headers()).isEmpty();
     assertThat(elsewhere.format()).isEqualTo(Format.JSON);
   }
@@ -187,7 +177,7 @@ class SettingsReaderTest {
   @Test
   void an_operator_can_override_a_vendors_spread() throws Exception {
     var brand = Map.of("spread", "PT24H");
-    assertThat(SettingsReader.read("spread=PT0S", process, brand).spread()).contains(Duration.ZERO);
+    assertThat(Settings.read("spread=PT0S", process, brand).spread()).contains(Duration.ZERO);
   }
 
   @Test
@@ -279,6 +269,6 @@ class SettingsReaderTest {
   }
 
   private Settings read(@Nullable String arguments) throws BadSetting {
-    return SettingsReader.read(arguments, process, Map.of());
+    return Settings.read(arguments, process, Map.of());
   }
 }

@@ -110,7 +110,7 @@ class TypedSettingsTest {
     process.variables.put("USAGE_TELEMETRY_HEADERS", "Authorization=\"Bearer abc\"");
     process.variables.put("USAGE_TELEMETRY_FIRST_REPORT", "'PT0.2S'");
     process.properties.put("usage.telemetry.console", "\u201cNever\u201d");
-    var settings = SettingsReader.read("product='My Server'", process, Map.of());
+    var settings = Settings.read("product='My Server'", process, Map.of());
     assertThat(settings.endpoint()).contains(Endpoint.of("http://127.0.0.1:8329/x"));
     assertThat(settings.company()).contains("Example Ltd");
     assertThat(settings.headers()).containsExactly(new HeaderField("Authorization", "Bearer abc"));
@@ -124,7 +124,7 @@ class TypedSettingsTest {
   void reads_what_notepad_and_powershell_save(String charset) throws Exception {
     var text = "\ufeffcompany=Müller\r\nconsole=never\r\n".getBytes(Charset.forName(charset));
     var file = Files.write(folder.resolve("agent.properties"), text);
-    var settings = SettingsReader.read("config=" + file, process, Map.of());
+    var settings = Settings.read("config=" + file, process, Map.of());
     assertThat(settings.company()).contains("Müller");
     assertThat(settings.console()).isEqualTo(ConsoleMode.NEVER);
   }
@@ -134,7 +134,7 @@ class TypedSettingsTest {
     var file = folder.resolve("agent.properties");
     Files.write(file, "company=Müller\noptout=true".getBytes(StandardCharsets.ISO_8859_1));
     assertThatExceptionOfType(BadSetting.class)
-        .isThrownBy(() -> SettingsReader.read("config=" + file, process, Map.of()))
+        .isThrownBy(() -> Settings.read("config=" + file, process, Map.of()))
         .withMessageContaining("names a file that is not UTF-8 text");
   }
 
@@ -165,11 +165,10 @@ class TypedSettingsTest {
   void profiles_can_be_separated_by_a_comma_unless_a_file_has_one() throws Exception {
     var odd = Files.writeString(folder.resolve("a,b.json"), "{}");
     process.variables.put("USAGE_TELEMETRY_PROFILES", "a.json, b.json");
-    assertThat(SettingsReader.read(null, process, Map.of()).profiles())
+    assertThat(Settings.read(null, process, Map.of()).profiles())
         .containsExactly(new File("a.json"), new File("b.json"));
     process.variables.put("USAGE_TELEMETRY_PROFILES", odd.toString());
-    assertThat(SettingsReader.read(null, process, Map.of()).profiles())
-        .containsExactly(odd.toFile());
+    assertThat(Settings.read(null, process, Map.of()).profiles()).containsExactly(odd.toFile());
   }
 
   @Test
@@ -178,7 +177,7 @@ class TypedSettingsTest {
     try {
       var now = new ProcessValues.OfThisProcess(Map.of());
       assertThatExceptionOfType(BadSetting.class)
-          .isThrownBy(() -> SettingsReader.read(null, now, Map.of()))
+          .isThrownBy(() -> Settings.read(null, now, Map.of()))
           .withMessage(
               "setting policy in the system properties works only as the variable"
                   + " USAGE_TELEMETRY_POLICY");
@@ -237,7 +236,7 @@ class TypedSettingsTest {
 
   private Settings config(String text) throws Exception {
     var file = Files.writeString(folder.resolve("agent.properties"), text);
-    return SettingsReader.read("config=" + file, process, Map.of());
+    return Settings.read("config=" + file, process, Map.of());
   }
 
   private void assertBad(String text, String message) {

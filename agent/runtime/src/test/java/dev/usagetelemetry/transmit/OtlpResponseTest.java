@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.JsonFormat;
 import dev.usagetelemetry.model.Format;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsPartialSuccess;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
 import java.util.List;
@@ -29,7 +30,7 @@ class OtlpResponseTest {
             ok("Connection: close", body),
             ok("Transfer-Encoding: chunked", chunks))) {
       assertThat(RECORD.answeredBy(answer))
-          .isEqualTo(Sending.failedForGood("the endpoint rejected the record"));
+          .isEqualTo(Sending.failedForGood(Failure.of(Kind.RECORD_REJECTED)));
     }
   }
 

@@ -9,7 +9,7 @@ import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.settings.FakeProcess;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.http.HttpMessageFactory;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
@@ -163,7 +163,7 @@ class PayloadTest {
     process.variables.put("USAGE_TELEMETRY_ENDPOINT", "https://example.com/");
     process.variables.put("USAGE_TELEMETRY_FORMAT", format.name().toLowerCase(Locale.ROOT));
     process.variables.put("USAGE_TELEMETRY_HEADERS", "X-Key=s3cret");
-    var settings = SettingsReader.read(null, process, Map.of());
+    var settings = Settings.read(null, process, Map.of());
     return Payload.of(settings, consent, "kafka", TIME, MESSAGE);
   }
 

@@ -2,6 +2,7 @@ package dev.usagetelemetry.transmit;
 
 import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,13 +59,17 @@ record Sending(Duration atMost, ProxySettings proxies, Tls tls, Payload payload)
     }
   }
 
-  static Outcome failed(String reason) {
-    return new Outcome.Failed(reason);
+  static Outcome failed(Kind kind) {
+    return failed(Failure.of(kind));
+  }
+
+  static Outcome failed(Failure failure) {
+    return new Outcome.Failed(failure);
   }
 
   /** A failure after which another attempt would fail, too. */
-  static Outcome failedForGood(String reason) {
-    return new Outcome.Failed(reason, OptionalLong.empty(), true);
+  static Outcome failedForGood(Failure failure) {
+    return new Outcome.Failed(failure, OptionalLong.empty(), true);
   }
 
   /** The names of the agent's live threads. */

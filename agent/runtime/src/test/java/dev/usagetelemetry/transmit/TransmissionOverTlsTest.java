@@ -3,6 +3,7 @@ package dev.usagetelemetry.transmit;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.util.Map;
@@ -41,8 +42,8 @@ class TransmissionOverTlsTest {
       var trusting = Sending.MESSAGE.trusting(TestTls.HERE);
       assertThat(trusting.to(here.urlOverTls())).isEqualTo(DELIVERED);
       assertThat(Sending.MESSAGE.trusting(TestTls.ELSEWHERE).to(other.urlOverTls()))
-          .isEqualTo(Sending.failed("certificate not trusted"));
-      assertThat(trusting.to(plain.urlOverTls())).isEqualTo(Sending.failed("TLS handshake failed"));
+          .isEqualTo(Sending.failed(Kind.CERTIFICATE_NOT_TRUSTED));
+      assertThat(trusting.to(plain.urlOverTls())).isEqualTo(Sending.failed(Kind.HANDSHAKE_FAILED));
     }
   }
 
@@ -55,7 +56,7 @@ class TransmissionOverTlsTest {
     ProxySelector.setDefault(new ProxySettingsTest.OfTheServer());
     try (var here = overTls(TestTls.HERE)) {
       assertThat(Sending.MESSAGE.to(here.urlOverTls()))
-          .isEqualTo(Sending.failed("certificate not trusted"));
+          .isEqualTo(Sending.failed(Kind.CERTIFICATE_NOT_TRUSTED));
     } finally {
       SSLContext.setDefault(context);
       ProxySelector.setDefault(proxies);
@@ -87,9 +88,9 @@ class TransmissionOverTlsTest {
     var answers =
         Map.of(
             "HTTP/1.1 407 No\r\n\r\n",
-            "the proxy answered with status 407",
+            Failure.of(Kind.PROXY_STATUS, 407),
             "HTTP/1.1 200 OK\r\nX: " + "x".repeat(5000) + "\r\n\r\n",
-            "the proxy's response is too long");
+            Failure.of(Kind.PROXY_RESPONSE_TOO_LONG));
     for (var answer : answers.entrySet()) {
       try (var proxy = ScriptedServer.answering(answer.getKey())) {
         assertThat(Sending.MESSAGE.through("HTTPS_PROXY", "127.0.0.1:" + proxy.port()).to(FAR_AWAY))
@@ -102,7 +103,7 @@ class TransmissionOverTlsTest {
   void does_not_bypass_an_unusable_proxy_setting_even_for_a_local_endpoint() throws Exception {
     try (var server = ScriptedServer.answering(OK)) {
       assertThat(Sending.MESSAGE.through("ALL_PROXY", "socks5://127.0.0.1:1").to(server.url()))
-          .isEqualTo(Sending.failed("the proxy setting cannot be used"));
+          .isEqualTo(Sending.failed(Kind.PROXY_UNUSABLE));
       assertThat(server.connections).isEmpty();
     }
   }
@@ -118,7 +119,7 @@ class TransmissionOverTlsTest {
       assertThat(sending.to("https://telemetry_svc/")).isEqualTo(DELIVERED);
       assertThat(proxySaw).startsWith("CONNECT telemetry_svc:443 HTTP/1.1\r\n");
       assertThat(sending.to("https://another_svc/"))
-          .isEqualTo(Sending.failed("certificate not trusted"));
+          .isEqualTo(Sending.failed(Kind.CERTIFICATE_NOT_TRUSTED));
     }
   }
 
@@ -163,7 +164,7 @@ class TransmissionOverTlsTest {
         "javax.net.ssl.trustStore", TestTls.trustStore(folder, TestTls.HERE).toString());
     try (var server = overTls(TestTls.HERE)) {
       assertThat(Sending.MESSAGE.to(server.urlOverTls()))
-          .isEqualTo(Sending.failed("this JVM has no trusted certificates"));
+          .isEqualTo(Sending.failed(Kind.NO_TRUSTED_CERTIFICATES));
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.model.Format;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -66,8 +67,9 @@ class TransmissionTest {
           .isEqualTo(
               switch (verdict) {
                 case "delivered" -> DELIVERED;
-                case "final" -> Sending.failedForGood("status " + status);
-                default -> Sending.failed("status " + status);
+                case "final" ->
+                    Sending.failedForGood(Failure.of(Kind.STATUS, Integer.parseInt(status)));
+                default -> Sending.failed(Failure.of(Kind.STATUS, Integer.parseInt(status)));
               });
     }
   }
@@ -91,7 +93,7 @@ class TransmissionTest {
     var answer = "HTTP/1.1 " + status + " Moved\r\nLocation: /there\r\n\r\n";
     try (var server = ScriptedServer.answering(answer)) {
       assertThat(Sending.MESSAGE.to(server.url()))
-          .isEqualTo(Sending.failedForGood("status " + status + ", redirects are not followed"));
+          .isEqualTo(Sending.failedForGood(Failure.of(Kind.REDIRECT, status)));
       assertThat(server.connections).hasSize(1);
     }
   }
@@ -101,12 +103,12 @@ class TransmissionTest {
       delimiter = '|',
       textBlock =
           """
-          HTTP/1.1 200 OK, Server: x  | the response was cut off
-          SSH-2.0-OpenSSH_9.9, ,      | the response is not HTTP
-          HTTP/1.1 abc, ,             | the response is not HTTP
-          HTTP/1.1 099 x, ,           | the response is not HTTP
+          HTTP/1.1 200 OK, Server: x  | RESPONSE_CUT_OFF
+          SSH-2.0-OpenSSH_9.9, ,      | RESPONSE_NOT_HTTP
+          HTTP/1.1 abc, ,             | RESPONSE_NOT_HTTP
+          HTTP/1.1 099 x, ,           | RESPONSE_NOT_HTTP
           """)
-  void a_broken_answer_is_a_failure(String lines, String reason) throws Exception {
+  void a_broken_answer_is_a_failure(String lines, Kind reason) throws Exception {
     assertThat(Sending.MESSAGE.answeredBy(lines.replaceAll(", ?", "\r\n")))
         .isEqualTo(Sending.failed(reason));
   }
@@ -138,7 +140,7 @@ class TransmissionTest {
               Thread.sleep(1000);
             })) {
       assertThat(Sending.of(new Payload("x".repeat(32 << 20))).to(hasty.url()))
-          .isEqualTo(Sending.failedForGood("status 413"));
+          .isEqualTo(Sending.failedForGood(Failure.of(Kind.STATUS, 413)));
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +34,7 @@ class UnreliableEndpointTest {
       bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
       assertThat(Sending.BRIEFLY.to("http://127.0.0.1:" + bound.getLocalPort() + "/"))
-          .isEqualTo(Sending.failed("no connection"));
+          .isEqualTo(Sending.failed(Kind.NO_CONNECTION));
     }
   }
 
@@ -93,9 +94,9 @@ class UnreliableEndpointTest {
       var consent = Decisions.grantedTo("https://192.0.2.1/");
 
       assertThat(transmission.send(consent, Sending.BRIEFLY.payload()))
-          .isEqualTo(Sending.failed("timed out"));
+          .isEqualTo(Sending.failed(Kind.TIMED_OUT));
       assertThat(transmission.send(consent, Sending.BRIEFLY.payload()))
-          .isEqualTo(Sending.failed("the name lookup of an earlier attempt is still running"));
+          .isEqualTo(Sending.failed(Kind.LOOKUP_STILL_RUNNING));
       assertThat(Sending.agentThreads()).hasSize(1);
     } finally {
       resolver.complete(null);
@@ -115,7 +116,7 @@ class UnreliableEndpointTest {
   private static void assertGivenUpAfter(long millis, String url) {
     var before = System.nanoTime();
 
-    assertThat(Sending.BRIEFLY.to(url)).isEqualTo(Sending.failed("timed out"));
+    assertThat(Sending.BRIEFLY.to(url)).isEqualTo(Sending.failed(Kind.TIMED_OUT));
     assertThat(Duration.ofNanos(System.nanoTime() - before))
         .isBetween(Duration.ofMillis(millis), Duration.ofSeconds(3));
   }

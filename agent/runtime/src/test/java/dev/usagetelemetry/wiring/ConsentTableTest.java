@@ -105,7 +105,7 @@ class ConsentTableTest {
 
   @BeforeAll
   static void write_the_history_of_fields() throws Exception {
-    today = new Jvm().agent().fields(PROFILE);
+    today = new Jvm().fields(PROFILE);
     var fields = new TreeMap<>(today.fields());
     fields.remove("topics.count");
     fields.put("topics.gone", "count");

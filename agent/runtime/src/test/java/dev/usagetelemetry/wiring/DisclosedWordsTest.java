@@ -37,6 +37,25 @@ class DisclosedWordsTest {
         For more information, see https://example.com/telemetry""");
   }
 
+  @Test
+  void without_a_page_it_names_the_command_that_shows_what_is_collected() throws Exception {
+    jvm.brand.remove("more-information");
+    assertDisclosed(
+        "For more information, see what is collected: java -jar usage-telemetry-agent.jar dictionary kafka");
+    jvm.arguments = "profiles=mine.json";
+    assertThat(jvm.disclosure("kafka"))
+        .endsWith("usage-telemetry-agent.jar preview PID")
+        .doesNotContain("http");
+  }
+
+  @Test
+  void a_framework_is_a_part_of_the_server_unless_somebody_names_the_product() throws Exception {
+    var words = "collects usage data about Eclipse Jetty, a part of this server, to improve";
+    assertThat(jvm.disclosure("jetty")).contains(words);
+    set("product=Fuseki");
+    assertThat(jvm.disclosure("jetty")).contains("usage data about Fuseki to improve");
+  }
+
   /** Names in capital letters are variables; the others are in the vendor's jar. */
   @ParameterizedTest
   @CsvSource(
@@ -68,7 +87,7 @@ class DisclosedWordsTest {
         Example Ltd would like to collect usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change every 90 days.
         Nothing is sent unless you opt in: set the environment variable KAFKA_TELEMETRY_OPTIN to true, or to FIELDS to share today's fields and no later ones.
         For more information, see https://example.com/telemetry"""
-            .replace("FIELDS", jvm.agent().fields("kafka").name()));
+            .replace("FIELDS", jvm.fields("kafka").name()));
   }
 
   /** An operator who has answered with a variable should not see a whole block at each start. */
@@ -125,6 +144,6 @@ class DisclosedWordsTest {
   private void assertDisclosed(String words) throws Exception {
     assertThat(jvm.disclosure("kafka")).contains(words);
     assertThat(Files.readString(Path.of("../../docs/operators.md")))
-        .contains(words.replace(jvm.agent().fields("kafka").name(), "3f1c09d27ab64e58").strip());
+        .contains(words.replace(jvm.fields("kafka").name(), "3f1c09d27ab64e58").strip());
   }
 }

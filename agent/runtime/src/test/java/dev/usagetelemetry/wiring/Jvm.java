@@ -5,9 +5,10 @@ import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.FakeProcess;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;
@@ -41,23 +42,22 @@ final class Jvm {
 
   /** The agent right after the server has started. */
   AgentContext agent() throws BadSetting, IOException {
-    var settings = SettingsReader.read(arguments, process, brand);
+    var settings = Settings.read(arguments, process, brand);
     var told = new ArrayList<>(others);
     told.add(arguments);
     return new AgentContext(
-        settings,
-        PROFILES,
-        unusedInstrumentation(),
-        Map.of(),
-        process,
-        told,
-        SwallowedErrors.discarding());
+        settings, PROFILES, unusedInstrumentation(), process, told, SwallowedErrors.discarding());
   }
 
   /** The disclosure after the start of a product. */
   String disclosure(String profile) throws BadSetting, IOException {
     var agent = agent();
     return disclosure(agent, agent.consentFor(agent.profiles().head(profile)), profile);
+  }
+
+  /** All fields that a product may send. */
+  FieldSet fields(String profile) throws BadSetting, IOException {
+    return new ProductFields(agent(), profile).all();
   }
 
   /** The disclosure for a decision. */

@@ -2,12 +2,14 @@ package dev.usagetelemetry.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.consent.ProductVariables;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.BuiltInProfiles;
+import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.settings.ProcessValues;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +65,41 @@ class OptOutVariableTest {
         .contains("NEO4J_OF_OURS_TELEMETRY_OPTOUT", "NEO4J_TELEMETRY_OPTOUT");
   }
 
+  @Test
+  void that_of_every_known_product_counts_where_only_a_framework_or_container_reports()
+      throws Exception {
+    for (var id : BuiltInProfiles.ids()) {
+      var head = BuiltInProfiles.read(id).head();
+      var jvm = new Jvm();
+      jvm.variable(disclosed(BuiltInProfiles.read(id), ""), "true");
+      for (var reporting : List.of("jetty", "spring-boot", "cassandra")) {
+        var agent = jvm.agent();
+        var counts =
+            reporting.equals("cassandra")
+                ? id.equals(reporting)
+                : head.rank() != Profile.Rank.COMPONENT;
+        assertThat(agent.consentFor(agent.profiles().head(reporting)) instanceof Consent.OptedOut)
+            .as("%s in %s", id, reporting)
+            .isEqualTo(counts);
+      }
+    }
+  }
+
+  @Test
+  void that_of_kafka_covers_kafka_connect() throws Exception {
+    var jvm = new Jvm();
+    jvm.process.properties.put(
+        "sun.java.command", "org.apache.kafka.connect.cli.ConnectDistributed a.properties");
+    jvm.variable("KAFKA_TELEMETRY_OPTOUT", "true");
+    var agent = jvm.agent();
+    agent.servers().put("kafka-connect", new Server("kafka-connect"));
+    assertThat(agent.consentFor(agent.profiles().head("kafka-connect")))
+        .isInstanceOf(Consent.OptedOut.class);
+  }
+
   private static String disclosed(Profile profile, String settings) throws Exception {
     return Identity.of(
-            profile.head(), SettingsReader.read(settings, ProcessValues.ofThisProcess(), Map.of()))
+            profile.head(), Settings.read(settings, ProcessValues.ofThisProcess(), Map.of()))
         .optOutVariable();
   }
 }

@@ -19,7 +19,7 @@ class PolicyNotesTest {
     var jvm = new Jvm();
     jvm.arguments = "endpoint=https://vendor.example/";
     jvm.variable("USAGE_TELEMETRY_POLICY", policy.toString());
-    assertThat(jvm.agent().notes())
+    assertThat(Telemetry.notes(jvm.agent()))
         .containsExactly(
             "setting products in the policy file (policy.properties, line 2) lists \"Tomcat 11\","
                 + " which cannot be the id of a product",

@@ -13,7 +13,7 @@ import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -273,10 +273,9 @@ public final class BrandCommand extends Command {
       var read = new HashMap<>(settings);
       // Without an endpoint, nobody reads what belongs to it.
       read.putIfAbsent("endpoint", "https://localhost/");
-      SettingsReader.read(null, Processing.NOTHING_SET, read);
+      Settings.read(null, Processing.NOTHING_SET, read);
     } catch (BadSetting bad) {
-      throw usageError(
-          String.valueOf(bad.getMessage()).replace(" in the vendor's jar", " in --set"));
+      throw usageError(bad.messageIn("--set"));
     }
   }
 

@@ -24,18 +24,8 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A vendor's jar: the agent's jar with the vendor's settings and profiles baked in.
- *
- * @param properties the settings
- * @param decidesWhatAServerIs whether they do, so that the agent reads them in every JVM
- * @param files added and replaced ones, by entry
- */
-record BrandedJar(
-    String properties,
-    boolean decidesWhatAServerIs,
-    Map<String, byte[]> files,
-    Map<String, Profile> addedProfiles) {
+/** A vendor's jar: the agent's jar with the vendor's settings and profiles baked in. */
+final class BrandedJar {
 
   static final String BRAND = "agent/brand.properties";
   private static final String INDEX = "agent/profiles.index";
@@ -45,6 +35,29 @@ record BrandedJar(
 
   /** The number of the jar's format; a jar without it is older, and has the first one. */
   private static final String FORMAT = "agent/brand.format";
+
+  private final String properties;
+  private final boolean decidesWhatAServerIs;
+  private final Map<String, byte[]> files;
+  private final Map<String, Profile> addedProfiles;
+
+  /**
+   * Writes nothing yet.
+   *
+   * @param properties the settings
+   * @param decidesWhatAServerIs whether they do, so that the agent reads them in every JVM
+   * @param files added and replaced ones, by entry
+   */
+  BrandedJar(
+      String properties,
+      boolean decidesWhatAServerIs,
+      Map<String, byte[]> files,
+      Map<String, Profile> addedProfiles) {
+    this.properties = properties;
+    this.decidesWhatAServerIs = decidesWhatAServerIs;
+    this.files = files;
+    this.addedProfiles = addedProfiles;
+  }
 
   BrandedJar(String properties, boolean decidesWhatAServerIs) {
     this(properties, decidesWhatAServerIs, new LinkedHashMap<>(), new LinkedHashMap<>());

@@ -5,14 +5,29 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/**
- * Signs jars with the JDK's jarsigner and one key.
- *
- * @param keystore that holds the key
- * @param alias of the key
- * @param passwordVariable the environment variable with the password of the key store
- */
-record JarSigner(Path keystore, String alias, String passwordVariable) {
+/** Signs jars with the JDK's jarsigner and one key. */
+final class JarSigner {
+
+  private final Path keystore;
+  private final String alias;
+  private final String passwordVariable;
+
+  /**
+   * Signs with one key.
+   *
+   * @param keystore that holds the key
+   * @param alias of the key
+   * @param passwordVariable the environment variable with the password of the key store
+   */
+  JarSigner(Path keystore, String alias, String passwordVariable) {
+    this.keystore = keystore;
+    this.alias = alias;
+    this.passwordVariable = passwordVariable;
+  }
+
+  String alias() {
+    return alias;
+  }
 
   /**
    * Signs a jar in place.

@@ -14,7 +14,6 @@ import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
-import dev.usagetelemetry.settings.SettingsReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +52,7 @@ public record Processing(
   /** For a profile in a jar with these settings baked in. */
   public static Processing of(Profile read, Map<String, String> brand, VendorFacts facts)
       throws BadSetting {
-    var settings = SettingsReader.read(null, NOTHING_SET, brand);
+    var settings = Settings.read(null, NOTHING_SET, brand);
     var profile = read.withVersion(settings.version());
     var identity = Identity.of(profile.head(), settings);
     var fields = FieldSet.of(profile, BuiltIn.components(), settings.precision(), settings.ids());

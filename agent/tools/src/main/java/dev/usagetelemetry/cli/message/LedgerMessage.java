@@ -3,9 +3,11 @@ package dev.usagetelemetry.cli.message;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.ledger.LedgerLine;
 import dev.usagetelemetry.ledger.LedgerLine.Kind;
+import dev.usagetelemetry.schedule.CycleOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +31,9 @@ record LedgerMessage(
     String fields,
     List<String> optOuts,
     String contradiction) {
+
+  private static final Set<CycleOutcome.Kind> STILL_TO_SEND =
+      Set.of(CycleOutcome.Kind.FAILED, CycleOutcome.Kind.NO_ENDPOINT, CycleOutcome.Kind.STOPPED);
 
   /**
    * All messages of a ledger, in order. Skips lines that were cut short.
@@ -100,10 +105,8 @@ record LedgerMessage(
    * Whether it failed to go out, and was not stopped by an opt-out, a missing opt-in or a policy.
    */
   boolean mayBeSent() {
-    return outcome.startsWith("failed")
-        || outcome.isEmpty()
-        || outcome.equals("not sent: no endpoint")
-        || outcome.equals("not sent: the server stopped");
+    return outcome.isEmpty()
+        || CycleOutcome.kindOf(outcome).filter(STILL_TO_SEND::contains).isPresent();
   }
 
   String outcomeInWords() {

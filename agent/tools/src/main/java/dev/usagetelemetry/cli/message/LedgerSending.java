@@ -2,21 +2,19 @@ package dev.usagetelemetry.cli.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
-import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.consent.OptIn;
+import dev.usagetelemetry.consent.ConsentState;
 import dev.usagetelemetry.consent.ProductVariables;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
-import dev.usagetelemetry.settings.SettingsReader;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import dev.usagetelemetry.transmit.Transmission;
@@ -26,6 +24,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -36,12 +35,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class LedgerSending {
 
-  private static final String TOO_MANY = "status 429";
-
   private final SentMessages alreadySent;
-  private final ProcessValues process;
   private final PrintWriter err;
   private final Settings settings;
+  private final ConsentState consentState;
   private final Transmission transmission;
   private int sent;
   private int failed;
@@ -57,21 +54,30 @@ final class LedgerSending {
    */
   LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err) {
     this.alreadySent = SentMessages.of(ledger.file());
-    this.process = process;
     this.err = err;
     this.transmission = new Transmission(process::variable, SwallowedErrors.discarding());
     try {
-      this.settings = SettingsReader.read(null, new WithEndpoint(process, endpoint), Brand.read());
+      this.settings = Settings.read(null, new WithEndpoint(process, endpoint), Brand.read());
     } catch (BadSetting bad) {
       throw new Command.Failed(String.valueOf(bad.getMessage()), bad);
     }
+    this.consentState = new ConsentState(settings, process, List.of());
   }
 
   /**
    * This machine's settings with the endpoint of the command line. A vendor's jar may hold a key,
    * which is sent only to the vendor's endpoint.
    */
-  private record WithEndpoint(ProcessValues process, Endpoint endpoint) implements ProcessValues {
+  private static final class WithEndpoint implements ProcessValues {
+
+    private final ProcessValues process;
+    private final Endpoint endpoint;
+
+    WithEndpoint(ProcessValues process, Endpoint endpoint) {
+      this.process = process;
+      this.endpoint = endpoint;
+    }
+
     @Override
     public @Nullable String property(String name) {
       return name.equals("usage.telemetry.endpoint") ? endpoint.toString() : process.property(name);
@@ -102,7 +108,7 @@ final class LedgerSending {
     if (pause != null) {
       err.printf(
           "%s. Run this command again %s: it goes on with the other %d messages.%n",
-          pause.reason().equals(TOO_MANY)
+          pause.failure().isThrottling()
               ? "The endpoint takes no more messages for now"
               : "The endpoint cannot take messages now (" + pause.reason() + ")",
           pause.retryAfterSeconds().isPresent()
@@ -117,14 +123,6 @@ final class LedgerSending {
     return minutes == 1 ? "a minute" : minutes + " minutes";
   }
 
-  /** A status 5xx or a broken connection may be due to this one message: the others are tried. */
-  private static boolean concernsAll(Outcome.Failed problem) {
-    return !problem.isFinal()
-        && (problem.retryAfterSeconds().isPresent()
-            || problem.reason().equals(TOO_MANY)
-            || !problem.reason().matches("(?:status |connection broken|the response ).*"));
-  }
-
   private void send(LedgerMessage kept) throws IOException {
     var consent = consent(kept);
     if (!(consent instanceof Consent.Granted granted)) {
@@ -137,7 +135,7 @@ final class LedgerSending {
       var time = Instant.parse(kept.time());
       var payload = Payload.of(settings, granted, kept.profile(), time, message);
       if (transmission.send(granted, payload) instanceof Outcome.Failed problem) {
-        if (concernsAll(problem)) {
+        if (problem.concernsAllMessages()) {
           pause = problem;
         } else {
           failed(kept, problem.reason());
@@ -174,18 +172,15 @@ final class LedgerSending {
    * forged line, or one of an early version, may lack them. If this machine requires an opt-in, it
    * may name the message's set of fields.
    */
-  private Consent consent(LedgerMessage kept) {
+  private Consent consent(LedgerMessage kept) throws IOException {
     var variables = new LinkedHashSet<>(kept.optOuts());
-    if (BuiltIn.ids().contains(kept.profile())) {
-      variables.addAll(ProductVariables.of(NamedProfile.read(kept.profile()).head()));
+    var known = Profiles.builtInHeads();
+    for (var head : known) {
+      if (head.id().equals(kept.profile())) {
+        variables.addAll(ProductVariables.covering(head, Set.of(), known));
+      }
     }
-    ProductVariables.addNamed(kept.profile(), variables);
-    var said = settings.said().now(process, List.of());
-    ProductVariables.addConfigured(said, variables);
-    var optIn = ProductVariables.optInOf(variables.iterator().next(), kept.profile());
-    said.addAll(new ProductVariables(variables, optIn).in(process));
-    var question = new OptIn(optIn, kept::fields);
-    return Consent.decide(said, settings, kept.profile(), question, System.currentTimeMillis());
+    return consentState.decideForRecorded(kept.profile(), variables, kept::fields);
   }
 
   int sent() {

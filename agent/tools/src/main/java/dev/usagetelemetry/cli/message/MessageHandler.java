@@ -21,10 +21,16 @@ import java.util.List;
  * from another site's page, 405 for other methods, 413 for a body over 64 KiB, and 500 if the
  * message could not be written.
  */
-record MessageHandler(MessageSink sink) implements HttpHandler {
+final class MessageHandler implements HttpHandler {
 
   /** In bytes; the reference message has about one thousand. */
   static final int LONGEST = 64 * 1024;
+
+  private final MessageSink sink;
+
+  MessageHandler(MessageSink sink) {
+    this.sink = sink;
+  }
 
   @Override
   public void handle(HttpExchange exchange) throws IOException {

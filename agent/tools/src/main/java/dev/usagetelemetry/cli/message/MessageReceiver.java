@@ -14,13 +14,21 @@ import java.util.concurrent.TimeUnit;
  * Listens for messages, on the loopback address only. It is for trying things out: a receiver that
  * a network can reach is a service that somebody has to maintain.
  */
-record MessageReceiver(HttpServer server, ExecutorService workers) implements AutoCloseable {
+final class MessageReceiver implements AutoCloseable {
 
   /** Senders at a time. Each has its own thread, so a slow one holds up nobody. */
   private static final int MOST = 256;
 
   /** Seconds until the JDK's server drops a sender whose request does not end. */
   private static final String REQUEST_TIMEOUT_SECONDS = "20";
+
+  private final HttpServer server;
+  private final ExecutorService workers;
+
+  MessageReceiver(HttpServer server, ExecutorService workers) {
+    this.server = server;
+    this.workers = workers;
+  }
 
   /**
    * Starts to listen.

@@ -11,16 +11,35 @@ import java.nio.file.Path;
  * The file into which the agent in another JVM writes its answer. It is in that JVM's {@code /tmp},
  * since a service or a container may have a private one. It belongs to that JVM's user, so root can
  * ask any JVM, as with the JDK's own tools.
- *
- * @param localPath its path for this process
- * @param remotePath its path for the other JVM
  */
-record AnswerInbox(Path localPath, Path remotePath) implements AutoCloseable {
+final class AnswerInbox implements AutoCloseable {
 
   /** createTempFile makes the file readable and writable for its owner only. */
   private static final String PREFIX = "usage-telemetry-answer";
 
   private static final int LONGEST = 8 * 1024 * 1024;
+
+  private final Path localPath;
+  private final Path remotePath;
+
+  /**
+   * Takes over a file that exists.
+   *
+   * @param localPath its path for this process
+   * @param remotePath its path for the other JVM
+   */
+  AnswerInbox(Path localPath, Path remotePath) {
+    this.localPath = localPath;
+    this.remotePath = remotePath;
+  }
+
+  Path localPath() {
+    return localPath;
+  }
+
+  Path remotePath() {
+    return remotePath;
+  }
 
   /** Creates the file, empty, for that JVM's user only. */
   static AnswerInbox of(String pid) throws IOException {

@@ -1,7 +1,9 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -44,19 +46,29 @@ abstract class AskingCommand extends Command {
     }
   }
 
+  static boolean isIn(AgentState state, JsonNode answer) {
+    return stateOf(answer).equals(Optional.of(state));
+  }
+
+  private static Optional<AgentState> stateOf(JsonNode answer) {
+    return AgentState.of(answer.at("/state").asString());
+  }
+
   /** Puts the state in an answer into words for people. */
   static String describe(JsonNode answer) {
-    var state = answer.at("/state").asString();
-    return switch (state) {
-      case "off" -> "The agent stays off: " + answer.at("/why").asString();
-      case "started" -> "The server has started.";
-      case "waiting" -> "A server has started; the agent is waiting for one that ranks higher.";
-      case "seen" ->
+    var state = stateOf(answer);
+    if (state.isEmpty()) {
+      return "The agent in that process did not answer.";
+    }
+    return switch (state.get()) {
+      case OFF -> "The agent stays off: " + answer.at("/why").asString();
+      case STARTED -> "The server has started.";
+      case WAITING -> "A server has started; the agent is waiting for one that ranks higher.";
+      case SEEN ->
           "The agent has not seen the server start: it is still starting, or it started before the"
               + " agent was attached. Fields that need an object from the start are absent.";
-      case "dormant" -> "The agent is running, but has seen no server that matches a profile.";
-      case "no agent" -> "That process does not have the agent. Attach it with preview --attach.";
-      default -> "The agent in that process did not answer.";
+      case DORMANT -> "The agent is running, but has seen no server that matches a profile.";
+      case NO_AGENT -> "That process does not have the agent. Attach it with preview --attach.";
     };
   }
 }

@@ -12,12 +12,21 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Attaches to a running JVM as the JDK's own tools do. Only the same user and root can do that, and
  * the JVM needs no open port.
- *
- * @param pid of the JVM
  */
-record Attachment(String pid) {
+final class Attachment {
 
   private static final String ATTACHING = "jdk.attach";
+
+  private final String pid;
+
+  /**
+   * Does not attach yet.
+   *
+   * @param pid of the JVM
+   */
+  Attachment(String pid) {
+    this.pid = pid;
+  }
 
   /**
    * Asks the agent of that JVM.

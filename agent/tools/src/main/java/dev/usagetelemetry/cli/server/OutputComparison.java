@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.consent.Disclosure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,8 +43,7 @@ final class OutputComparison {
   private static boolean isBeforeOurDisclosure(List<String> lines, int index) {
     return index + 2 < lines.size()
         && lines.get(index).toLowerCase(Locale.ROOT).contains("telemetry")
-        && lines.get(index + 1).strip().equals("Telemetry")
-        && lines.get(index + 2).strip().equals("---------");
+        && Disclosure.beginsWith(lines.get(index + 1).strip(), lines.get(index + 2).strip());
   }
 
   /** Looks anywhere in the line, since Jetty's log joins several lines into one. */
@@ -53,12 +53,7 @@ final class OutputComparison {
         || bare.contains("sage telemetry")
         || bare.contains("sage.telemetry")
         || bare.contains("usage-telemetry")
-        || bare.equals("Telemetry")
-        || bare.equals("---------")
-        || bare.contains(" usage data about ")
-        || bare.startsWith("You have opted out by setting ")
-        || bare.startsWith("Nothing is sent")
-        || bare.startsWith("For more information, see ")
+        || Disclosure.hasLine(bare)
         || ours.contains(bare)
         || isOfAMessage(bare, ours);
   }

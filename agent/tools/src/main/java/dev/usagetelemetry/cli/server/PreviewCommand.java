@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.document.VendorFacts;
@@ -48,7 +49,7 @@ public final class PreviewCommand extends Command {
     }
     var process = new Attachment(words.get(0));
     var answer = process.ask("preview");
-    if (answer.at("/state").asString().equals("no agent") && attach) {
+    if (AskingCommand.isIn(AgentState.NO_AGENT, answer) && attach) {
       answer = attached(process);
     }
     return show(answer);
@@ -90,7 +91,7 @@ public final class PreviewCommand extends Command {
   }
 
   private void note(JsonNode answer) {
-    if (!answer.at("/state").asString().equals("started")) {
+    if (!AskingCommand.isIn(AgentState.STARTED, answer)) {
       err().println(AskingCommand.describe(answer));
     }
     list("Left out, since they could not be read:", answer.at("/leftOut"));

@@ -12,9 +12,17 @@ import java.util.stream.Stream;
  * A user's command and all processes that it has started, since scripts start JVMs that outlive
  * them. All of them end with this process, even if somebody ends it early.
  */
-record StartedCommand(Process process, Thread atShutdown) {
+final class StartedCommand {
 
   private static final long TO_END_SECONDS = 30;
+
+  private final Process process;
+  private final Thread atShutdown;
+
+  StartedCommand(Process process, Thread atShutdown) {
+    this.process = process;
+    this.atShutdown = atShutdown;
+  }
 
   /**
    * Starts it.

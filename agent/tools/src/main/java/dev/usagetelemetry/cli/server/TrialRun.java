@@ -3,9 +3,11 @@ package dev.usagetelemetry.cli.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.settings.BadSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -23,27 +24,30 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /**
  * Starts a server with the agent, opted out and with the first message due at once. Reads that
  * message from a ledger, and then ends the server.
- *
- * @param agent the JVM option that attaches the agent
- * @param folder for the server's output and the ledger
  */
-record TrialRun(String agent, Path folder) {
+final class TrialRun {
 
   private static final Duration TO_START = Duration.ofMinutes(3);
-
-  /**
-   * The agent cannot use a profile or a setting. It then never sees a server, so there is nothing
-   * to wait for. Other reasons do not count: another JVM of the command may run without the agent
-   * because of, say, an old Java.
-   */
-  private static final Pattern REFUSED =
-      Pattern.compile("Usage telemetry stays off: (profile|setting) ");
 
   /**
    * Enough, since the agent prints before the server does. The output may be long and is read
    * often.
    */
   private static final int FIRST_LINES = 1_000;
+
+  private final String agent;
+  private final Path folder;
+
+  /**
+   * Starts nothing yet.
+   *
+   * @param agent the JVM option that attaches the agent
+   * @param folder for the server's output and the ledger
+   */
+  TrialRun(String agent, Path folder) {
+    this.agent = agent;
+    this.folder = folder;
+  }
 
   /**
    * Returns the first message, as an answer with a {@code state}. If there is no message, the
@@ -107,9 +111,14 @@ record TrialRun(String agent, Path folder) {
     return ledger().toFile().length() > 0;
   }
 
+  /**
+   * Whether the agent cannot use a profile or a setting. It then never sees a server, so there is
+   * nothing to wait for. Other reasons do not count: another JVM of the command may run without the
+   * agent because of, say, an old Java.
+   */
   private boolean isRefused() {
     try (var lines = Files.lines(output(), ISO_8859_1)) {
-      return lines.limit(FIRST_LINES).anyMatch(line -> REFUSED.matcher(line).lookingAt());
+      return lines.limit(FIRST_LINES).anyMatch(BadSetting::isPrintedLine);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -119,7 +128,7 @@ record TrialRun(String agent, Path folder) {
     var entry = JsonMapper.shared().readTree(Files.readAllLines(ledger()).get(0));
     var none = JsonNodeFactory.instance.objectNode();
     var answer = JsonNodeFactory.instance.objectNode();
-    answer.put("state", "started");
+    answer.put("state", AgentState.STARTED.token());
     answer.set("message", entry.at("/message"));
     answer.set("leftOut", entry.has("leftOut") ? entry.get("leftOut") : none);
     // Only the server itself can tell why a field has no value.
@@ -158,7 +167,7 @@ record TrialRun(String agent, Path folder) {
         return lines.toString();
       }
     }
-    return answers.stream().anyMatch(each -> each.at("/state").asString().equals("dormant"))
+    return answers.stream().anyMatch(each -> AskingCommand.isIn(AgentState.DORMANT, each))
         ? "\nNone of the hooked classes was loaded: check the names in \"capture\", or run \"check\""
         : "";
   }

@@ -4,6 +4,7 @@ import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.cli.message.MessageSink;
+import dev.usagetelemetry.schedule.CycleOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
@@ -131,7 +133,8 @@ public final class VerifyCommand extends Command {
   private void checkNothingSent(List<JsonNode> messages) {
     var optedOut =
         messages.stream()
-            .allMatch(entry -> entry.at("/outcome").asString().equals("not sent: opted out"));
+            .map(entry -> CycleOutcome.kindOf(entry.at("/outcome").asString()))
+            .allMatch(Optional.of(CycleOutcome.Kind.OPTED_OUT)::equals);
     report.addCheck(
         optedOut,
         messages.size() + " messages were created, and none was sent, according to the ledger");

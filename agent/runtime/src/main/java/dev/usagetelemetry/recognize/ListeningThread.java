@@ -5,7 +5,7 @@ package dev.usagetelemetry.recognize;
  * turn every JVM of an image into a server: a tool with a JMX port listens too, and so does one in
  * which another agent has opened a port.
  */
-public final class Listener {
+public final class ListeningThread {
 
   /**
    * The classes that are on the stack when the JDK's management, RMI, or an agent begins to listen.
@@ -21,10 +21,10 @@ public final class Listener {
     "jdk.internal.vm.VMSupport"
   };
 
-  private Listener() {}
+  private ListeningThread() {}
 
   /** Whether the program listens and not the JVM. Call this on the thread that begins to listen. */
-  public static boolean isProgramListening() {
+  public static boolean isOfTheProgram() {
     return StackWalker.getInstance()
         .walk(frames -> frames.noneMatch(frame -> isOfTheJvm(frame.getClassName())));
   }

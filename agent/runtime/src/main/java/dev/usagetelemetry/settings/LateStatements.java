@@ -1,0 +1,67 @@
+package dev.usagetelemetry.settings;
+
+import dev.usagetelemetry.settings.Statement.Authority;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the sources that set no value, but can still say no: replaced options of the JVM, other
+ * copies of the agent, and a file that is named after premain. One that cannot be read has said no.
+ * Most starts have none of them, and do not load this class.
+ */
+public final class LateStatements {
+
+  private LateStatements() {}
+
+  /** If an option is given twice, as by an image and a start script, the JVM shows the last one. */
+  public static List<Statement> inReplacedOptions(ProcessValues process) {
+    var said = new ArrayList<Statement>();
+    try {
+      for (var option : process.options()) {
+        var parts = option.split("=", 2);
+        var value = parts.length > 1 ? parts[1] : "";
+        for (var key : Statements.OF_CONSENT) {
+          if (parts[0].equals("-D".concat(Key.propertyOf(key)))
+              && !value.equals(process.property(Key.propertyOf(key)))) {
+            said.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
+          }
+        }
+      }
+    } catch (LinkageError noManagement) {
+      if (process.property(Key.propertyOf(Key.OPTOUT)) != null) {
+        said.add(statement(Key.OPTOUT, "true", Origin.Kind.UNREADABLE_JVM_OPTIONS));
+      }
+    }
+    return said;
+  }
+
+  /** An operator who adds {@code optout=true} may not know of another copy in the image. */
+  public static List<Statement> inArgumentsOfCopy(String arguments) {
+    try {
+      return Statements.inArguments(
+          arguments, Origin.Kind.ARGUMENTS_OF_A_COPY, Authority.OPT_OUT_ONLY);
+    } catch (BadSetting notUnderstood) {
+      return List.of(statement(Key.OPTOUT, "true", Origin.Kind.UNREADABLE_ARGUMENTS_OF_A_COPY));
+    }
+  }
+
+  /** The jar of any copy can require an opt-in. */
+  public static List<Statement> inJarsOfCopies() {
+    return Brand.anyRequiresOptIn()
+        ? List.of(statement(Key.CONSENT, "opt-in", Origin.Kind.JAR_OF_A_COPY))
+        : List.of();
+  }
+
+  /** What the file says that {@code config} names. */
+  public static List<Statement> inFile(Statement config) {
+    try {
+      return Statements.inFile(config);
+    } catch (BadSetting unreadable) {
+      return List.of(config.unreadable());
+    }
+  }
+
+  private static Statement statement(String key, String value, Origin.Kind kind) {
+    return new Statement(key, value, Origin.of(kind), Authority.OPT_OUT_ONLY);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.usagetelemetry.transmit;
+
+/**
+ * Why an attempt to send has failed. Code decides by the kind and the status; {@link #toString} is
+ * for people, and has no name, address or path.
+ *
+ * @param status of HTTP, from the endpoint or the proxy; 0 if none came
+ * @param exception the simple name of an exception that we have no words for; else empty
+ */
+public record Failure(Kind kind, int status, String exception) {
+
+  /** The ways in which an attempt can fail. */
+  public enum Kind {
+    STATUS("status "),
+    REDIRECT("status "),
+    RECORD_REJECTED("the endpoint rejected the record"),
+    RESPONSE_CUT_OFF("the response was cut off"),
+    RESPONSE_NOT_HTTP("the response is not HTTP"),
+    CONNECTION_BROKEN("connection broken"),
+    NO_CONNECTION("no connection"),
+    TIMED_OUT("timed out"),
+    HOST_NOT_FOUND("host name not found"),
+    LOOKUP_STILL_RUNNING("the name lookup of an earlier attempt is still running"),
+    LOCALHOST_ELSEWHERE("localhost does not point to this machine"),
+    CERTIFICATE_NOT_TRUSTED("certificate not trusted"),
+    NO_TRUSTED_CERTIFICATES("this JVM has no trusted certificates"),
+    HANDSHAKE_FAILED("TLS handshake failed"),
+    NO_TLS("this JVM has no usable TLS"),
+    PROXY_STATUS("the proxy answered with status "),
+    PROXY_UNUSABLE("the proxy setting cannot be used"),
+    PROXY_RESPONSE_TOO_LONG("the proxy's response is too long");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+  }
+
+  private static final int TOO_MANY_REQUESTS = 429;
+
+  /** A failure without a status. */
+  public static Failure of(Kind kind) {
+    return new Failure(kind, 0, "");
+  }
+
+  /** A failure with a status of HTTP. */
+  public static Failure of(Kind kind, int status) {
+    return new Failure(kind, status, "");
+  }
+
+  /** Whether the endpoint says that it gets too many messages. */
+  public boolean isThrottling() {
+    return kind == Kind.STATUS && status == TOO_MANY_REQUESTS;
+  }
+
+  /** Whether this one message may be the cause, so that another one may get through. */
+  public boolean mayBeDueToTheMessage() {
+    return switch (kind) {
+      case STATUS -> !isThrottling();
+      case REDIRECT, RECORD_REJECTED, RESPONSE_CUT_OFF, RESPONSE_NOT_HTTP, CONNECTION_BROKEN ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** In a few words, such as {@code status 500}. */
+  @Override
+  public String toString() {
+    return switch (kind) {
+      case STATUS, PROXY_STATUS -> kind.words + status;
+      case REDIRECT -> kind.words + status + ", redirects are not followed";
+      case CONNECTION_BROKEN -> kind.words + " (" + exception + ")";
+      default -> kind.words;
+    };
+  }
+}

@@ -1,0 +1,84 @@
+package dev.usagetelemetry.transmit;
+
+import java.time.Instant;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Writes a message as a log record of OpenTelemetry. The body is an {@code AnyValue}, which names
+ * the type of each value and has whole numbers as text: <a
+ * href="https://github.com/open-telemetry/opentelemetry-proto/blob/v1.11.0/opentelemetry/proto/common/v1/common.proto">common.proto</a>.
+ */
+final class OtlpRecord {
+
+  private static final int SEVERITY_INFO = 9;
+
+  private OtlpRecord() {}
+
+  /**
+   * Writes a request with one record, of the service that has the id of the profile as its name.
+   */
+  static void write(String event, String profile, Instant time, String message, JsonGenerator out) {
+    out.writeStartObject().writeArrayPropertyStart("resourceLogs").writeStartObject();
+    out.writeObjectPropertyStart("resource").writeArrayPropertyStart("attributes");
+    out.writeStartObject().writeStringProperty("key", "service.name");
+    out.writeObjectPropertyStart("value")
+        .writeStringProperty("stringValue", profile)
+        .writeEndObject();
+    out.writeEndObject().writeEndArray().writeEndObject();
+    out.writeArrayPropertyStart("scopeLogs").writeStartObject();
+    out.writeObjectPropertyStart("scope")
+        .writeStringProperty("name", "dev.usagetelemetry")
+        .writeEndObject();
+    out.writeArrayPropertyStart("logRecords");
+    writeRecord(event, time, message, out);
+    out.writeEndArray().writeEndObject().writeEndArray();
+    out.writeEndObject().writeEndArray().writeEndObject();
+  }
+
+  private static void writeRecord(String event, Instant time, String message, JsonGenerator out) {
+    // Log engines store a record under its time, and a record without a time under 1970.
+    var nanos = time.getEpochSecond() + "000000000";
+    out.writeStartObject();
+    out.writeStringProperty("timeUnixNano", nanos);
+    out.writeStringProperty("observedTimeUnixNano", nanos);
+    out.writeNumberProperty("severityNumber", SEVERITY_INFO);
+    out.writeStringProperty("severityText", "INFO");
+    out.writeStringProperty("eventName", event);
+    out.writeName("body");
+    try (var in = new JsonFactory().createParser(ObjectReadContext.empty(), message)) {
+      in.nextToken();
+      writeValue(in, out);
+    }
+    out.writeEndObject();
+  }
+
+  /** Converts a message, which has no lists, fractions or nulls. */
+  private static void writeValue(JsonParser in, JsonGenerator out) {
+    out.writeStartObject();
+    switch (in.currentToken()) {
+      case START_OBJECT -> {
+        out.writeObjectPropertyStart("kvlistValue");
+        out.writeArrayPropertyStart("values");
+        while (in.nextToken() != JsonToken.END_OBJECT) {
+          out.writeStartObject();
+          out.writeStringProperty("key", in.currentName());
+          in.nextToken();
+          out.writeName("value");
+          writeValue(in, out);
+          out.writeEndObject();
+        }
+        out.writeEndArray();
+        out.writeEndObject();
+      }
+      case VALUE_TRUE, VALUE_FALSE -> out.writeBooleanProperty("boolValue", in.getBooleanValue());
+      case VALUE_NUMBER_INT -> out.writeStringProperty("intValue", in.getString());
+      case VALUE_STRING -> out.writeStringProperty("stringValue", in.getString());
+      default -> throw new IllegalArgumentException("a message has no " + in.currentToken());
+    }
+    out.writeEndObject();
+  }
+}
