@@ -60,11 +60,8 @@ FROM nodes WHERE day = (SELECT max(day) FROM nodes) GROUP BY ALL
 ORDER BY product, any_value(regexp_extract_all(version, '[0-9]+')::DOUBLE[]), version, java
 
 -- tests: How many nodes with an id were seen on one day only, and never up for a day?
-SELECT product, count(*) AS nodes, count(*) FILTER (days = 1 AND longest < 1) AS tests
-FROM (
-  SELECT product, node, count(*) AS days, max(uptime_days) AS longest
-  FROM nodes WHERE uuid_extract_version(node) <> 3 GROUP BY ALL
-) GROUP BY ALL ORDER BY ALL
+SELECT product, count(DISTINCT node) AS nodes, count(DISTINCT node) FILTER (test) AS tests
+FROM nodes WHERE has_id GROUP BY ALL ORDER BY ALL
 
 -- unrestarted: How many nodes have not restarted for 90 days, by version?
 SELECT product, version, count(*) AS nodes, max(uptime_days)::BIGINT AS longest_days

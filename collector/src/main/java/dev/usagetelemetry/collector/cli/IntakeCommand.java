@@ -33,9 +33,11 @@ final class IntakeCommand implements Callable<Integer> {
 
   @Mixin private ProductOptions known;
 
+  @Mixin private ProductChoice choice;
+
   @Override
   public Integer call() throws Exception {
-    var products = known.products();
+    var products = choice.of(known.products());
     var settings = kafka.settings(to);
     TopicCheck.start(settings);
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -57,6 +57,7 @@ final class PublishCommand implements Callable<Integer> {
   @Mixin private SearchOptions search;
 
   @Mixin private ProductOptions known;
+  @Mixin private ProductChoice choice;
 
   @Mixin private FigureOptions figureOptions;
 
@@ -128,7 +129,7 @@ final class PublishCommand implements Callable<Integer> {
 
   private Figures figures(DataFolder data, Products products)
       throws IOException, SQLException, InterruptedException {
-    var maker = new FiguresMaker(data, products, figureOptions.policy(products));
+    var maker = new FiguresMaker(data, choice.of(products), figureOptions.policy(products));
     var today = LocalDate.now(Clock.systemUTC());
     return new Archive(data, products).read(today, null, files -> maker.make(files, today));
   }

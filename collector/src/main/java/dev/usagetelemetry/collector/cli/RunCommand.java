@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
 final class RunCommand implements Callable<Integer> {
 
   @Mixin private ProductOptions known;
+  @Mixin private ProductChoice choice;
 
   @Mixin private FigureOptions figureOptions;
 
@@ -45,10 +46,12 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     var data = DataFolder.in(folder);
-    var products = known.products();
-    var archive = new Archive(data, products);
+    var all = known.products();
+    var products = choice.of(all);
+    // Days that were stored before the limit are still packed, and removed in time.
+    var archive = new Archive(data, all);
     var clock = Clock.systemUTC();
-    var policy = figureOptions.policy(products);
+    var policy = figureOptions.policy(all);
     var maker = new FiguresMaker(data, products, policy);
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     try (var stopping = new GracefulShutdown(() -> {});

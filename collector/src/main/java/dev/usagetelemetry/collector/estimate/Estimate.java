@@ -1,13 +1,21 @@
 package dev.usagetelemetry.collector.estimate;
 
 /**
- * How many installations there are. The two numbers differ if a restarted server cannot be told
- * from a new one.
+ * How many installations there are. The two numbers differ if messages cannot tell: a restarted
+ * server looks like a new one, or the size of a cluster is rounded.
  */
 public record Estimate(long atLeast, long atMost) {
 
+  /** A range within a hundredth is one number, since no estimate is better than that. */
   static Estimate of(double atLeast, double atMost) {
-    return new Estimate(whole(atLeast), whole(Math.max(atLeast, atMost)));
+    var most = whole(Math.max(atLeast, atMost));
+    var least = Math.max(whole(atLeast), Math.min(1, most));
+    return new Estimate(least, (most - least) * 100 < least ? least : most);
+  }
+
+  /** Whether the two numbers differ. */
+  public boolean isRange() {
+    return atLeast != atMost;
   }
 
   /** A part of a cluster is an installation too, if there is no more of it. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Counts installations in spans of days. Most have ids that outlive a restart. The others can only
@@ -18,7 +19,9 @@ public final class Installations {
 
   private final DaySpan data;
   private final Map<Population, JoinedIds> named = new EnumMap<>(Population.class);
-  private final NamelessNodes nameless;
+  private final NamelessNodes fewest;
+  private final NamelessNodes most;
+  private final boolean areNamed;
 
   /**
    * Reads the messages.
@@ -30,7 +33,8 @@ public final class Installations {
       Connection connection, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
       throws SQLException {
     this.data = data;
-    this.nameless = new NamelessNodes(connection, identity, data);
+    this.fewest = new NamelessNodes(connection, identity, identity.share().least(), data);
+    this.most = new NamelessNodes(connection, identity, identity.share().most(), data);
     for (var who : Population.values()) {
       named.put(who, new JoinedIds());
     }
@@ -45,38 +49,49 @@ public final class Installations {
         joined.getValue().add(presence.in(parts, who), presence.starts(who));
       }
     }
+    var withIds = sum(data, day -> named(day, Population.IN_USE));
+    var without = sum(data, day -> most.on(day.from(), Population.IN_USE));
+    this.areNamed = without == 0 || withIds > without;
   }
 
   /** Whether most have ids. If not, a span of several days gives a range. */
   public boolean areNamed() {
-    var days = data.eachDay();
-    return days.stream().mapToDouble(day -> named(day, Population.EVERYBODY)).sum()
-        > days.stream().mapToDouble(day -> nameless.on(day.from())).sum();
+    return areNamed;
   }
 
   /**
    * How many there were.
    *
    * @param span one of those given, or a day
-   * @param who whom to count; without ids, everybody counts, since nothing tells tests apart
+   * @param who whom to count; the upper end of a range over several days has everybody
    */
   public Estimate in(DaySpan span, Population who) {
-    var withIds = 0.0;
-    var withoutIds = 0.0;
-    var busiest = 0.0;
-    for (var day : span.eachDay()) {
-      var ofDay = named(day, Population.EVERYBODY);
-      var others = nameless.on(day.from());
-      withIds += ofDay;
-      withoutIds += others;
-      busiest = Math.max(busiest, ofDay + others);
+    if (areNamed) {
+      return Estimate.of(byIds(span, who, fewest), byIds(span, who, most));
     }
-    if (areNamed() && withIds > 0) {
-      // The few without an id come and go as the others do.
-      var all = named(span, who) * (1 + withoutIds / withIds);
-      return Estimate.of(all, all);
-    }
-    return Estimate.of(busiest, named(span, Population.EVERYBODY) + nameless.atMostIn(span));
+    var busiest = span.eachDay().stream().mapToDouble(day -> on(day, who, fewest)).max().orElse(0);
+    return Estimate.of(
+        busiest,
+        span.days() == 1
+            ? on(span, who, most)
+            : named(span, Population.EVERYBODY) + most.atMostIn(span));
+  }
+
+  private double on(DaySpan day, Population who, NamelessNodes nameless) {
+    return named(day, who) + nameless.on(day.from(), who);
+  }
+
+  /** The few without an id come and go as the others do. Each of their tests is there for a day. */
+  private double byIds(DaySpan span, Population who, NamelessNodes nameless) {
+    var withIds = sum(span, day -> named(day, Population.IN_USE));
+    var inUse = sum(span, day -> nameless.on(day.from(), Population.IN_USE));
+    var tests = sum(span, day -> nameless.on(day.from(), who)) - inUse;
+    var growth = withIds == 0 ? 1.0 / span.days() : named(span, Population.IN_USE) / withIds;
+    return named(span, who) + inUse * growth + tests;
+  }
+
+  private static double sum(DaySpan span, ToDoubleFunction<DaySpan> ofDay) {
+    return span.eachDay().stream().mapToDouble(ofDay).sum();
   }
 
   private double named(DaySpan span, Population who) {

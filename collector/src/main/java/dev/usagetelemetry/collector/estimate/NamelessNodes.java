@@ -19,7 +19,7 @@ final class NamelessNodes {
       """
       SELECT day, sum(part), sum(if(age = 0, part, 0)), sum(if(age = 1, part, 0)),
         sum(if(age = 2, part, 0))
-      FROM (SELECT day, 1.0 / %s AS part, uptime // 86400 AS age
+      FROM (SELECT day, %s AS part, uptime // 86400 AS age
         FROM days WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
       GROUP BY 1
       """;
@@ -30,8 +30,13 @@ final class NamelessNodes {
    */
   private static final double IN_TIME = Math.pow(23.0 / 24, 2);
 
+  /** Parts of installations do not add up exactly. */
+  private static final double NONE = 1e-6;
+
   /** The reports of all processes, and of those in their first, second and third day. */
   private record Ages(double all, double first, double second, double third) {
+
+    static final Ages NOBODY = new Ages(0, 0, 0, 0);
 
     Ages plus(Ages other) {
       return new Ages(
@@ -42,12 +47,18 @@ final class NamelessNodes {
   private final Map<LocalDate, Ages> days = new HashMap<>();
   private final Ages total;
 
-  NamelessNodes(Connection connection, NodeIdentity identity, DaySpan data) throws SQLException {
+  /**
+   * Reads the messages.
+   *
+   * @param share of an installation that a node is, as SQL
+   */
+  NamelessNodes(Connection connection, NodeIdentity identity, String share, DaySpan data)
+      throws SQLException {
     var rows =
         Rows.of(
             connection,
             DAYS.formatted(
-                identity.size(),
+                share,
                 identity.isNamed(),
                 DuckDb.quoteLiteral(data.from()),
                 DuckDb.quoteLiteral(data.to())));
@@ -57,10 +68,38 @@ final class NamelessNodes {
           LocalDate.parse(String.valueOf(row.get(0))),
           new Ages(sums[0], sums[1], sums[2], sums[3]));
     }
-    this.total = days.values().stream().reduce(new Ages(0, 0, 0, 0), Ages::plus);
+    this.total = days.values().stream().reduce(Ages.NOBODY, Ages::plus);
   }
 
-  double on(LocalDate day) {
+  /** How many reported on a day. If nobody has ever been up for a day, nobody is a test. */
+  double on(LocalDate day, Population who) {
+    var ages = days.get(day);
+    if (ages == null
+        || who == Population.EVERYBODY
+        || days.size() == 1
+        || total.first() >= total.all() - NONE) {
+      return on(day);
+    }
+    return Math.min(on(day), inUse(day, ages));
+  }
+
+  /**
+   * Those that have been up for a day, and those that only look like tests: nodes that restart
+   * daily, and the half of the lasting starts that came before the day's report. Both are measured
+   * by processes that got older, so no number of tests changes them. Where the following days are
+   * missing, those before stand in for them.
+   */
+  private double inUse(LocalDate day, Ages ages) {
+    var next = days.get(day.plusDays(1));
+    var before = days.getOrDefault(day.minusDays(1), Ages.NOBODY);
+    var daily = next == null ? before.second() - ages.third() : ages.second() - next.third();
+    var lasting = days.getOrDefault(day.plusDays(2), ages).third();
+    var twice = IN_TIME / 2;
+    var inUse = ages.all() - ages.first() + (Math.max(0, daily) / twice + lasting) * (1 - twice);
+    return next == null ? inUse : Math.max(inUse, next.second());
+  }
+
+  private double on(LocalDate day) {
     var ages = days.get(day);
     if (ages == null) {
       return 0;

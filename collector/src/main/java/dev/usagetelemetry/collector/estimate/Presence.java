@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.estimate;
 
 import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import java.sql.Connection;
@@ -25,11 +26,11 @@ final class Presence {
       CREATE OR REPLACE TEMP TABLE presence AS
       SELECT days, days & ~old AS young, coalesce(older, false) AS older FROM (
         SELECT bit_or(1::HUGEINT << nth) AS days,
-          bit_or(CASE WHEN uptime < 86400 THEN 0::HUGEINT ELSE 1::HUGEINT << nth END) AS old,
+          bit_or(CASE WHEN %5$s THEN 0::HUGEINT ELSE 1::HUGEINT << nth END) AS old,
           bool_or(uptime // 86400 > nth) AS older
         FROM (SELECT *, (day - DATE %1$s)::INTEGER AS nth FROM days
           WHERE day BETWEEN DATE %1$s AND DATE %2$s AND %3$s)
-        GROUP BY %4$s)
+        GROUP BY %4$s HAVING %6$s)
       """;
 
   private static final String STARTS =
@@ -41,7 +42,7 @@ final class Presence {
 
   private static final String SEEN = "(days & %s::HUGEINT) <> 0";
 
-  /** Seen on one day only, and never up for a day. */
+  /** The rule of {@link TestRuns}, for a whole installation. */
   private static final String TEST = "(young = days AND bit_count(days) = 1)";
 
   private static final String COUNT = "count(*) FILTER (%s)";
@@ -89,7 +90,9 @@ final class Presence {
               DuckDb.quoteLiteral(ids.from()),
               DuckDb.quoteLiteral(ids.to()),
               identity.isNamed(),
-              identity.installation()));
+              identity.installation(),
+              TestRuns.IS_YOUNG,
+              identity.isInstallation()));
     }
   }
 

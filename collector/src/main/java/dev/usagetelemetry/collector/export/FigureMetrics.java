@@ -55,6 +55,10 @@ public final class FigureMetrics {
     put("nodes", product.nodes(), "product", product.id());
     for (var headline : product.headlines()) {
       put("headline", headline.number(), "product", product.id(), "headline", headline.id());
+      var atMost = headline.atMost();
+      if (atMost != null) {
+        put("headline", atMost, "product", product.id(), "headline", headline.id() + ".at_most");
+      }
     }
     for (var chart : product.charts()) {
       if (chart.kind() == Kind.BARS) {

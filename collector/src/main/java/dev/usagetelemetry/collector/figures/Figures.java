@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +42,27 @@ public record Figures(
    * A number that stands for itself.
    *
    * @param id within its product
+   * @param number the lower end, if it is a range
+   * @param atMost the upper end of a range
    * @param unit what follows the number, such as "%"
    * @param words what it is the number of
    */
-  public record Headline(String id, long number, String unit, String words) {}
+  public record Headline(
+      String id,
+      long number,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long atMost,
+      String unit,
+      String words) {
+
+    public Headline(String id, long number, String unit, String words) {
+      this(id, number, null, unit, words);
+    }
+
+    /** What people read right after the number. */
+    public String suffix() {
+      return atMost == null ? unit : " to %,d%s".formatted(atMost, unit);
+    }
+  }
 
   /** How a chart is drawn. */
   public enum Kind {
@@ -87,6 +105,11 @@ public record Figures(
         List<String> columns,
         List<List<@Nullable Object>> rows) {
       this(id, title, words, kind, columns, rows, List.of());
+    }
+
+    /** For a product whose installations cannot be counted. */
+    Chart withoutInstallations() {
+      return new Chart(id, title, words, kind, columns, rows);
     }
 
     /** The columns that people see. */

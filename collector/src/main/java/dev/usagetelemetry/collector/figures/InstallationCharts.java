@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Estimate;
 import dev.usagetelemetry.collector.estimate.Installations;
 import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
@@ -38,8 +39,13 @@ final class InstallationCharts {
         ALL.words + " Tests were seen on one day only, and never up for a day.",
         "installations",
         "with tests"),
+    OPEN_END(
+        ALL.words
+            + " The messages do not tell how many nodes belong together, so there may be more.",
+        "installations",
+        "at most"),
     RANGE(
-        "A restarted server may look like a new one, so the number is between the two.",
+        "A restarted server may look like a new one, or nodes may belong together, so the number is between the two.",
         "at least",
         "at most");
 
@@ -55,6 +61,7 @@ final class InstallationCharts {
   }
 
   private final int least;
+  private final Population counted;
   private final Threshold threshold;
   private final DaySpan data;
   private final List<DaySpan> weeks;
@@ -64,19 +71,22 @@ final class InstallationCharts {
   /**
    * Counts.
    *
-   * @param least how many installations a number needs to be shown
    * @param data the days that count
    */
-  InstallationCharts(Connection connection, NodeIdentity identity, DaySpan data, int least)
+  InstallationCharts(
+      Connection connection, NodeIdentity identity, DaySpan data, PublicationPolicy policy)
       throws SQLException {
-    this.least = least;
-    this.threshold = new Threshold(least);
+    this.least = policy.minGroup();
+    this.threshold = policy.threshold();
     this.data = data;
     this.weeks = whole(day -> day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
     this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
     var lately = Stream.of(lately(WEEK), lately(MONTH));
     var spans = Stream.of(weeks.stream(), months.stream(), lately).flatMap(each -> each).toList();
     this.installations = new Installations(connection, identity, data, spans);
+    // Without ids, a server that restarts daily looks like a test, and only the vendor can know.
+    this.counted =
+        policy.withTests() && !installations.areNamed() ? Population.EVERYBODY : Population.IN_USE;
   }
 
   /** Weeks or months; only whole ones, since the others would look like a dip. */
@@ -92,30 +102,41 @@ final class InstallationCharts {
   }
 
   /** How many installations reported on the last day. */
-  double onLastDay() {
-    return installations.in(DaySpan.day(data.to()), Population.EVERYBODY).atLeast();
+  Estimate onLastDay() {
+    return installations.in(DaySpan.day(data.to()), Population.EVERYBODY);
   }
 
   List<Headline> headlines() {
     var span = installations.areNamed() ? lately(MONTH) : DaySpan.day(data.to());
-    var inUse = installations.in(span, Population.IN_USE).atLeast();
-    var all = installations.in(span, Population.EVERYBODY).atLeast();
-    if (inUse < least) {
+    var inUse = installations.in(span, counted);
+    var tests = installations.in(span, Population.EVERYBODY).atLeast() - inUse.atLeast();
+    if (inUse.atMost() < Math.max(1, least)) {
       return List.of();
     }
     var when = span.days() == 1 ? "on " + span.to() : "in the last %d days".formatted(span.days());
     var headlines = new ArrayList<Headline>();
-    headlines.add(new Headline("installations", inUse, "", "installations " + when));
-    if (all - inUse >= least) {
+    var what = inUse.atMost() == 1 ? "installation " : "installations ";
+    // A lower end that is too small to be shown gives way to one that says nothing.
+    var from = inUse.atLeast() < least ? 1 : inUse.atLeast();
+    var to =
+        inUse.isRange() ? Long.valueOf(threshold.upperEnd(inUse.atLeast(), inUse.atMost())) : null;
+    headlines.add(new Headline("installations", from, to, "", what + when));
+    if (tests >= Math.max(1, least)) {
       headlines.add(
-          new Headline("tests", all - inUse, "", "more were tests, which ran for some hours"));
+          new Headline(
+              "tests",
+              tests,
+              "",
+              tests == 1
+                  ? "more was a test, which ran for some hours"
+                  : "more were tests, which ran for some hours"));
     }
     return headlines;
   }
 
   /** Whether there are more or fewer than a month before, in words; nothing if it may be chance. */
   Optional<String> change() {
-    if (data.days() < MONTH + WEEK) {
+    if (data.days() < MONTH + WEEK || onLastDay().isRange()) {
       return Optional.empty();
     }
     var now = onAnyDay(DaySpan.until(data.to(), WEEK));
@@ -136,7 +157,7 @@ final class InstallationCharts {
 
   private double onAnyDay(DaySpan days) {
     return days.eachDay().stream()
-        .mapToLong(day -> installations.in(day, Population.IN_USE).atLeast())
+        .mapToLong(day -> installations.in(day, counted).atLeast())
         .average()
         .orElse(0);
   }
@@ -174,7 +195,11 @@ final class InstallationCharts {
 
   private List<@Nullable Long> numbers(DaySpan span, Known known) {
     if (known == Known.ALL) {
-      return Collections.singletonList(shown(installations.in(span, Population.IN_USE).atLeast()));
+      return Collections.singletonList(shown(installations.in(span, counted).atLeast()));
+    } else if (known == Known.OPEN_END) {
+      var inUse = installations.in(span, counted);
+      var to = threshold.upperEnd(inUse.atLeast(), inUse.atMost());
+      return Arrays.asList(shown(inUse.atLeast()), inUse.atMost() < least ? null : to);
     }
     var all = installations.in(span, Population.EVERYBODY);
     var least = shown(all.atLeast());
@@ -188,10 +213,11 @@ final class InstallationCharts {
   }
 
   private Known known(List<DaySpan> spans) {
+    var isRange = spans.stream().anyMatch(span -> installations.in(span, counted).isRange());
     if (spans.get(0).days() == 1) {
-      return Known.ALL;
+      return isRange ? Known.OPEN_END : Known.ALL;
     }
-    return installations.areNamed() ? Known.TESTS : Known.RANGE;
+    return installations.areNamed() && !isRange ? Known.TESTS : Known.RANGE;
   }
 
   private @Nullable Long shown(long number) {

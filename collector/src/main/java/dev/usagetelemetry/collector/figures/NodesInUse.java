@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import java.sql.Connection;
@@ -11,14 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Separates the nodes in use from tests, which are seen on one day only and never up for a day.
- * Without an id, uptime alone decides.
- */
+/** Separates the nodes in use from {@link TestRuns}. */
 final class NodesInUse {
-
-  /** On how many days before and after a day a node may be seen again. */
-  private static final int AROUND = 30;
 
   /** The nodes of another day that were young on this one. */
   private static final String SEEN_AGAIN =
@@ -26,11 +21,11 @@ final class NodesInUse {
       CREATE OR REPLACE TEMP TABLE seen_again_%3$s AS
       SELECT DISTINCT node FROM days WHERE day <> DATE %1$s
         AND day BETWEEN DATE %1$s - %2$d AND DATE %1$s + %2$d
-        AND node IN (SELECT node FROM %3$s WHERE uptime < 86400)
+        AND node IN (SELECT node FROM %3$s WHERE %4$s)
       """;
 
   private static final String IN_USE =
-      "(coalesce(uptime >= 86400, true) OR node IN (FROM seen_again_%s))";
+      "(NOT " + TestRuns.IS_YOUNG + " OR node IN (FROM seen_again_%s))";
 
   private static final String COUNTS =
       "SELECT %1$s, count(*) FILTER (%2$s), count(*) FILTER (NOT %2$s) FROM %3$s GROUP BY 1";
@@ -90,11 +85,24 @@ final class NodesInUse {
     }
   }
 
+  /** The same for headlines. It has everybody if nothing tells tests apart. */
+  void selectWithoutTests(String view, String everybody, LocalDate day) throws SQLException {
+    selectComparable(view, everybody, day);
+    if (data.days() == 1
+        || Rows.of(connection, "SELECT 1 FROM %s LIMIT 1".formatted(view)).isEmpty()) {
+      try (var statement = connection.createStatement()) {
+        statement.execute("CREATE OR REPLACE VIEW %s AS FROM %s".formatted(view, everybody));
+      }
+    }
+  }
+
   /** Whether a node of a day's view is in use, as SQL. */
   private String inUse(String everybody, LocalDate day) throws SQLException {
     if (searched.add(everybody)) {
       try (var statement = connection.createStatement()) {
-        statement.execute(SEEN_AGAIN.formatted(DuckDb.quoteLiteral(day), AROUND, everybody));
+        statement.execute(
+            SEEN_AGAIN.formatted(
+                DuckDb.quoteLiteral(day), TestRuns.AROUND, everybody, TestRuns.IS_YOUNG));
       }
     }
     return IN_USE.formatted(everybody);

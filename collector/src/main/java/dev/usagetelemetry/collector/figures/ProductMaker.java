@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -15,7 +16,6 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +30,6 @@ final class ProductMaker {
   private final Connection connection;
   private final Product product;
   private final PublicationPolicy policy;
-
-  /** Every agent sends these two, but a schema from elsewhere may lack them. */
-  private static final Map<String, String> NEEDED =
-      Map.of("version", "VARCHAR", "uptime", "BIGINT");
 
   private final List<Path> files;
   private final DaySpan days;
@@ -55,9 +51,9 @@ final class ProductMaker {
     this.product = product;
     this.policy = policy;
     this.files = files;
-    view("days", files);
+    MessageView.create(connection, "days", files);
     this.days = days(today);
-    view("everybody", of(days.to()));
+    MessageView.create(connection, "everybody", of(days.to()));
   }
 
   List<@Nullable Object> fleetRow() throws SQLException {
@@ -72,23 +68,25 @@ final class ProductMaker {
     if (nodes < least) {
       return Optional.empty();
     }
-    var identity = NodeIdentity.of(product, DuckDb.columns(connection, "days").keySet());
-    var installations = new InstallationCharts(connection, identity, days, least);
-    var part = identity.part(connection, installations.onLastDay());
+    var identity = NodeIdentity.of(connection, product, "days");
+    var installations = new InstallationCharts(connection, identity, days, policy);
+    var part = identity.part(connection, installations.onLastDay().atMost());
     var headlines = new ArrayList<>(installations.headlines());
     var charts = new ArrayList<Chart>();
     charts.add(new TrendCharts(connection, product, policy).nodes());
     var versions = new VersionCounts(connection, product, policy);
     var inUse = new NodesInUse(connection, versions, policy, days);
     var tests = inUse.select("day", "everybody", day);
-    var versionsInUse = VersionsInUse.of(connection, versions, day, part);
+    var versionsInUse = VersionsInUse.of(connection, "day", versions, day, part);
     var ofVersions = new VersionCharts(versions, versionsInUse, policy);
     var changes = new ArrayList<String>();
     if (product.field("version").isPresent()) {
       changes.addAll(VanishedNodes.words(connection, product, identity, days, policy));
       charts.add(TrendCharts.versions(versions));
       charts.addAll(ofVersions.charts());
-      headlines.addAll(ofVersions.headlines());
+      inUse.selectWithoutTests("in_use", "everybody", day);
+      var withoutTests = VersionsInUse.of(connection, "in_use", versions, day, part);
+      headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
     }
     charts.addAll(installations.charts());
     var ofDay =
@@ -105,7 +103,9 @@ final class ProductMaker {
             tests,
             List.copyOf(headlines),
             List.copyOf(changes),
-            List.copyOf(charts),
+            installations.onLastDay().isRange()
+                ? charts.stream().map(Chart::withoutInstallations).toList()
+                : List.copyOf(charts),
             ofDay.crosses()));
   }
 
@@ -114,7 +114,7 @@ final class ProductMaker {
     if (of(before).isEmpty()) {
       return List.of();
     }
-    view("everybody_before", of(before));
+    MessageView.create(connection, "everybody_before", of(before));
     inUse.selectComparable("earlier", "everybody_before", before);
     inUse.selectComparable("later", "everybody", days.to());
     return ofDay.changes("earlier", "later", part);
@@ -137,29 +137,5 @@ final class ProductMaker {
 
   private static LocalDate date(@Nullable Object day) {
     return LocalDate.parse(String.valueOf(requireNonNull(day)));
-  }
-
-  /** A view of some files. It has all columns that the queries name, if necessary empty. */
-  private void view(String name, List<Path> of) throws SQLException {
-    var messages = DuckDb.messages(of);
-    var types = DuckDb.columns(connection, messages);
-    var columns = new ArrayList<String>();
-    types.forEach(
-        (column, type) -> {
-          if (NEEDED.getOrDefault(column, type).equals(type)) {
-            columns.add(DuckDb.quoteIdentifier(column));
-          }
-        });
-    NEEDED.forEach(
-        (column, type) -> {
-          if (!type.equals(types.get(column))) {
-            columns.add("NULL::%s AS %s".formatted(type, column));
-          }
-        });
-    try (var statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE OR REPLACE VIEW %s AS SELECT %s FROM %s"
-              .formatted(name, String.join(", ", columns), messages));
-    }
   }
 }

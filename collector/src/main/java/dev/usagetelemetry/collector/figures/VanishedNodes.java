@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
@@ -34,10 +35,10 @@ final class VanishedNodes {
       """
       WITH nodes AS (
         SELECT node, max(day) AS last, arg_max(version, day) AS version, count(*) AS days,
-          max(uptime) AS uptime
+          bool_and(%5$s) AS young
         FROM days WHERE day BETWEEN DATE %1$s AND DATE %2$s AND %3$s GROUP BY node)
       SELECT version, sum(days), count(*) FILTER (last <= DATE %2$s - %4$d)
-      FROM nodes WHERE version IS NOT NULL AND (days > 1 OR uptime >= 86400) GROUP BY 1
+      FROM nodes WHERE version IS NOT NULL AND (days > 1 OR NOT young) GROUP BY 1
       """;
 
   private record Vanished(double days, double nodes) {
@@ -65,7 +66,8 @@ final class VanishedNodes {
               DuckDb.quoteLiteral(ids.from()),
               DuckDb.quoteLiteral(ids.to()),
               identity.isNamed(),
-              PATIENCE);
+              PATIENCE,
+              TestRuns.IS_YOUNG);
       for (var row : Rows.of(connection, sql)) {
         versions.merge(
             policy.shownVersion(product.id(), String.valueOf(row.get(0))),

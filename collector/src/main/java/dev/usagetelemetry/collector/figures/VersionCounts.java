@@ -146,10 +146,14 @@ final class VersionCounts {
         : policy.shownVersion(product.id(), String.valueOf(version));
   }
 
-  /** Whether a node runs a release in its first days, as SQL. */
+  /**
+   * Whether a node runs a release in its first days, as SQL. A snapshot is none, unless it is
+   * listed.
+   */
   String isNewOn(LocalDate day) {
     return releases().stream()
         .filter(release -> texts.containsKey(release.version()))
+        .filter(release -> policy.versions() != null || !VersionOrder.isPreview(release.version()))
         .filter(release -> cameAfter(release, day.minusDays(NEW)))
         .map(release -> " OR " + condition(release.version()))
         .collect(Collectors.joining("", "false", ""));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The versions of the nodes in the view {@code day}, in the groups of the versions over time.
+ * The versions of the nodes in a view, in the groups of the versions over time.
  *
  * @param groups to show
  * @param installations of each group; a cluster with two versions counts as a part of each
@@ -26,12 +26,13 @@ record VersionsInUse(
    *
    * @param part of an installation that a node is, as SQL
    */
-  static VersionsInUse of(Connection connection, VersionCounts versions, LocalDate day, String part)
+  static VersionsInUse of(
+      Connection connection, String view, VersionCounts versions, LocalDate day, String part)
       throws SQLException {
     var exact = new HashMap<String, Long>();
     var nodes = new HashMap<String, Long>();
     var installations = new HashMap<String, Double>();
-    var sql = "SELECT version, count(*), sum(%s) FROM day GROUP BY 1".formatted(part);
+    var sql = "SELECT version, count(*), sum(%s) FROM %s GROUP BY 1".formatted(part, view);
     for (var row : Rows.of(connection, sql)) {
       var name = versions.nameOf(row.get(0));
       var group = Cell.shown(versions.on(day), name) == null ? Grouping.OTHER : name;

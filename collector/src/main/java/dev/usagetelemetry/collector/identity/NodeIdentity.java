@@ -1,95 +1,91 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.schema.Leaders;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * What a message says about the installation that its node belongs to, as SQL. An installation is a
- * cluster, or a server alone.
+ * Which installation a node belongs to, as SQL. An installation is a cluster, or a server alone.
+ * Nodes with a lasting id of their installation are counted by that id, all others by their share.
+ * The page, the figures and {@code query} all ask here (docs/decisions/0022).
  *
- * @param installation an id that all nodes of an installation share
- * @param size how many nodes the installation has, at least 1
- * @param isNamed whether the message has an id that outlives a restart
+ * @param isNamed whether the message has an id of its installation that outlives a restart
+ * @param installation that id
+ * @param size how many nodes the installation has; NULL if the node does not know
  */
-public record NodeIdentity(String installation, String size, String isNamed) {
+public record NodeIdentity(String isNamed, String installation, String size, Share share) {
 
-  private static final String GOSSIP = "gossip";
-  private static final String NOBODY = "'00000000-0000-0000-0000-000000000000'";
+  /** {@link NodeKey} names a message without an id with a UUID of version 3. */
+  public static final String HAS_ID = "uuid_extract_version(node) <> 3";
 
-  /** Ids of the whole cluster, the best first. */
-  private static final List<String> OF_CLUSTER =
-      List.of("cluster.clusterId", "database.firstEpochId");
-
-  /** The number of members, for messages that do not list them. */
-  private static final List<String> SIZES =
-      List.of("configuration.clusterSize", "cluster.memberCount");
+  /** The agent writes {@code -8efe-befe-} into the pseudonyms that end with its process. */
+  private static final String IS_OF_PROCESS =
+      "((node::UHUGEINT >> 48) & 4294967295) = " + 0x8efebefeL;
 
   /**
-   * Reads it from the fields that messages have.
+   * Finds the rule for a product.
    *
-   * @param columns of the stored messages; older ones may lack a field of the schema
+   * @param messages a view of all its messages, with the columns {@code node} and {@code uptime}
    */
-  public static NodeIdentity of(Product product, Set<String> columns) {
-    var ids = new ArrayList<String>();
-    var sizes = new ArrayList<String>();
-    for (var name : OF_CLUSTER) {
-      if (has(product, columns, name, Kind.ID)) {
-        ids.add("nullif(%s, %s)".formatted(DuckDb.quoteIdentifier(name), NOBODY));
-      }
+  public static NodeIdentity of(Connection connection, Product product, String messages)
+      throws SQLException {
+    var fields = ClusterFields.of(product, DuckDb.columns(connection, messages).keySet());
+    var leaders = product.leaders().orElse(null);
+    if (leaders == null && hasWorkers(connection, product, fields, messages)) {
+      leaders = Leaders.ONE;
     }
-    var hasMembers = has(product, columns, GOSSIP, Kind.MAP);
-    if (hasMembers) {
-      // All members list each other, so the least of their ids is an id of the cluster.
-      ids.add("list_min(map_keys(gossip))");
-      sizes.add("nullif(cardinality(gossip), 0)");
-    }
-    ids.add("node");
-    for (var name : SIZES) {
-      if (has(product, columns, name, Kind.SIZE)) {
-        sizes.add(DuckDb.quoteIdentifier(name));
-      }
-    }
-    sizes.add("1");
+    var share = leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);
+    // A worker lists only itself and its leader, so it needs the id of the cluster.
+    var standsForIt = leaders == null ? share.most() : share.least();
+    var isNamed =
+        "((%s OR %s IS NOT NULL) AND NOT %s AND (%s IS NOT NULL OR %s > 0))"
+            .formatted(HAS_ID, fields.members(), IS_OF_PROCESS, fields.id(), standsForIt);
+    var knowsSize =
+        leaders == null
+            ? "NOT (%s AND %s)".formatted(fields.follows(), fields.hasNoSize())
+            : share.most() + " > 0";
     return new NodeIdentity(
-        ids.stream().collect(Collectors.joining(", ", "coalesce(", ")")),
-        sizes.stream().collect(Collectors.joining(", ", "greatest(1, coalesce(", "))")),
-        isNamed(product, hasMembers));
+        product.hasNodes() && product.idsOutliveProcess() ? isNamed : "false",
+        // All members list each other, so the least of their ids is an id of the cluster.
+        "coalesce(%s, %s, node)".formatted(fields.id(), fields.firstMember()),
+        "(CASE WHEN %s THEN %s END)".formatted(knowsSize, fields.knownSize()),
+        share);
+  }
+
+  /** For a schema that does not say so: whether most followers do not know their cluster's size. */
+  private static boolean hasWorkers(
+      Connection connection, Product product, ClusterFields fields, String messages)
+      throws SQLException {
+    if (product.field("cluster", "nodeState").isEmpty()) {
+      return false;
+    }
+    // Some of them are enough, and a million nodes have many days.
+    var sql =
+        "SELECT avg(unaware::INTEGER) FROM (SELECT %s AS unaware FROM %s WHERE %s LIMIT 10000)"
+            .formatted(fields.hasNoSize(), messages, fields.follows());
+    return Rows.real(Rows.of(connection, sql).get(0).get(0)) > 0.5;
   }
 
   /**
-   * The part of an installation that a node is, as SQL.
+   * Whether the named messages of one id are an installation, as an aggregate. A worker alone is
+   * none: older agents gave it an id of its own if that of its cluster was too short.
+   */
+  public String isInstallation() {
+    return "(max(%s) > 0 OR min(node) <> max(node))".formatted(share.most());
+  }
+
+  /**
+   * The part of an installation that a node is in the charts, as SQL.
    *
    * @param installations that all nodes of {@code everybody} are together; some of their nodes may
    *     be silent
    */
   public String part(Connection connection, double installations) throws SQLException {
-    var sum = Rows.of(connection, "SELECT sum(1.0 / %s) FROM everybody".formatted(size));
-    return "(%s / %s)".formatted(installations / Rows.real(sum.get(0).get(0)), size);
-  }
-
-  /** The store names a message without an id after its digest, a UUID of version 3. */
-  private static String isNamed(Product product, boolean hasMembers) {
-    if (!product.hasNodes() || !product.idsOutliveProcess()) {
-      return "false";
-    }
-    var isNoDigest = "uuid_extract_version(node) <> 3";
-    return hasMembers ? "(gossip IS NOT NULL OR " + isNoDigest + ")" : isNoDigest;
-  }
-
-  private static boolean has(Product product, Set<String> columns, String name, Kind kind) {
-    return columns.contains(name)
-        && product.fields().stream()
-            .filter(field -> field.column().equals(name))
-            .map(SchemaField::kind)
-            .anyMatch(kind::equals);
+    var rows = Rows.of(connection, "SELECT sum(%s) FROM everybody".formatted(share.most()));
+    var sum = Rows.real(rows.get(0).get(0));
+    return "(%s::DOUBLE * %s)".formatted(sum == 0 ? 0 : installations / sum, share.most());
   }
 }

@@ -20,6 +20,9 @@ public final class Collector implements AutoCloseable {
   private static final String PASSWORD = "COLLECTOR_KEYSTORE_PASSWORD";
   private static final int BACKLOG = 4_096;
 
+  /** In bytes. A browser sends all cookies of the domain, also those of a single sign-on. */
+  private static final int LONGEST_HEADERS = 64 * 1024;
+
   /** Also counts while an answer is made: the page for millions of messages takes half a minute. */
   private static final int IDLE_SECONDS = 120;
 
@@ -66,7 +69,9 @@ public final class Collector implements AutoCloseable {
         new HttpServerOptions()
             .setAcceptBacklog(BACKLOG)
             .setIdleTimeout(IDLE_SECONDS)
-            .setIdleTimeoutUnit(TimeUnit.SECONDS);
+            .setIdleTimeoutUnit(TimeUnit.SECONDS)
+            .setMaxHeaderSize(LONGEST_HEADERS);
+    options.getInitialSettings().setMaxHeaderListSize(LONGEST_HEADERS);
     var keyStore = listening.keyStore();
     if (keyStore == null) {
       return listen(engine.createHttpServer(options), listening, routes);

@@ -6,12 +6,14 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Destination;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What people and programs can read, by its path. */
@@ -24,7 +26,7 @@ public final class Documents {
   private static final String JSON = "application/json; charset=utf-8";
   private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
-  private final Map<String, Supplier<Future<Reply>>> byPath = new HashMap<>();
+  private final Map<String, Function<MultiMap, Future<Reply>>> byPath = new HashMap<>();
 
   /** What every collector tells about itself. */
   public Documents(Destination store, PrometheusMeterRegistry metrics) {
@@ -37,12 +39,9 @@ public final class Documents {
 
   /** Adds the page and what belongs to it. */
   public Documents with(CurrentPage page, Products products) {
-    byPath.put("/", () -> inTime(page.html()).map(Documents::html));
-    byPath.put(
-        "/figures.json", () -> inTime(page.json()).map(text -> Reply.document(200, JSON, text)));
-    byPath.put(
-        "/figures.txt",
-        () -> inTime(page.metrics()).map(text -> Reply.document(200, METRICS, text)));
+    put(HTML, page::html, "/", "/index.html");
+    put(JSON, page::json, "/figures.json");
+    put(METRICS, page::metrics, "/figures.txt");
     for (var product : products.all()) {
       for (var end : new String[] {"", ".html"}) {
         put("/what-we-collect/" + product.id() + end, () -> html(DictionaryPage.html(product)));
@@ -64,7 +63,14 @@ public final class Documents {
   }
 
   private void put(String path, Supplier<Reply> document) {
-    byPath.put(path, () -> Future.succeededFuture(document.get()));
+    byPath.put(path, headers -> Future.succeededFuture(document.get()));
+  }
+
+  private void put(String type, Supplier<CompletionStage<String>> page, String... paths) {
+    var document = new PageDocument(type);
+    for (var path : paths) {
+      byPath.put(path, headers -> inTime(page.get()).map(text -> document.reply(text, headers)));
+    }
   }
 
   private static Reply html(String text) {
@@ -76,7 +82,8 @@ public final class Documents {
     return Reply.document(isUp ? 200 : 503, "application/json", state);
   }
 
-  Optional<Supplier<Future<Reply>>> at(String path) {
+  /** What answers the headers of a request for this path. */
+  Optional<Function<MultiMap, Future<Reply>>> at(String path) {
     return Optional.ofNullable(byPath.get(path));
   }
 }

@@ -1,11 +1,14 @@
 package dev.usagetelemetry.collector.intake;
 
 import dev.usagetelemetry.collector.store.Destination;
+import dev.usagetelemetry.collector.store.NotStored;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,7 +57,7 @@ final class Intake {
   /**
    * Receives a message.
    *
-   * @param product the last part of the request's path
+   * @param product as the request's path names it; empty if it does not
    */
   Future<Reply> receive(HttpServerRequest request, String product) {
     var sender = senders.address(request.remoteAddress().hostAddress(), request.headers());
@@ -65,7 +68,7 @@ final class Intake {
     }
     atWork.incrementAndGet();
     return MessageBody.of(request, engine, bytesAtWork)
-        .compose(body -> store(product, body))
+        .compose(body -> store(Post.of(product, request.headers()), body))
         .eventually(
             () -> {
               atWork.decrementAndGet();
@@ -73,15 +76,27 @@ final class Intake {
             });
   }
 
-  private Future<Reply> store(String product, Buffer body) {
-    var stored =
-        workers
-            .executeBlocking(() -> store.store(reader.read(product, body.getBytes())), false)
-            .compose(Future::fromCompletionStage)
-            .onComplete(done -> bytesAtWork.addAndGet(-body.length()));
-    return stored
-        .onSuccess(done -> counts.count(product))
-        .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-        .map(Reply.ACCEPTED);
+  private Future<Reply> store(Post post, Buffer body) {
+    return workers
+        .executeBlocking(() -> store(Batch.read(post, body.getBytes(), reader)), false)
+        .compose(Future::fromCompletionStage)
+        .onComplete(done -> bytesAtWork.addAndGet(-body.length()))
+        .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private CompletableFuture<Reply> store(Batch batch) throws NotStored {
+    var stored = new ArrayList<CompletableFuture<?>>();
+    for (var message : batch.messages()) {
+      var product = message.product();
+      stored.add(store.store(message).thenRun(() -> counts.count(product)).toCompletableFuture());
+    }
+    var reply = batch.reply();
+    return CompletableFuture.allOf(stored.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> reply);
+  }
+
+  /** Whether it takes messages of a product. */
+  boolean knows(String product) {
+    return reader.knows(product);
   }
 }

@@ -104,7 +104,7 @@ final class MessageBody {
     return length != null && length.matches("\\d{1,18}") ? Long.parseLong(length) : 0;
   }
 
-  private static RefusedRequest tooLong() {
+  static RefusedRequest tooLong() {
     return new RefusedRequest(413, "longer than %,d bytes".formatted(LONGEST));
   }
 }

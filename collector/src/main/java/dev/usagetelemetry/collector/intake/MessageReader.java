@@ -2,20 +2,10 @@ package dev.usagetelemetry.collector.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usagetelemetry.collector.identity.NodeKey;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.StoredMessage;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.UUID;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -25,32 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class MessageReader {
 
   private static final int BAD_REQUEST = 400;
-  private static final int NOT_FOUND = 404;
-  private static final UUID NOBODY = new UUID(0, 0);
-
-  private static final int DEEPEST = 8;
-  private static final int LONGEST_NUMBER = 40;
-  private static final int LONGEST_TEXT = 1024;
-  private static final int LONGEST_NAME = 256;
-
-  /** Notepad and other editors put it before the text. */
-  private static final String BYTE_ORDER_MARK = "\ufeff";
-
-  /** A message has three levels, its longest number 19 digits and its longest text 64. */
-  private static final JsonMapper STRICT =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder()
-                          .maxNestingDepth(DEEPEST)
-                          .maxNumberLength(LONGEST_NUMBER)
-                          .maxStringLength(LONGEST_TEXT)
-                          .maxNameLength(LONGEST_NAME)
-                          .build())
-                  .build())
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
 
   private final Products products;
   private final UnknownFields unknown;
@@ -72,16 +36,32 @@ public final class MessageReader {
   }
 
   /**
-   * Reads a message.
+   * Reads a message as it is, without an envelope.
    *
    * @throws RefusedRequest if the bytes are not a message
    */
   public StoredMessage read(String productId, byte[] body) throws RefusedRequest {
+    return read(productId, new Delivery("", null, JsonBody.parse(body)));
+  }
+
+  /** Whether it takes messages of a product. */
+  boolean knows(String productId) {
+    return products.find(productId).isPresent();
+  }
+
+  /**
+   * Reads a message.
+   *
+   * @param inPath the product that the URL names; it counts unless the envelope names a known one
+   */
+  StoredMessage read(String inPath, Delivery delivery) throws RefusedRequest {
     var product =
         products
-            .find(productId)
-            .orElseThrow(() -> new RefusedRequest(NOT_FOUND, "unknown product"));
-    if (!(parse(body) instanceof ObjectNode message)) {
+            .find(delivery.product())
+            .or(() -> products.find(inPath))
+            .orElseThrow(RefusedRequest::unknownProduct);
+    JsonBody.requireShallow(delivery.message());
+    if (!(delivery.message() instanceof ObjectNode message)) {
       throw new RefusedRequest(BAD_REQUEST, "not a JSON object");
     }
     KnownFields.keep(message, product, unknown);
@@ -89,40 +69,12 @@ public final class MessageReader {
       throw new RefusedRequest(BAD_REQUEST, "\"version\" and \"uptime\" are missing");
     }
     validate(message, product);
-    var text = STRICT.writeValueAsString(message);
-    return new StoredMessage(product.id(), node(message, product, text), text);
-  }
-
-  private static JsonNode parse(byte[] body) throws RefusedRequest {
-    try {
-      // Only UTF-8: Jackson would guess UTF-16 from the first bytes.
-      var text = UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-      return STRICT.readTree(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
-    } catch (CharacterCodingException notUtf8) {
-      throw new RefusedRequest(BAD_REQUEST, "not UTF-8");
-    } catch (StreamConstraintsException tooMuch) {
-      throw new RefusedRequest(BAD_REQUEST, limit(String.valueOf(tooMuch.getMessage())));
-    } catch (JacksonException malformed) {
-      var where = malformed.getLocation();
-      // Not the parser's own words, which quote the text.
-      throw new RefusedRequest(
-          BAD_REQUEST,
-          where == null
-              ? "not JSON"
-              : "not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr());
+    var text = message.toString();
+    if (text.length() > MessageBody.LONGEST) {
+      throw MessageBody.tooLong();
     }
-  }
-
-  /** The parser's words name the limit, and then its own methods. */
-  private static String limit(String words) {
-    if (words.contains("nesting")) {
-      return "more than %d levels deep".formatted(DEEPEST);
-    } else if (words.contains("Number")) {
-      return "a number has more than %d digits".formatted(LONGEST_NUMBER);
-    } else if (words.contains("Name") || words.contains("name")) {
-      return "a field's name has more than %,d letters".formatted(LONGEST_NAME);
-    }
-    return "a text has more than %,d letters".formatted(LONGEST_TEXT);
+    return new StoredMessage(
+        product.id(), NodeKey.of(product, message, text, delivery.key()), text);
   }
 
   private static void validate(ObjectNode message, Product product) throws RefusedRequest {
@@ -139,15 +91,5 @@ public final class MessageReader {
               .formatted(
                   KnownFields.name(first.getInstanceLocation(), product), first.getKeyword()));
     }
-  }
-
-  private static UUID node(ObjectNode message, Product product, String text) {
-    if (product.hasNodes()) {
-      var id = message.path("cluster").path("nodeId").asString("");
-      if (!id.isEmpty() && !NOBODY.equals(UUID.fromString(id))) {
-        return UUID.fromString(id);
-      }
-    }
-    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8));
   }
 }

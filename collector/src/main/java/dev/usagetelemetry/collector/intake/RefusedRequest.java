@@ -12,6 +12,10 @@ public final class RefusedRequest extends Exception {
     this.reason = reason;
   }
 
+  static RefusedRequest unknownProduct() {
+    return new RefusedRequest(404, "unknown product");
+  }
+
   static RefusedRequest tooBusy() {
     return new RefusedRequest(503, "too busy, try again later");
   }

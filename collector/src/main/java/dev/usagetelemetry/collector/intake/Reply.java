@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,6 +28,12 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
 
   /** A reason in one line. */
   static Reply text(int status, String line) {
+    if (status == 415) {
+      return new Reply(
+          status,
+          Map.of(TYPE, TEXT, "Accept-Encoding", Compression.KNOWN),
+          Buffer.buffer(line + "\n"));
+    }
     return new Reply(
         status,
         LATER.contains(status)
@@ -53,6 +60,12 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
     return failure instanceof RefusedRequest refused
         ? text(refused.status(), refused.reason())
         : text(503, "not possible now, try again later");
+  }
+
+  Reply with(String header, String value) {
+    var all = new HashMap<>(headers);
+    all.put(header, value);
+    return new Reply(status, Map.copyOf(all), body);
   }
 
   /** Answers, unless the sender is gone. */

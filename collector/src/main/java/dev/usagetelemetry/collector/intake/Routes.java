@@ -7,6 +7,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,9 @@ final class Routes implements Handler<HttpServerRequest> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
   private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+
+  /** {@code /}, {@code /PRODUCT}, and both with the end that OpenTelemetry's exporters add. */
+  private static final Pattern ENDPOINT = Pattern.compile("/|(?:/([^/]+))??(/v1/logs)?");
 
   private final Documents documents;
   private final Intake intake;
@@ -35,13 +39,18 @@ final class Routes implements Handler<HttpServerRequest> {
   private Future<Reply> reply(HttpServerRequest request) {
     var path = requireNonNullElse(request.path(), "").replaceFirst("(?<=.)/$", "");
     var document = documents.at(path);
-    var isProduct = path.matches("/[^/]+");
+    var endpoint = ENDPOINT.matcher(path);
+    var isEndpoint = endpoint.matches();
+    var product = isEndpoint ? requireNonNullElse(endpoint.group(1), "") : "";
     if (document.isPresent() && READS.contains(request.method())) {
-      return document.get().get();
-    } else if (isProduct && request.method().equals(HttpMethod.POST)) {
-      return intake.receive(request, path.substring(1));
-    } else if (document.isPresent() || isProduct) {
-      return Future.succeededFuture(Reply.notAllowed(document.isPresent() ? "GET, HEAD" : "POST"));
+      return document.get().apply(request.headers());
+    } else if (isEndpoint && request.method().equals(HttpMethod.POST)) {
+      return intake.receive(request, product);
+    } else if (document.isPresent()) {
+      return Future.succeededFuture(Reply.notAllowed("GET, HEAD"));
+    } else if (isEndpoint
+        && (intake.knows(product) || (product.isEmpty() && endpoint.group(2) != null))) {
+      return Future.succeededFuture(Reply.notAllowed("POST"));
     }
     return Future.succeededFuture(Reply.text(404, "there is nothing here"));
   }

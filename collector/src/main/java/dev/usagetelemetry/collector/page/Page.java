@@ -113,7 +113,7 @@ public final class Page {
         .formatted(
             Html.escape(headline.id()),
             headline.number(),
-            Html.escape(headline.unit()),
+            Html.escape(headline.suffix()),
             Html.escape(headline.words()));
   }
 

@@ -25,16 +25,20 @@ final class FigureTables {
       }
     }
     var tables = new FigureTables(connection);
+    // One transaction, since a page has thousands of rows.
+    connection.setAutoCommit(false);
     for (var product : figures.products()) {
       tables.add(product);
     }
+    connection.commit();
+    connection.setAutoCommit(true);
   }
 
   private void add(ProductFigures product) throws SQLException {
     insert("products", product.id(), product.name(), product.day(), product.nodes());
     for (var headline : product.headlines()) {
-      var words = (headline.unit() + " " + headline.words()).strip();
-      insert("headlines", product.id(), headline.id(), headline.number(), words);
+      var words = (headline.suffix() + " " + headline.words()).strip();
+      insert("headlines", product.id(), headline.id(), headline.number(), words, headline.atMost());
     }
     for (var change : product.changes()) {
       insert("changes", product.id(), change);

@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Shows the messages as tables: one for each product, and one for all. */
 final class NodeTables {
@@ -44,7 +47,9 @@ final class NodeTables {
           var view = DuckDb.quoteIdentifier(entry.getKey());
           statement.execute(
               "CREATE VIEW %s AS FROM %s".formatted(view, DuckDb.messages(entry.getValue())));
-          parts.add(part(product.get(), view, DuckDb.columns(connection, view).keySet()));
+          var whole = DuckDb.quoteIdentifier("_" + entry.getKey());
+          MessageView.create(connection, whole, entry.getValue());
+          parts.add(part(connection, product.get(), whole));
         }
       }
       if (parts.isEmpty()) {
@@ -55,22 +60,36 @@ final class NodeTables {
     }
   }
 
-  private static String part(Product product, String view, Set<String> present) {
-    var size = NodeIdentity.of(product, present).size();
+  /** Nodes with the id of their installation share it equally, however many of them are silent. */
+  private static String part(Connection connection, Product product, String view)
+      throws SQLException {
+    var present = DuckDb.columns(connection, view).keySet();
+    var identity = NodeIdentity.of(connection, product, view);
+    var size =
+        "if(%s, greatest(max(%s) OVER same, count(*) OVER same), %2$s)"
+            .formatted(identity.isNamed(), identity.size());
+    UnaryOperator<String> share =
+        ofNode ->
+            "if(%s AND count(*) OVER same > 1, 1.0 / count(*) OVER same, if(%1$s, ceil(%2$s), %2$s))"
+                .formatted(identity.isNamed(), ofNode);
     var columns = new ArrayList<String>();
     for (var column : Table.NODES.columns()) {
       var value =
           switch (column.name()) {
             case "product" -> DuckDb.quoteLiteral(product.id());
             case "day", "node" -> column.name();
-            case "uptime_days" -> present.contains("uptime") ? "uptime / 86400.0" : "NULL";
+            case "uptime_days" -> "uptime / 86400.0";
             case "cluster_size" -> size;
-            case "installations" -> "1.0 / " + size;
+            case "installations" -> share.apply(identity.share().least());
+            case "installations_at_most" -> share.apply(identity.share().most());
+            case "has_id" -> NodeIdentity.HAS_ID;
+            case "test" -> TestRuns.IS_TEST;
             default -> field(FIELDS.getOrDefault(column.name(), ""), present);
           };
       columns.add("CAST(%s AS %s) AS %s".formatted(value, column.type(), column.name()));
     }
-    return "SELECT %s FROM %s".formatted(String.join(", ", columns), view);
+    return "(SELECT %s FROM %s WINDOW same AS (PARTITION BY day, %s, %s))"
+        .formatted(String.join(", ", columns), view, identity.isNamed(), identity.installation());
   }
 
   private static String field(String name, Set<String> present) {

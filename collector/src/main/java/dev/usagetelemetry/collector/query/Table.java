@@ -32,7 +32,8 @@ record Table(String name, String about, List<Column> columns) {
                   PRODUCT,
                   new Column("headline", "VARCHAR", "its id, such as installations"),
                   new Column("number", "DOUBLE", ""),
-                  new Column("words", "VARCHAR", "what it is the number of"))),
+                  new Column("words", "VARCHAR", "what it is the number of"),
+                  new Column("at_most", "DOUBLE", "if the number is the lower end of a range"))),
           new Table(
               "groups",
               "The nodes of the last day, divided by each field",
@@ -78,16 +79,21 @@ record Table(String name, String about, List<Column> columns) {
               new Column("node", "UUID", "a pseudonym for at most 90 days"),
               new Column("version", "VARCHAR", "of the product"),
               new Column("uptime_days", "DOUBLE", "since its start"),
-              new Column("cluster_size", "BIGINT", "nodes in its installation"),
-              new Column(
-                  "installations", "DOUBLE", "1/cluster_size: sum it to count installations"),
+              new Column("cluster_size", "BIGINT", "nodes in its installation, if known"),
+              new Column("installations", "DOUBLE", "its share: sum it to count installations"),
               new Column("java", "BIGINT", "its feature release"),
               new Column("operating_system", "VARCHAR", ""),
               new Column("processor", "VARCHAR", ""),
               new Column("cores", "BIGINT", ""),
               new Column("memory", "BIGINT", "in bytes"),
               new Column("container", "BOOLEAN", ""),
-              new Column("kubernetes", "BOOLEAN", "")));
+              new Column("kubernetes", "BOOLEAN", ""),
+              new Column(
+                  "installations_at_most",
+                  "DOUBLE",
+                  "the same, or more if the message cannot tell"),
+              new Column("has_id", "BOOLEAN", "whether node is an id from its message"),
+              new Column("test", "BOOLEAN", "seen on one day only, and never up for a day")));
 
   /** The statement that creates it. */
   String create() {

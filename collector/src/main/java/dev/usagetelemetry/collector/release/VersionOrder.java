@@ -27,6 +27,11 @@ public final class VersionOrder implements Comparator<String> {
     return first.compareTo(second);
   }
 
+  /** Whether it comes before its release, as a snapshot or a release candidate does. */
+  public static boolean isPreview(String version) {
+    return parts(version).stream().anyMatch(BEFORE_RELEASE.asMatchPredicate());
+  }
+
   private static List<String> parts(String version) {
     return PART.matcher(version).results().map(part -> part.group()).toList();
   }

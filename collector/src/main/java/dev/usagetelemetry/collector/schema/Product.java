@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.schema;
 import com.networknt.schema.Schema;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,6 +29,12 @@ public record Product(
    */
   public boolean idsOutliveProcess() {
     return !document.path("$comment").asString("").equals("ids=process");
+  }
+
+  /** Empty if its nodes are peers, or if the schema does not say. */
+  public Optional<Leaders> leaders() {
+    var comment = document.at("/properties/cluster/properties/nodeState/$comment").asString("");
+    return Stream.of(Leaders.values()).filter(each -> each.comment().equals(comment)).findFirst();
   }
 
   /** The field at a path. */

@@ -84,6 +84,13 @@ public final class Products {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]|^apache\\b", "");
   }
 
+  /** Those that somebody has typed, as for {@link #named}. */
+  public Products only(List<String> typed) {
+    var chosen = new TreeMap<String, Product>();
+    typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
+    return new Products(chosen);
+  }
+
   /** All of them, by id. */
   public Collection<Product> all() {
     return byId.values();

@@ -20,6 +20,13 @@ public record Threshold(int least) {
   }
 
   /**
+   * The upper end of a range, raised until its distance from the lower one shows no small group.
+   */
+  public long upperEnd(long from, long to) {
+    return allowsDifference(to - from) ? to : from + least;
+  }
+
+  /**
    * Rounds a number that belongs to no chart, so that nobody can find a small group by comparing it
    * with one.
    */

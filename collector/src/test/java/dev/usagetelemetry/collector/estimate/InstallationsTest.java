@@ -83,14 +83,18 @@ class InstallationsTest {
     var fleet = Fleet.of(List.of(product), NODES, 7, DAYS.from(), DAYS.to());
     try (var connection = DuckDb.inMemory(folder)) {
       ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());
-      var identity = NodeIdentity.of(product, DuckDb.columns(connection, "days").keySet());
+      var identity = NodeIdentity.of(connection, product, "days");
       var installations = new Installations(connection, identity, DAYS, SPANS);
       var truth = fleet.truth(product);
       var counted = new ArrayList<Counted>();
       for (var span : Stream.concat(DAYS.eachDay().stream(), SPANS.stream()).toList()) {
         var all = installations.in(span, Population.EVERYBODY);
         counted.add(new Counted(span, all, truth.seen(span.from(), span.to()).installations()));
-        if (span.days() > 1 && installations.areNamed()) {
+        if (span.days() == 1 && !installations.areNamed()) {
+          assertThat(installations.in(span, Population.IN_USE).atLeast())
+              .as("without tests on %s", span.from())
+              .isCloseTo(truth.inUse(span.from(), span.to()).installations(), withPercentage(3));
+        } else if (span.days() > 1 && installations.areNamed()) {
           var inUse = installations.in(span, Population.IN_USE);
           counted.add(
               new Counted(span, inUse, truth.inUse(span.from(), span.to()).installations()));

@@ -83,7 +83,7 @@ class ChangesTest {
     var bad = fleet.truth(kafka).badRelease().version();
     try (var connection = DuckDb.inMemory(folder)) {
       ReportTable.create(connection, folder, fleet, days.from(), days.to());
-      var identity = NodeIdentity.of(kafka, DuckDb.columns(connection, "days").keySet());
+      var identity = NodeIdentity.of(connection, kafka, "days");
       assertThat(
               VanishedNodes.words(
                   connection, kafka, identity, days, new PublicationPolicy(20, null)))

@@ -68,7 +68,7 @@ class NodesInUseTest {
       assertThat(left.stream().map(row -> (String) row.get(1)).collect(joining("+")))
           .as(which)
           .isEqualTo(tests);
-      assertThat(VersionsInUse.of(connection, versions, DAY, "1").groups())
+      assertThat(VersionsInUse.of(connection, "day", versions, DAY, "1").groups())
           .map(group -> group.label() + "=" + group.nodes())
           .containsExactlyInAnyOrder(shares.split(" "));
       inUse.selectComparable("compared", "everybody", DAY);

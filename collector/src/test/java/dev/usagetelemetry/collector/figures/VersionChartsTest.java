@@ -21,6 +21,7 @@ class VersionChartsTest {
 
   @TempDir Path folder;
   private VersionCharts charts;
+  private VersionHeadlines headlines;
 
   @BeforeEach
   void count() throws Exception {
@@ -47,21 +48,22 @@ class VersionChartsTest {
           """);
       var versions = new VersionCounts(connection, kafka, policy);
       statement.execute("CREATE VIEW day AS FROM days WHERE day = DATE '2026-11-27'");
-      charts =
-          new VersionCharts(versions, VersionsInUse.of(connection, versions, DAY, "1"), policy);
+      var inUse = VersionsInUse.of(connection, "day", versions, DAY, "1");
+      charts = new VersionCharts(versions, inUse, policy);
+      headlines = new VersionHeadlines(versions, inUse, policy);
     }
   }
 
   @Test
   void the_headlines_say_who_is_up_to_date() {
-    assertThat(charts.headlines())
+    assertThat(headlines.headlines())
         .extracting(Headline::id, Headline::number)
         .containsExactly(
             Tuple.tuple("versions.latest", 50L),
             Tuple.tuple("versions.age", 299L),
             Tuple.tuple("versions.unsupported", 30L));
-    assertThat(charts.headlines().get(0).words()).endsWith("4.4.0, 4.3.1 or 4.1.1");
-    assertThat(charts.headlines().get(2).words()).contains("40% in 90 days");
+    assertThat(headlines.headlines().get(0).words()).endsWith("4.4.0, 4.3.1 or 4.1.1");
+    assertThat(headlines.headlines().get(2).words()).contains("40% in 90 days");
   }
 
   @Test

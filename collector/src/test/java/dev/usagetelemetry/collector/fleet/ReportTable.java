@@ -24,7 +24,7 @@ public final class ReportTable {
   private static final String TABLE =
       """
       CREATE TABLE days AS SELECT day, node, uptime, version, size AS "configuration.clusterSize",
-        size AS "cluster.memberCount",
+        size AS "cluster.memberCount", 17::BIGINT AS "environment.javaVersion",
         CASE WHEN members IS NOT NULL THEN map(string_split(members, ' ')::UUID[],
           list_transform(string_split(members, ' '), lambda each: 'Alive')) END AS gossip
       FROM read_csv(%s, header = false, columns = {day: 'DATE', node: 'UUID', uptime: 'BIGINT',

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -98,6 +99,38 @@ class HttpIT {
     var head = send(path, "HEAD", new byte[0]);
     assertThat(head.statusCode()).isEqualTo(200);
     assertThat(head.body()).isEmpty();
+  }
+
+  @Test
+  void aBrowserGetsThePageCompressedAndOnlyOnceWhateverItsCookies() throws Exception {
+    var none = new byte[0];
+    var plain = send("/", "GET", none, "Cookie", "a=" + "b".repeat(30_000));
+    var packed =
+        send(
+            "/",
+            "GET",
+            none,
+            "Accept-Encoding",
+            "br, gzip;q=0.5",
+            "Cookie",
+            "a=" + "b".repeat(30_000));
+    assertThat(plain.body()).contains("<h1>");
+    assertThat(packed.headers().firstValue("Content-Encoding")).contains("gzip");
+    assertThat(packed.body().length()).isLessThan(plain.body().length() / 2);
+    var tag = plain.headers().firstValue("ETag").orElseThrow();
+    assertThat(send("/", "GET", none, "If-None-Match", tag).statusCode()).isEqualTo(304);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/index.html, 200",
+    "/robots.txt, 404",
+    "/favicon.ico, 404",
+    "/kafka, 405",
+    "/v1/logs, 405"
+  })
+  void onlyWhatExistsAsksForAnotherMethod(String path, int status) throws Exception {
+    assertThat(send(path, "GET", new byte[0]).statusCode()).isEqualTo(status);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
 class ReleasedDaysIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
+
+  /** a9317359 counted tests as installations if a product has no ids. */
+  private static final Set<String> WRONG = Set.of("tomcat installations");
 
   @TempDir Path temporary;
 
@@ -49,17 +53,27 @@ class ReleasedDaysIT {
       var now = sameId(figures.path("products"), product);
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
       assertThat(now.path("day")).isEqualTo(product.path("day"));
-      for (var headline : product.path("headlines")) {
+      for (var headline : unchanged(product, "headlines")) {
         assertThat(sameId(now.path("headlines"), headline).path("number"))
             .as("%s", headline)
             .isEqualTo(headline.path("number"));
       }
-      for (var chart : product.path("charts")) {
+      for (var chart : unchanged(product, "charts")) {
         assertThat(sameId(now.path("charts"), chart).path("rows"))
             .as("%s", chart.path("title"))
             .isEqualTo(chart.path("rows"));
       }
     }
+  }
+
+  private static List<JsonNode> unchanged(JsonNode product, String figures) {
+    return product
+        .path(figures)
+        .valueStream()
+        .filter(
+            each ->
+                !WRONG.contains(product.path("id").asString() + " " + each.path("id").asString()))
+        .toList();
   }
 
   private static JsonNode sameId(JsonNode several, JsonNode one) {

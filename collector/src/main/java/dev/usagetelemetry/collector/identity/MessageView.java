@@ -1,0 +1,44 @@
+package dev.usagetelemetry.collector.identity;
+
+import dev.usagetelemetry.collector.store.DuckDb;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Makes the view of stored messages that the rules of this package expect. */
+public final class MessageView {
+
+  /** Every agent sends these two, but a schema from elsewhere may lack them. */
+  private static final Map<String, String> NEEDED =
+      Map.of("version", "VARCHAR", "uptime", "BIGINT");
+
+  private MessageView() {}
+
+  /** A view of some files. It has all columns that the queries name, if necessary empty. */
+  public static void create(Connection connection, String name, List<Path> files)
+      throws SQLException {
+    var messages = DuckDb.messages(files);
+    var types = DuckDb.columns(connection, messages);
+    var columns = new ArrayList<String>();
+    types.forEach(
+        (column, type) -> {
+          if (NEEDED.getOrDefault(column, type).equals(type)) {
+            columns.add(DuckDb.quoteIdentifier(column));
+          }
+        });
+    NEEDED.forEach(
+        (column, type) -> {
+          if (!type.equals(types.get(column))) {
+            columns.add("NULL::%s AS %s".formatted(type, column));
+          }
+        });
+    try (var statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE OR REPLACE VIEW %s AS SELECT %s FROM %s"
+              .formatted(name, String.join(", ", columns), messages));
+    }
+  }
+}

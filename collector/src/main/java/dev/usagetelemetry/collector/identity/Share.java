@@ -1,0 +1,50 @@
+package dev.usagetelemetry.collector.identity;
+
+import dev.usagetelemetry.collector.schema.Leaders;
+
+/**
+ * The part of an installation that a node is, as SQL: the sum over nodes is a number of
+ * installations. The two differ where the message cannot tell.
+ */
+public record Share(String least, String most) {
+
+  /**
+   * The highest number that a coarse message rounds down to this one: 1, 2, 5, 10, 20 and so on.
+   */
+  private static final String HIGHEST =
+      """
+      CASE rtrim(%1$s::VARCHAR, '0') WHEN '1' THEN 2.0::DOUBLE * %1$s - 1
+        WHEN '2' THEN 2.5::DOUBLE * %1$s - 1 WHEN '5' THEN 2.0::DOUBLE * %1$s - 1 ELSE %1$s END
+      """;
+
+  /** Peers share their installation equally. The size counts neither clients nor observers. */
+  static Share ofPeers(ClusterFields fields) {
+    var isOutside =
+        "%s OR (%s AND %s IS NULL) OR (%s AND %s)"
+            .formatted(
+                fields.isIn("Client"),
+                fields.isIn("ReadOnlyReplica"),
+                fields.members(),
+                fields.follows(),
+                fields.hasNoSize());
+    var size = fields.knownSize();
+    var isRounded = "%s AND %s IS NULL".formatted(fields.isCoarse(), fields.members());
+    return new Share(
+        "(CASE WHEN %s THEN 0 WHEN %s THEN 1.0 / (%s) ELSE 1.0 / %s END)"
+            .formatted(isOutside, isRounded, HIGHEST.formatted(size), size),
+        "(CASE WHEN %s THEN 0 ELSE 1.0 / %s END)".formatted(isOutside, size));
+  }
+
+  /**
+   * The leader stands for its installation, and a worker is none. A client, or a node without a
+   * role, may belong to a cluster that is counted already. So may one of several leaders.
+   */
+  static Share ofLeaders(ClusterFields fields, Leaders leaders) {
+    var isOnly = leaders == Leaders.ONE ? "true" : fields.id() + " IS NOT NULL";
+    return new Share(
+        "(%s OR (%s AND %s))::INTEGER"
+            .formatted(fields.isIn("Single"), fields.isIn("Leader"), isOnly),
+        "(%s IS NULL OR %s)::INTEGER"
+            .formatted(fields.state(), fields.isIn("Single", "Leader", "Client", "Unknown")));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.usagetelemetry.collector.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A form of the page as a reader gets it: compressed if the reader can unpack it, and not at all if
+ * the reader has it already. Both are prepared once for each page, since the event loop also
+ * receives the messages.
+ */
+final class PageDocument {
+
+  private static final Pattern GZIP =
+      Pattern.compile("(?i)(^|,)\\s*gzip\\s*(,|$|;\\s*q=(?!0(\\.0*)?\\s*(,|$)))");
+
+  private record Prepared(String text, String tag, Reply plain, Reply packed) {}
+
+  private final String type;
+  private volatile @Nullable Prepared last;
+
+  /**
+   * Has no page yet.
+   *
+   * @param type its {@code Content-Type}
+   */
+  PageDocument(String type) {
+    this.type = type;
+  }
+
+  /** The answer to a request with these headers. */
+  Reply reply(String text, MultiMap request) {
+    var page = last;
+    if (page == null || !page.text().equals(text)) {
+      page = prepare(text);
+      last = page;
+    }
+    if (requireNonNullElse(request.get("If-None-Match"), "").contains(page.tag())) {
+      return new Reply(304, page.plain().headers(), Buffer.buffer());
+    }
+    var accepted = requireNonNullElse(request.get("Accept-Encoding"), "");
+    return GZIP.matcher(accepted).find() ? page.packed() : page.plain();
+  }
+
+  private Prepared prepare(String text) {
+    var bytes = text.getBytes(UTF_8);
+    var tag = "\"" + UUID.nameUUIDFromBytes(bytes) + "\"";
+    // Weak, since it stands for both encodings.
+    var plain =
+        Reply.document(200, type, text).with("ETag", "W/" + tag).with("Vary", "Accept-Encoding");
+    var packed = new Reply(200, plain.headers(), gzip(bytes)).with("Content-Encoding", "gzip");
+    return new Prepared(text, tag, plain, packed);
+  }
+
+  private static Buffer gzip(byte[] bytes) {
+    var packed = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(packed)) {
+      out.write(bytes);
+    } catch (IOException notInMemory) {
+      throw new UncheckedIOException(notInMemory);
+    }
+    return Buffer.buffer(packed.toByteArray());
+  }
+}

@@ -1,0 +1,170 @@
+package dev.usagetelemetry.collector.identity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.RefusedRequest;
+import dev.usagetelemetry.collector.intake.UnknownFields;
+import dev.usagetelemetry.collector.query.Query;
+import dev.usagetelemetry.collector.schema.Leaders;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.DayFiles;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.store.StoredMessage;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Counts a fleet of known size for every built-in profile, on the page and with a query. */
+@Tag("full")
+class EveryProfileTest {
+
+  private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
+  private static final int OF_EACH = 3;
+
+  /** The kinds of installations of a product, besides a server alone. */
+  private static final String CLUSTERS =
+      """
+      activemq       networked*2
+      artemis        leader follower
+      cassandra      one-of-three*3
+      elasticsearch  leader follower*6
+      flink          job-manager job-manager:Candidate task-manager*50
+      hadoop         name-node name-node:Candidate data-node*50
+      hazelcast      leader follower*2
+      hbase          master backup-master region-server*50
+      hbase          standalone
+      hive           alone:Leader alone:Candidate
+      ignite         leader follower*2
+      infinispan     leader follower
+      kafka          alone alone:Follower*2
+      keycloak       leader follower*3
+      opensearch     leader follower*2
+      payara-micro   leader follower
+      pulsar         standalone standalone:Follower*4
+      rocketmq       broker broker:Follower name-server
+      solr           leader follower*4
+      spark          master worker*50 driver
+      tomcat         delta*3
+      trino          coordinator worker*50
+      wildfly        leader follower
+      zookeeper      leader follower*2
+      """;
+
+  /**
+   * Their messages never say which installation a driver, a name server or a second leader is of.
+   */
+  private static final Set<String> NEVER_EXACT = Set.of("rocketmq", "spark");
+
+  @TempDir Path folder;
+
+  private record Truth(long nodes, long installations) {}
+
+  @ParameterizedTest
+  @EnumSource
+  void a_fleet_has_its_number_of_nodes_and_installations(ExpectedCluster.Mode mode)
+      throws Exception {
+    var products = Products.with(List.of());
+    var data = DataFolder.in(folder);
+    var truths = new HashMap<String, Truth>();
+    try (var store = DayFiles.withoutExpiry(data, products)) {
+      for (var product : products.all()) {
+        var messages = messages(products, product, mode);
+        store.store(DAY, messages);
+        truths.put(
+            product.id(), new Truth(messages.size(), (long) OF_EACH * kinds(product).size()));
+      }
+      store.begin(DAY.plusDays(1));
+    }
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(1, null));
+    var sql =
+        """
+        SELECT product, any_value(p.nodes), any_value(number), any_value(coalesce(at_most, number)),
+          greatest(1, round(sum(installations))), round(sum(installations_at_most))
+        FROM nodes JOIN products p USING (product) JOIN headlines USING (product)
+        WHERE headline = 'installations' GROUP BY 1
+        """;
+    var query = new Query(data.scratch(), products, maker, DAY, true);
+    var rows =
+        new Archive(data, products).read(DAY, null, files -> query.answer(sql, files)).rows();
+
+    assertThat(rows)
+        .hasSameSizeAs(products.all())
+        .allSatisfy(
+            row -> {
+              var id = String.valueOf(row.get(0));
+              var truth = requireNonNull(truths.get(id));
+              var numbers = row.stream().skip(1).map(Rows::number).toList();
+              assertThat(numbers.get(0)).as("nodes").isEqualTo(truth.nodes());
+              assertThat(truth.installations()).isBetween(numbers.get(1), numbers.get(2));
+              assertThat(numbers.subList(3, 5)).as("the query").isEqualTo(numbers.subList(1, 3));
+              if (canKnow(products.named(id), mode)) {
+                assertThat(numbers.get(1)).as("no range").isEqualTo(numbers.get(2));
+              }
+            });
+  }
+
+  private static boolean canKnow(Product product, ExpectedCluster.Mode mode) {
+    var isRounded =
+        mode == ExpectedCluster.Mode.STRICT
+            || (mode == ExpectedCluster.Mode.COARSE && !product.hasNodes());
+    var hasOneLeader = product.leaders().equals(Optional.of(Leaders.ONE));
+    return !NEVER_EXACT.contains(product.id())
+        && (!isRounded
+            || hasOneLeader
+            || kinds(product).stream().allMatch(roles -> roles.size() == 1));
+  }
+
+  private static List<StoredMessage> messages(
+      Products products, Product product, ExpectedCluster.Mode mode) throws RefusedRequest {
+    var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
+    var messages = new ArrayList<StoredMessage>();
+    for (var roles : kinds(product)) {
+      for (var number = 0; number < OF_EACH; number++) {
+        var cluster = new ExpectedCluster(product, roles, mode);
+        for (var node = 0; node < roles.size(); node++) {
+          // No two processes have the same exact uptime.
+          var message =
+              cluster.message(node).replace(".0330384", ".%07d".formatted(messages.size()));
+          messages.add(reader.read(product.id(), message.getBytes(UTF_8)));
+        }
+      }
+    }
+    return messages;
+  }
+
+  private static List<List<String>> kinds(Product product) {
+    var kinds = new ArrayList<List<String>>();
+    if (ExpectedCluster.has(product, "alone")) {
+      kinds.add(List.of("alone"));
+    }
+    for (var line : CLUSTERS.lines().filter(each -> each.startsWith(product.id() + " ")).toList()) {
+      var roles = new ArrayList<String>();
+      for (var word : Pattern.compile(" +").splitAsStream(line).skip(1).toList()) {
+        var times = word.split("\\*", 2);
+        roles.addAll(
+            Collections.nCopies(times.length == 1 ? 1 : Integer.parseInt(times[1]), times[0]));
+      }
+      kinds.add(roles);
+    }
+    return kinds;
+  }
+}
