@@ -61,8 +61,11 @@ final class ListenOptions {
    * @param port that it has got
    */
   void printAddress(int port, int products) {
-    System.out.printf(
-        "Listening on %s://%s:%d/, for %d products%n",
-        keyStore == null ? "http" : "https", bind, port, products);
+    System.out.printf("Listening on %s, for %d products%n", url(port), products);
+  }
+
+  String url(int port) {
+    var host = bind.contains(":") && !bind.startsWith("[") ? "[" + bind + "]" : bind;
+    return "%s://%s:%d/".formatted(keyStore == null ? "http" : "https", host, port);
   }
 }

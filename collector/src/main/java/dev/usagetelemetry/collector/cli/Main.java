@@ -1,8 +1,17 @@
 package dev.usagetelemetry.collector.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usagetelemetry.collector.store.LibraryLoader;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -46,8 +55,30 @@ public final class Main implements Runnable {
    *
    * @param arguments the command, then its options
    */
-  public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
+  public static void main(String[] arguments) throws ReflectiveOperationException {
+    // Not "instanceof LibraryLoader": the second copy of this class has its own copy of that one.
+    if (Main.class.getClassLoader() instanceof URLClassLoader usual
+        && !usual.getClass().getName().equals(LibraryLoader.class.getName())
+        && LibraryLoader.isNeeded()) {
+      var loader = new LibraryLoader(usual);
+      Thread.currentThread().setContextClassLoader(loader);
+      loader
+          .loadClass(Main.class.getName())
+          .getMethod("main", String[].class)
+          .invoke(null, (Object) arguments);
+    } else {
+      ignoreLocale();
+      System.exit(commandLine().execute(arguments));
+    }
+  }
+
+  /** Numbers go into SQL and into files, which have the same bytes on every machine. */
+  private static void ignoreLocale() {
+    Locale.setDefault(Locale.ROOT);
+    // A console of Windows needs its own code page.
+    if (File.separatorChar == '/') {
+      System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8));
+    }
   }
 
   /** All commands, with what they print if they fail. */

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.store.DataFolder;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -19,7 +20,9 @@ final class TypedPath implements ITypeConverter<Path> {
   @Override
   public Path convert(String typed) {
     var text = typed.strip().replaceFirst("^(['\"])(.*)\\1$", "$2");
-    if (text.equals(HOME) || text.startsWith(HOME + "/")) {
+    if (text.equals(HOME)
+        || text.startsWith(HOME + "/")
+        || text.startsWith(HOME + File.separator)) {
       text = System.getProperty("user.home") + text.substring(HOME.length());
     }
     if (text.isEmpty()) {
@@ -49,6 +52,6 @@ final class TypedPath implements ITypeConverter<Path> {
             folder + " has the messages of one product: name the folder that it is in");
       }
     }
-    return DataFolder.in(folder);
+    return DataFolder.toRead(folder);
   }
 }

@@ -83,9 +83,9 @@ public record NodeIdentity(String isNamed, String installation, String size, Sha
    * @param installations that all nodes of {@code everybody} are together; some of their nodes may
    *     be silent
    */
-  public String part(Connection connection, double installations) throws SQLException {
+  public String part(Connection connection, long installations) throws SQLException {
     var rows = Rows.of(connection, "SELECT sum(%s) FROM everybody".formatted(share.most()));
     var sum = Rows.real(rows.get(0).get(0));
-    return "(%s::DOUBLE * %s)".formatted(sum == 0 ? 0 : installations / sum, share.most());
+    return "(%s::DOUBLE * %s)".formatted(sum == 0 ? 0 : (double) installations / sum, share.most());
   }
 }

@@ -6,6 +6,8 @@ import dev.usagetelemetry.collector.store.Destination;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
@@ -50,7 +52,10 @@ public final class Collector implements AutoCloseable {
       Documents documents)
       throws IOException {
     reader.prepare();
-    var engine = Vertx.vertx();
+    // It serves no files, and so needs no folder to copy them to.
+    var files =
+        new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
+    var engine = Vertx.vertx(new VertxOptions().setFileSystemOptions(files));
     try {
       var budget = new AddressBudget(listening.mostInAMinute(), Clock.systemUTC());
       var senders = new Senders(listening.proxies());

@@ -28,7 +28,7 @@ public final class Query {
 
   private static final Pattern NO_TABLE = Pattern.compile("Table with name (\\S+) does not exist");
 
-  private final Path scratch;
+  private final Path spill;
   private final Products products;
   private final FiguresMaker maker;
   private final LocalDate today;
@@ -41,7 +41,8 @@ public final class Query {
    */
   public Query(
       Path scratch, Products products, FiguresMaker maker, LocalDate today, boolean isOwnFleet) {
-    this.scratch = scratch;
+    // SQL may always read the folder that DuckDB spills to, so no copy of a day may lie in it.
+    this.spill = scratch.resolve("query");
     this.products = products;
     this.maker = maker;
     this.today = today;
@@ -55,7 +56,7 @@ public final class Query {
    * @throws IllegalArgumentException if it is not a query, or reads what is hidden
    */
   public ResultTable answer(String sql, Map<String, List<Path>> files) throws SQLException {
-    try (var connection = DuckDb.inMemory(scratch);
+    try (var connection = DuckDb.inMemory(spill);
         var statement = connection.createStatement()) {
       requireSelect(connection, sql);
       if (READS_FIGURES.matcher(sql).find()) {

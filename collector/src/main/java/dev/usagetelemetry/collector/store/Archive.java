@@ -87,6 +87,7 @@ public final class Archive {
    */
   public synchronized <T> T read(LocalDate today, @Nullable MessageStore store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
+    NativeLibrary.load(data.scratch());
     var files = files(today, store);
     files.keySet().forEach(this::tellIfUnknown);
     try {

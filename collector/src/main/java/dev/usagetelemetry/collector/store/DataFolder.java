@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -23,6 +24,9 @@ public final class DataFolder {
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb(\\.wal)?" + Pattern.quote(DAMAGED) + ".*");
   private static final Pattern PACKED_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.parquet");
 
+  /** A volume may have other folders, such as lost+found, which only root may read. */
+  private static final Pattern PRODUCT = Pattern.compile("[a-z0-9][a-z0-9-]*");
+
   private final Path root;
   private final Scratch temporary;
 
@@ -35,6 +39,15 @@ public final class DataFolder {
   public static DataFolder in(Path folder) throws IOException {
     var root = Files.createDirectories(folder).toAbsolutePath();
     return new DataFolder(root, Scratch.among(root.resolve(".scratch")));
+  }
+
+  /** Opens a folder that this process only reads. It may lack the right to write there. */
+  public static DataFolder toRead(Path folder) throws IOException {
+    try {
+      return in(folder);
+    } catch (FileSystemException readOnly) {
+      return new DataFolder(folder.toAbsolutePath(), Scratch.inTemporaryFolder());
+    }
   }
 
   /** For files that DuckDB writes when memory is short, and for incomplete files. */
@@ -90,7 +103,7 @@ public final class DataFolder {
     var products = new ArrayList<String>();
     for (var path : list(root)) {
       var name = String.valueOf(path.getFileName());
-      if (Files.isDirectory(path) && !name.startsWith(".")) {
+      if (Files.isDirectory(path) && PRODUCT.matcher(name).matches()) {
         products.add(name);
       }
     }

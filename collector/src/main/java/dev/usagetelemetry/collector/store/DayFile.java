@@ -26,7 +26,10 @@ public final class DayFile {
   private static final Pattern DAMAGED_FILE =
       Pattern.compile("not a valid DuckDB database file|Corrupt database file");
 
-  private static final Pattern IN_USE = Pattern.compile("Could not set lock");
+  /** The first is Unix's. Windows says the second if it knows the other process. */
+  private static final Pattern IN_USE =
+      Pattern.compile(
+          "Could not set lock|File is already open in|used by another process|Sharing violation");
 
   private DayFile() {}
 

@@ -2,7 +2,6 @@ package dev.usagetelemetry.collector.store;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
 
 /** Opens DuckDB with limited memory and threads, and keeps it from downloading extensions. */
 public final class DuckDb {
@@ -34,6 +34,7 @@ public final class DuckDb {
 
   private static DuckDBConnection connect(String url, String memory, Path spill, boolean readOnly)
       throws SQLException {
+    NativeLibrary.load(spill);
     var settings = new Properties();
     settings.setProperty("memory_limit", memory);
     settings.setProperty("threads", "2");
@@ -41,9 +42,7 @@ public final class DuckDb {
     settings.setProperty("storage_compatibility_version", OLDEST_READER);
     settings.setProperty("autoinstall_known_extensions", "false");
     settings.setProperty("duckdb.read_only", String.valueOf(readOnly));
-    var connection = (DuckDBConnection) DriverManager.getConnection(url, settings);
-    NativeLibrary.unlink();
-    return connection;
+    return (DuckDBConnection) new DuckDBDriver().connect(url, settings);
   }
 
   /** The messages in some Parquet files, as SQL. Older ones may lack a column. */

@@ -2,34 +2,93 @@ package dev.usagetelemetry.collector.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
 
-/**
- * Deletes the 70 MB that DuckDB's driver unpacks into the temporary folder at each start. The
- * driver deletes them at the end, but not if the process is killed. Linux can delete a file that is
- * in use.
- */
+/** Loads DuckDB's native library, or says in one line why this machine cannot. */
 final class NativeLibrary {
 
   private static final Path MAPPED = Path.of("/proc/self/maps");
-  private static final String NAME = "/libduckdb_java";
+
+  private static boolean isLoaded;
 
   private NativeLibrary() {}
 
-  /** Deletes the loaded file. If that fails, the driver deletes it at the end. */
-  static void unlink() {
-    if (!Files.isReadable(MAPPED)) {
+  /**
+   * Loads it, unless it is loaded.
+   *
+   * @param fallback where to unpack it if the temporary folder cannot hold it
+   */
+  static synchronized void load(Path fallback) throws SQLException {
+    if (isLoaded) {
       return;
     }
+    var file = "libduckdb_java.so_" + system() + "_" + processor();
+    requireSupported(file);
+    System.setProperty(LibraryLoader.FILE, fallback.resolve(file).toString());
     try {
-      for (var line : Files.readAllLines(MAPPED)) {
+      Class.forName("org.duckdb.DuckDBNative");
+    } catch (ClassNotFoundException | LinkageError failure) {
+      Throwable cause = failure;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      throw new SQLException(
+          "DuckDB's library cannot be loaded: -Djava.io.tmpdir must name a folder that is writable and allows programs (%s)"
+              .formatted(cause.getMessage()),
+          failure);
+    }
+    isLoaded = true;
+    unlink();
+  }
+
+  private static void requireSupported(String file) throws SQLException {
+    if (mapped().stream().anyMatch(line -> line.contains("/ld-musl-"))) {
+      throw new SQLException(
+          "DuckDB's library needs glibc, and this system has musl, as Alpine does: use an image of Debian or Ubuntu");
+    } else if (NativeLibrary.class.getClassLoader().resources(file).findAny().isEmpty()) {
+      throw new SQLException(
+          "this jar has no DuckDB library for %s on %s"
+              .formatted(System.getProperty("os.name"), processor()));
+    }
+  }
+
+  /** As the driver names it. */
+  private static String system() {
+    var name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+    return name.startsWith("windows") ? "windows" : name.startsWith("mac") ? "macos" : name;
+  }
+
+  private static String processor() {
+    return System.getProperty("os.arch").replace("x86_64", "amd64").replace("aarch64", "arm64");
+  }
+
+  /**
+   * Deletes the 70 MB that were unpacked. The driver deletes them at the end, but not if the
+   * process is killed. Linux can delete a file that is in use.
+   */
+  private static void unlink() {
+    try {
+      for (var line : mapped()) {
         var path = line.indexOf('/');
-        if (path >= 0 && line.contains(NAME) && line.endsWith(".so")) {
+        if (path >= 0 && line.contains("/libduckdb_java")) {
           Files.deleteIfExists(Path.of(line.substring(path)));
         }
       }
-    } catch (IOException stays) {
+    } catch (IOException | InvalidPathException stays) {
       // Until the process ends.
+    }
+  }
+
+  /** The files that this process has loaded; none if the system does not tell. */
+  private static List<String> mapped() {
+    try {
+      return system().equals("linux") ? Files.readAllLines(MAPPED) : List.of();
+    } catch (IOException unknown) {
+      return List.of();
     }
   }
 }

@@ -102,6 +102,15 @@ final class ParquetWriter {
     return ids;
   }
 
+  /** Makes a new name in a folder last. Windows cannot open a folder, and has no such call. */
+  private static void sync(Path folder) throws IOException {
+    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      try (var entry = FileChannel.open(folder)) {
+        entry.force(true);
+      }
+    }
+  }
+
   private void write(Connection connection, Product product, LocalDate day, Path file)
       throws SQLException, IOException {
     var folder = Files.createDirectories(requireNonNull(file.getParent()));
@@ -125,9 +134,7 @@ final class ParquetWriter {
         written.force(true);
       }
       Files.move(incomplete, file, StandardCopyOption.ATOMIC_MOVE);
-      try (var entry = FileChannel.open(folder)) {
-        entry.force(true);
-      }
+      sync(folder);
     } finally {
       Files.deleteIfExists(incomplete);
     }

@@ -45,6 +45,21 @@ public final class Scratch {
     }
   }
 
+  /** Makes one that only this user can read, and that goes when the process ends. */
+  static Scratch inTemporaryFolder() throws IOException {
+    var own = Files.createTempDirectory("telemetry");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> removeIfPossible(own)));
+    return among(own);
+  }
+
+  private static void removeIfPossible(Path folder) {
+    try {
+      remove(folder);
+    } catch (IOException | UncheckedIOException stays) {
+      // The system cleans its temporary folder.
+    }
+  }
+
   private static FileChannel open(Path lock) throws IOException {
     return FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }

@@ -20,7 +20,7 @@ final class RunningCollector implements AutoCloseable {
   static final String JAR = System.getProperty("collector.jar", "");
   static final Path TARGET = Path.of(System.getProperty("collector.target", "target"));
 
-  private static final Pattern LISTENING = Pattern.compile("Listening on https?://[^:]+:(\\d+)/");
+  private static final Pattern LISTENING = Pattern.compile("Listening on https?://[^/]+:(\\d+)/");
 
   /** The optimizing compiler pays off only with many messages. */
   private static final List<String> COMPILER =
@@ -51,14 +51,18 @@ final class RunningCollector implements AutoCloseable {
       command.addAll(List.of("--per-address", "0"));
     }
     command.addAll(List.of(options));
-    var log = Files.createTempFile(Files.createDirectories(TARGET), "collector-", ".log");
-    var builder =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    var builder = new ProcessBuilder(command);
     for (var variable : variables) {
       var equals = variable.indexOf('=');
       builder.environment().put(variable.substring(0, equals), variable.substring(equals + 1));
     }
-    var process = builder.start();
+    return start(builder);
+  }
+
+  /** The same, for any command that makes it listen. */
+  static RunningCollector start(ProcessBuilder builder) throws IOException {
+    var log = Files.createTempFile(Files.createDirectories(TARGET), "collector-", ".log");
+    var process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     var until = Instant.now().plus(Duration.ofMinutes(5));
     while (process.isAlive() && Instant.now().isBefore(until)) {
       var listening = LISTENING.matcher(Files.readString(log));

@@ -14,11 +14,13 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
+import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,6 +128,24 @@ class QueryTest {
       assertThatThrownBy(() -> ask("SELECT * FROM %s('%s')".formatted(function, secret), minGroup))
           .hasMessageContaining("disabled by configuration");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/**/*.parquet", "/open/kafka/*.parquet", "/../open/kafka/*.parquet"})
+  void the_copy_of_a_day_that_is_not_packed_is_out_of_reach(String files, @TempDir Path other)
+      throws Exception {
+    var unpacked = DataFolder.in(other);
+    try (var store = DayFiles.withoutExpiry(unpacked, products)) {
+      store.store(LAST, List.of(new StoredMessage("kafka", new UUID(0, 1), "{}")));
+    }
+    var maker = new FiguresMaker(unpacked, products, new PublicationPolicy(20, null));
+    var query = new Query(unpacked.scratch(), products, maker, TODAY, false);
+    var sql = "FROM read_parquet(current_setting('temp_directory') || '%s')".formatted(files);
+
+    assertThatThrownBy(
+            () ->
+                new Archive(unpacked, products).read(TODAY, null, days -> query.answer(sql, days)))
+        .hasMessageFindingMatch("No files found|disabled by configuration");
   }
 
   @Test

@@ -12,7 +12,9 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +23,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests lists of versions as people write and save them. */
 class ReleasedVersionsTest {
 
+  private static final Release CLEAN =
+      new Release("4.4.0", LocalDate.of(2026, 12, 13), LocalDate.of(2027, 1, 31));
+
+  private static Products products;
+
   @TempDir Path folder;
+
+  private final List<String> warnings = new ArrayList<>();
+
+  @BeforeAll
+  static void readProducts() throws IOException {
+    products = Products.with(List.of());
+  }
 
   private ReleasedVersions read(String text, Charset charset) throws IOException {
     var file = Files.write(folder.resolve("versions.txt"), text.getBytes(charset));
-    return ReleasedVersions.in(file, Products.with(List.of()));
+    return ReleasedVersions.in(file, products, warnings::add);
   }
 
   @ParameterizedTest
@@ -84,6 +98,55 @@ class ReleasedVersionsTest {
       })
   void datesAnywhereElseAreNotRead(String line) throws IOException {
     assertThat(read(line, UTF_8).of("kafka")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kafka 4.4.0 2026/12/13 2027/1/31",
+        "kafka 4.4.0 2026.12.13 20270131",
+        "kafka;4.4.0;13.12.2026;31.1.2027",
+        "kafka,4.4.0,12/13/2026,31-01-2027",
+        "kafka 4.4.0 13 Dec 2026 January 31st, 2027",
+        "kafka,4.4.0,13-Dec-26,\"Jan 31, 2027\"",
+        "kafka\t4.4.0\t2026-12-13T08:00:00Z\t2027-01-31 00:00",
+        "kafka 4.4.0 (LTS) 2026-12-13 2027-01-31 fixes 4.3.0",
+        "kafka,4.4.0,,2026-12-13,2027-01-31,\"replaces 4.3.0, moved from 2026-11-01\"",
+        "product version released eol\nkafka 4.4.0 2026-12-13 2027-01-31",
+        "Produkt;Version;Datum;Ende\nkafka;4.4.0;13.12.2026;31.01.2027",
+        "Version,Java,End of support,Product,Release date,Patched\n4.4.0,17.0.2,2027-01-31,Apache Kafka,2026-12-13,2026-12-20",
+        "| Product | Version | Released | EOL | Notes |\n|---|---|---|---|---|\n| Kafka | 4.4.0 | 2026-12-13 | 2027-01-31 | LTS |"
+      })
+  void aTableAsPeopleKeepItIsReadAsTheCleanOne(String text) throws IOException {
+    assertThat(read(text, UTF_8).of("kafka")).containsExactly(CLEAN);
+    assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kafka,4.4.0,11.12.2026,11.12.2027",
+        "kafka 4.4.0 1/2/2026",
+        "kafka 4.4.0 11/12/26",
+        "kafka 4.4.0 Dec 2026",
+        "product,version,released\nkafka,4.4.0,11.12.26"
+      })
+  void anAmbiguousDateIsNoVersionAndGetsALine(String text) throws IOException {
+    assertThat(read(text, UTF_8).of("kafka")).containsExactly(new Release("4.4.0", null, null));
+    assertThat(warnings).singleElement().asString().contains("ambiguous date", "2026-12-31");
+  }
+
+  @Test
+  void anEmptyCellKeepsThePlaceOfItsDate() throws IOException {
+    assertThat(read("kafka,4.4.0,,2027-01-31", UTF_8).of("kafka"))
+        .containsExactly(new Release("4.4.0", null, CLEAN.supportEnds()));
+  }
+
+  @Test
+  void versionsThatAreNamedAfterTheCalendarStayVersions() throws IOException {
+    assertThat(read("neo4j 2025.10.10 2025.11.10\nneo4j 5.26.0 2025.01.0", UTF_8).of("neo4j"))
+        .map(Release::version)
+        .containsExactly("2025.11.10", "2025.10.10", "2025.01.0", "5.26.0");
   }
 
   @Test

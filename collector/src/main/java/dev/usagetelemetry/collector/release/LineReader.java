@@ -1,0 +1,186 @@
+package dev.usagetelemetry.collector.release;
+
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.Products;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the lines of a list of versions, one after the other: {@code kafka 4.4.0}, {@code Apache
+ * Kafka: v4.4.0}, {@code kafka,4.4.0,4.3.1}, or the rows of a table with named columns.
+ */
+final class LineReader {
+
+  private static final Pattern COMMENT = Pattern.compile("(^|\\s)(#|//).*");
+  private static final String BLANKS = "[\\s,;:=|@\"'`*()]+|(?<=^|\\s)-(?=\\s)";
+  private static final Pattern WORDS = Pattern.compile(BLANKS);
+
+  /**
+   * A hyphen may belong to a version, as in {@code 5.0-BETA-1}. So only a line that makes no sense
+   * otherwise is split there too, as in {@code kafka-4.4.0}.
+   */
+  private static final Pattern HYPHENS = Pattern.compile(BLANKS + "|(?<=[a-zA-Z])[-/](?=v?\\d)");
+
+  private static final Pattern CALENDAR_VERSION = Pattern.compile("(19|20)\\d\\d.*");
+  private static final String VENDOR = "apache";
+
+  private final Map<String, Product> names;
+  private @Nullable ColumnNames columns;
+
+  LineReader(Products products) {
+    this.names = names(products);
+  }
+
+  /**
+   * The versions in a line: none if it is a comment or a heading, and empty if it makes no sense.
+   */
+  Optional<List<Entry>> read(String whole) {
+    var line = Dates.asWords(COMMENT.matcher(whole).replaceFirst(""));
+    if (line.codePoints().noneMatch(Character::isLetterOrDigit)) {
+      return Optional.of(List.of());
+    }
+    var cells = cells(line);
+    var heading = ColumnNames.of(cells.size() > 1 ? cells : words(line, WORDS));
+    if (heading.isPresent()) {
+      columns = cells.size() > 1 && heading.get().areComplete() ? heading.get() : null;
+      return Optional.of(List.of());
+    }
+    return Optional.ofNullable(columns)
+        .flatMap(named -> byNames(named, cells))
+        .or(() -> byOrder(cells, WORDS))
+        .or(() -> byOrder(cells, HYPHENS));
+  }
+
+  /** Splits at the first kind of separator that it has outside quotation marks. */
+  private static List<String> cells(String line) {
+    var unquoted = line.replaceAll("\"[^\"]*\"", "");
+    var separator =
+        "\t|;,".chars().filter(each -> unquoted.indexOf(each) >= 0).findFirst().orElse(',');
+    var cells = new ArrayList<String>();
+    var isQuoted = false;
+    var from = 0;
+    for (var at = 0; at <= line.length(); at++) {
+      if (at == line.length() || (line.charAt(at) == separator && !isQuoted)) {
+        cells.add(line.substring(from, at));
+        from = at + 1;
+      } else if (line.charAt(at) == '"') {
+        isQuoted = !isQuoted;
+      }
+    }
+    return cells;
+  }
+
+  private static List<String> words(String text, Pattern between) {
+    return between.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+  }
+
+  private Optional<List<Entry>> byNames(ColumnNames named, List<String> cells) {
+    var product = names.get(name(String.join("", cell(cells, named.product()))));
+    var version = cell(cells, named.version());
+    if (product == null || version.isEmpty() || !isVersion(product, version.get(0))) {
+      return Optional.empty();
+    }
+    var dates =
+        List.of(date(cell(cells, named.released())), date(cell(cells, named.supportEnds())));
+    return Optional.of(List.of(new Entry(product, version.get(0), dates)));
+  }
+
+  private static List<String> cell(List<String> cells, int at) {
+    return at < 0 || at >= cells.size() ? List.of() : words(cells.get(at), WORDS);
+  }
+
+  /** A cell without a digit, such as "TBD", is empty. */
+  private static WrittenDate date(List<String> cell) {
+    return cell.stream()
+        .filter(word -> word.matches(".*\\d.*"))
+        .findFirst()
+        .map(word -> Dates.read(word, false).orElse(new WrittenDate.Ambiguous()))
+        .orElse(new WrittenDate.Missing());
+  }
+
+  /** A word of a line; empty for an empty cell. */
+  private record Word(String text, boolean isAlone) {}
+
+  private Optional<List<Entry>> byOrder(List<String> cells, Pattern between) {
+    var words = new ArrayList<Word>();
+    for (var cell : cells) {
+      var inCell = words(cell, between);
+      inCell.forEach(word -> words.add(new Word(word, inCell.size() == 1 || cells.size() == 1)));
+      if (inCell.isEmpty()) {
+        words.add(new Word("", true));
+      }
+    }
+    for (var end = words.size() - 1; end > 0; end--) {
+      var product =
+          names.get(name(words.stream().limit(end).map(Word::text).collect(Collectors.joining())));
+      var entries =
+          product == null ? List.<Entry>of() : entries(product, words.subList(end, words.size()));
+      if (!entries.isEmpty()) {
+        return Optional.of(entries);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Versions, each with up to two dates behind it, and remarks; none if anything else is there. */
+  private static List<Entry> entries(Product product, List<Word> words) {
+    var entries = new ArrayList<Entry>();
+    var isRemark = false;
+    for (var word : words) {
+      var last = entries.size() - 1;
+      var mayBeVersion =
+          last < 0
+              || (entries.get(last).dates().isEmpty()
+                  && CALENDAR_VERSION.matcher(entries.get(last).version()).matches());
+      var date =
+          word.text().isEmpty()
+              ? new WrittenDate.Missing()
+              : Dates.read(word.text(), mayBeVersion).orElse(null);
+      if (date != null && last >= 0) {
+        if (!isRemark || word.isAlone()) {
+          entries.set(last, entries.get(last).with(date));
+        }
+      } else if (!isRemark && isVersion(product, word.text())) {
+        entries.add(new Entry(product, word.text(), List.of()));
+      } else if (last < 0 || (!isRemark && word.text().matches("v?\\d.*"))) {
+        return List.of();
+      } else {
+        isRemark = true;
+      }
+    }
+    var compact = entries.stream().map(Entry::compact).toList();
+    return compact.stream().anyMatch(Entry::hasTooManyDates) ? List.of() : compact;
+  }
+
+  private static boolean isVersion(Product product, String word) {
+    var pattern = product.document().at("/properties/version/pattern").asString("");
+    return !word.isEmpty()
+        && Dates.read(word, true).isEmpty()
+        && Pattern.compile(pattern).matcher(word).find();
+  }
+
+  /** The products by their ids and by the names that people know. */
+  private static Map<String, Product> names(Products products) {
+    var names = new HashMap<String, Product>();
+    for (var product : products.all()) {
+      var name = name(product.name());
+      names.putIfAbsent(name, product);
+      if (name.startsWith(VENDOR)) {
+        names.putIfAbsent(name.substring(VENDOR.length()), product);
+      }
+    }
+    products.all().forEach(product -> names.put(name(product.id()), product));
+    return names;
+  }
+
+  private static String name(@Nullable String text) {
+    return String.valueOf(text).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+  }
+}

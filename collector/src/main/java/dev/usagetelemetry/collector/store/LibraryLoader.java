@@ -1,0 +1,71 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the collector on a machine whose temporary folder is read-only or mounted {@code noexec}.
+ *
+ * <p>DuckDB's driver unpacks its library into that folder, which a running JVM cannot change. But
+ * if the driver does not find the library in its jar, it asks its class loader for a file. So this
+ * loader hides the library, and unpacks it beside the data (docs/decisions/0023).
+ */
+public final class LibraryLoader extends URLClassLoader {
+
+  /** The system property that names the file to unpack to, since loaders share no class. */
+  static final String FILE = "dev.usagetelemetry.collector.library";
+
+  static {
+    registerAsParallelCapable();
+  }
+
+  /** Has the classes of another loader once more. */
+  public LibraryLoader(URLClassLoader usual) {
+    super(usual.getURLs(), ClassLoader.getPlatformClassLoader());
+  }
+
+  /** Whether the temporary folder cannot hold a library. */
+  public static boolean isNeeded() {
+    try {
+      var probe = Files.createTempFile("telemetry", ".so");
+      try {
+        return !probe.toFile().setExecutable(true) || !Files.isExecutable(probe);
+      } finally {
+        Files.delete(probe);
+      }
+    } catch (IOException readOnly) {
+      return true;
+    }
+  }
+
+  @Override
+  public @Nullable URL getResource(String name) {
+    return name.startsWith("libduckdb_java") ? null : super.getResource(name);
+  }
+
+  @Override
+  protected @Nullable String findLibrary(String name) {
+    if (!name.equals("duckdb_java")) {
+      return null;
+    }
+    var file = Path.of(System.getProperty(FILE));
+    try (var in = findResource(String.valueOf(file.getFileName())).openStream()) {
+      Files.createDirectories(requireNonNull(file.getParent()));
+      Files.copy(in, file);
+      // The driver would print a stack trace for a file that cannot be loaded.
+      if (!file.toFile().setExecutable(true) || !Files.isExecutable(file)) {
+        throw new IOException("the folder of the data does not allow programs either");
+      }
+      return file.toAbsolutePath().toString();
+    } catch (IOException unusable) {
+      throw new UncheckedIOException(unusable);
+    }
+  }
+}
