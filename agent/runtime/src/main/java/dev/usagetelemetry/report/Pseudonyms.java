@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -44,7 +45,16 @@ public final class Pseudonyms {
   private static final int SHORTEST_KEY_BYTES = 16;
   private static final int RANDOM_KEY_BYTES = 32;
 
+  /** Cluster ids that images and tutorials of Kafka set, so that everybody knows them. */
+  private static final Set<String> PUBLIC =
+      Set.of(
+          "5L6g3nShT-eMCtK--X86sw",
+          "MkU3OEVBNTcwNTJENDM2Qk",
+          "4L6g3nShT-eMCtK--X86sw",
+          "abcdefghijklmnopqrstuv");
+
   private final SecretKeySpec key;
+  private final boolean isOfProcess;
   private final Clock clock;
   private final byte[] rotation;
 
@@ -54,13 +64,18 @@ public final class Pseudonyms {
    * @param key a secret that only the nodes of one cluster share
    * @param rotation any text; changing it changes all pseudonyms at once; all nodes of a cluster
    *     need the same text
-   * @throws IllegalArgumentException if the key has fewer than 16 bytes: such a "cluster id" is a
-   *     name, and guessing it is enough to undo every pseudonym
+   * @throws IllegalArgumentException if the key is public, or has fewer than 16 bytes: such a
+   *     "cluster id" is a name, and guessing it is enough to undo every pseudonym
    */
   public Pseudonyms(byte[] key, String rotation, Clock clock) {
-    if (key.length < SHORTEST_KEY_BYTES) {
-      throw new IllegalArgumentException("Too short for a key");
+    this(key, rotation, clock, false);
+  }
+
+  private Pseudonyms(byte[] key, String rotation, Clock clock, boolean isOfProcess) {
+    if (key.length < SHORTEST_KEY_BYTES || PUBLIC.contains(new String(key, UTF_8))) {
+      throw new IllegalArgumentException("Too short or too well known for a key");
     }
+    this.isOfProcess = isOfProcess;
     this.key = new SecretKeySpec(key, ALGORITHM);
     this.rotation = rotation.getBytes(UTF_8);
     this.clock = clock;
@@ -70,7 +85,7 @@ public final class Pseudonyms {
   public static Pseudonyms random(String rotation, Clock clock) {
     var key = new byte[RANDOM_KEY_BYTES];
     new SecureRandom().nextBytes(key);
-    return new Pseudonyms(key, rotation, clock);
+    return new Pseudonyms(key, rotation, clock, true);
   }
 
   /** The pseudonym of an id in the current period; never {@link #NONE}. */
@@ -79,7 +94,10 @@ public final class Pseudonyms {
     var hash = ByteBuffer.wrap(hash(period, id));
     var high = (hash.getLong() & ~0xF000L) | 0x8000L;
     var low = (hash.getLong() & ~(0b11L << 62)) | (0b10L << 62);
-    return new UUID(high, low);
+    // "-8efe-befe-" tells a receiver that the other nodes of the cluster have other pseudonyms.
+    return isOfProcess
+        ? new UUID((high & ~0xFFFFL) | 0x8efeL, (low & (-1L >>> 16)) | (0xbefeL << 48))
+        : new UUID(high, low);
   }
 
   private byte[] hash(long period, String id) {

@@ -23,14 +23,21 @@ import tools.jackson.core.json.JsonFactory;
  * profile and what the format requires: a time to the second, or a random id for each message.
  *
  * @param json without white space
+ * @param key random for each message, so that a receiver counts a repeated attempt once
  */
-public record Payload(Format format, String json, List<HeaderField> headers) {
+public record Payload(Format format, String json, List<HeaderField> headers, UUID key) {
 
   private static final String EVENT = "dev.usagetelemetry.message";
+  private static final String KEY = "Idempotency-Key";
 
   /** Copies the list. */
   public Payload {
     headers = List.copyOf(headers);
+  }
+
+  /** With a new key. */
+  public Payload(Format format, String json, List<HeaderField> headers) {
+    this(format, json, headers, UUID.randomUUID());
   }
 
   /** A message as it is. */
@@ -96,6 +103,9 @@ public record Payload(Format format, String json, List<HeaderField> headers) {
     head.append("User-Agent: usage-telemetry-agent\r\n");
     head.append("Content-Type: ").append(format.contentType()).append("\r\n");
     head.append("Content-Length: ").append(body.length).append("\r\n");
+    if (headers.stream().noneMatch(field -> field.name().equalsIgnoreCase(KEY))) {
+      head.append(KEY).append(": \"").append(key).append("\"\r\n");
+    }
     head.append("Connection: close\r\n");
     if (format == Format.OTLP) {
       head.append("Accept-Encoding: identity\r\n");

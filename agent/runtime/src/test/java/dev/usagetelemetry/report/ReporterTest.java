@@ -90,20 +90,27 @@ class ReporterTest {
           "state": { "it is java.lang.Integer": "Alive" }
         }
         """;
-    var report = reporter(new Server("5L6g3nShT-eMCtK--X86sw"), gossip).report(false);
+    var report = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(false);
     var members = (MessagePart.Members) report.message().parts().get("gossip");
     assertThat(requireNonNull(members).states()).hasSize(1000);
     assertThat(report.leftOut())
         .containsOnly(Map.entry("gossip", "1800 of 2800 members: a message has at most 1000"));
     assertThat(MessageJson.compact(report.message()).length()).isLessThan(64 * 1024);
-    var another = reporter(new Server("5L6g3nShT-eMCtK--X86sw"), gossip).report(false);
+    var another = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(false);
     assertThat(another.message().parts().get("gossip")).isEqualTo(members);
   }
 
   @Test
-  void only_nodes_of_the_same_cluster_share_pseudonyms() throws Exception {
+  void a_public_cluster_id_is_no_key() throws Exception {
     var one = nodeId(reporter(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE));
-    assertThat(nodeId(reporter(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE))).isEqualTo(one);
+    assertThat(nodeId(reporter(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE))).isNotEqualTo(one);
+    assertThat(String.valueOf(one)).contains("-8efe-befe-");
+  }
+
+  @Test
+  void only_nodes_of_the_same_cluster_share_pseudonyms() throws Exception {
+    var one = nodeId(reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), MESSAGE));
+    assertThat(nodeId(reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), MESSAGE))).isEqualTo(one);
     assertThat(nodeId(reporter(new Server("aNotherCluster-CtK--X86"), MESSAGE))).isNotEqualTo(one);
   }
 

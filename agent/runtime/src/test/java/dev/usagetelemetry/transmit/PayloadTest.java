@@ -113,8 +113,9 @@ class PayloadTest {
 
   @Test
   void a_request_has_only_the_expected_headers() {
-    var request =
-        request(new Payload("{\"a\":1}"), "https://telemetry.example.org:8443/v1/zażółć?a=b");
+    var payload = new Payload("{\"a\":1}");
+    assertThat(payload.key()).isNotEqualTo(new Payload("{\"a\":1}").key());
+    var request = request(payload, "https://telemetry.example.org:8443/v1/zażółć?a=b");
 
     assertThat(request.lines())
         .containsExactly(
@@ -123,6 +124,7 @@ class PayloadTest {
             "User-Agent: usage-telemetry-agent",
             "Content-Type: application/json; charset=utf-8",
             "Content-Length: 7",
+            "Idempotency-Key: \"" + payload.key() + "\"",
             "Connection: close",
             "",
             "{\"a\":1}");
@@ -151,7 +153,10 @@ class PayloadTest {
   void sends_plain_json_without_the_vendors_key_to_a_policys_collector() throws Exception {
     var redirected = Decisions.under("mode=redirect\nendpoint=https://own.example/", Map.of());
 
-    assertThat(wrap(Format.OTLP, (Consent.Granted) redirected)).isEqualTo(new Payload(MESSAGE));
+    assertThat(wrap(Format.OTLP, (Consent.Granted) redirected))
+        .usingRecursiveComparison()
+        .ignoringFields("key")
+        .isEqualTo(new Payload(MESSAGE));
   }
 
   private static Payload wrap(Format format) throws Exception {
