@@ -79,6 +79,28 @@
       <include name="com/fasterxml/**"/>
     </library>
 
+    <!-- What report.Oshi can reach. ExecutingCommand is left out, so that no program can start. -->
+    <library jar="${com.github.oshi:oshi-common:jar}">
+      <include name="oshi/hardware/*Memory.class"/>
+      <include name="oshi/hardware/common/Abstract*Memory.class"/>
+      <include name="oshi/hardware/common/platform/linux/Linux*Memory.class"/>
+      <include name="oshi/software/common/os/linux/LinuxCgroupInfo.class"/>
+      <include name="oshi/software/os/CgroupInfo.class"/>
+      <include name="oshi/util/*.class"/>
+      <include name="oshi/util/linux/*Path.class"/>
+      <include name="oshi/util/tuples/*.class"/>
+      <exclude name="oshi/util/ExecutingCommand*.class"/>
+    </library>
+    <library jar="${org.slf4j:slf4j-api:jar}">
+      <include name="org/slf4j/**/*.class"/>
+    </library>
+    <library jar="${org.slf4j:slf4j-nop:jar}">
+      <include name="org/slf4j/**/*.class"/>
+    </library>
+
+    <library jar="${com.samskivert:jmustache:jar}">
+      <include name="com/samskivert/mustache/*.class"/>
+    </library>
     <!-- Attaches for the command line; its way without the JDK's own attach module is left out. -->
     <library jar="${net.bytebuddy:byte-buddy-agent:jar}">
       <include name="net/bytebuddy/agent/ByteBuddyAgent*.class"/>
@@ -116,6 +138,13 @@
       <zipentry zipfile="${tools.jackson.core:jackson-core:jar}" name="META-INF/FastDoubleParser-ThirdParty-LICENSE"/>
       <string value="&#10;--- jsoniter-scala&#10;&#10;"/>
       <zipentry zipfile="${tools.jackson.core:jackson-core:jar}" name="META-INF/jsoniter-scala-LICENSE"/>
+      <!-- Their jars have no such file. -->
+      <string value="&#10;--- JMustache&#10;&#10;"/>
+      <file file="${basedir}/licenses/jmustache.txt"/>
+      <string value="&#10;--- OSHI&#10;&#10;"/>
+      <file file="${basedir}/licenses/oshi.txt"/>
+      <string value="&#10;--- SLF4J&#10;&#10;"/>
+      <file file="${basedir}/licenses/slf4j.txt"/>
     </concat>
     <copy file="${basedir}/../MANIFEST.template" tofile="${project.build.directory}/MANIFEST.MF" overwrite="true">
       <filterset>

@@ -54,6 +54,9 @@ class BuiltJarIT {
           "agent/net/bytebuddy/jar/asm/",
           "agent/tools/jackson/",
           "agent/com/fasterxml/jackson/annotation/",
+          "agent/com/samskivert/mustache/",
+          "agent/oshi/",
+          "agent/org/slf4j/",
           "agent/picocli/");
 
   private static final Path FILE = Path.of(System.getProperty("agent.jar"));
@@ -125,7 +128,11 @@ class BuiltJarIT {
             "jackson-annotations",
             "jackson-core",
             "jackson-databind",
-            "picocli");
+            "jmustache",
+            "oshi-common",
+            "picocli",
+            "slf4j-api",
+            "slf4j-nop");
   }
 
   @Test
@@ -166,7 +173,18 @@ class BuiltJarIT {
         .allSatisfy(name -> assertThat(notice).contains(name.split("/", -1)[3] + ":"));
     assertThat(notice)
         .contains("INRIA, France Telecom", "Werner Randelshofer", "Andriy Plokhotnyuk")
-        .contains("Rafael Winterhalter", "Tatu Saloranta");
+        .contains("Rafael Winterhalter", "Tatu Saloranta")
+        .contains("Michael Bayne", "The OSHI Project Contributors", "QOS.ch");
+  }
+
+  @Test
+  void oshi_is_one_pack_without_its_class_that_starts_programs() {
+    assertThat(jar.stream().map(JarEntry::getName))
+        .filteredOn(name -> name.startsWith("agent/oshi"))
+        .containsExactly("agent/oshi.pack");
+    assertThat(files())
+        .contains("agent/oshi/software/common/os/linux/LinuxCgroupInfo.classdata")
+        .noneMatch(name -> name.contains("ExecutingCommand"));
   }
 
   @Test

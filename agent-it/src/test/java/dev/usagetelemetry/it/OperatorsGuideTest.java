@@ -26,7 +26,7 @@ class OperatorsGuideTest {
 
   private static final Pattern FAILURE = Pattern.compile("[A-Z_]+\\(\"([^\"]+)\"\\)");
 
-@Test
+  @Test
   void every_line_of_the_code_is_in_the_guide() throws Exception {
     var documented = documented();
     assertThat(printed())
@@ -47,7 +47,7 @@ class OperatorsGuideTest {
     var list = Files.readString(GUIDE).split("\nREASON is one of: ", 2)[1].split("\n", 2)[0];
     var documented = first(CODE, list);
     var given = first(FAILURE, Files.readString(TRANSMIT.resolve("Failure.java")));
-assertThat(given).allMatch(reason -> documented.stream().anyMatch(d -> d.startsWith(reason)));
+    assertThat(given).allMatch(reason -> documented.stream().anyMatch(d -> d.startsWith(reason)));
     assertThat(documented).allMatch(reason -> given.stream().anyMatch(reason::startsWith));
   }
 

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarEntry;
@@ -48,6 +49,18 @@ record ReleasedFiles(Path folder, Path work) {
   JavaProcess startServerWithYes(Path jar, Receiver receiver) throws IOException {
     var config = "config=" + settings("yes.properties", receiver);
     return new EventStore(work).start(new JavaCommand(work).agent(jar, config));
+  }
+
+  /**
+   * A copy of the branded jar with its set of fields as its history. The whole jar would be run to
+   * list them, but the kept one has no classes.
+   */
+  Path brandedJarWithItsFields() throws IOException {
+    var jar = Files.copy(folder.resolve("branded.jar"), work.resolve("last.jar"));
+    try (var inside = FileSystems.newFileSystem(jar)) {
+      Files.copy(folder.resolve("fields"), inside.getPath("agent/fields.history"));
+    }
+    return jar;
   }
 
   private Path settings(String name, Receiver receiver) throws IOException {

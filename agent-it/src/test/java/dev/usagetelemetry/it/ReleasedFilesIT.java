@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whatever a release wrote or accepted works in this jar: its profile, settings, ledger and branded
- * jar, and an operator's yes to its fields. Each release has a folder. {@code -Dit.write-pages=true} adds the one of the built jar,
- * which docs/releasing.md asks for.
+ * jar, and an operator's yes to its fields. Each release has a folder. {@code
+ * -Dit.write-pages=true} adds the one of the built jar, which docs/releasing.md asks for.
  */
 @Tag("full")
 class ReleasedFilesIT {
@@ -30,7 +30,9 @@ class ReleasedFilesIT {
 
   /** The folders of the first two releases have no such file. */
   static List<Path> releasesWithYes() throws IOException {
-    return releases().stream().filter(each -> Files.exists(each.resolve("yes.properties"))).toList();
+    return releases().stream()
+        .filter(each -> Files.exists(each.resolve("yes.properties")))
+        .toList();
   }
 
   @Test
@@ -89,7 +91,8 @@ class ReleasedFilesIT {
   @MethodSource("releasesWithYes")
   void a_yes_to_the_fields_of_a_release_still_counts(Path release) throws Exception {
     var jar = directory.resolve("same.jar");
-    AgentTool.in(directory).succeed("brand %s --profile %s", jar, release.resolve("event-store.json"));
+    AgentTool.in(directory)
+        .succeed("brand %s --profile %s", jar, release.resolve("event-store.json"));
 
     assertSendsTheFieldsOf(release, jar);
   }
@@ -99,12 +102,15 @@ class ReleasedFilesIT {
   void a_yes_to_the_fields_of_a_release_covers_no_later_field(Path release) throws Exception {
     var later =
         Files.readString(release.resolve("event-store.json"))
-            .replace("\"totalCount\":", "\"laterCount\": { \"count\": \"custom\" }, \"totalCount\":");
+            .replace(
+                "\"totalCount\":", "\"laterCount\": { \"count\": \"custom\" }, \"totalCount\":");
     var profile = Files.writeString(directory.resolve("event-store.json"), later);
     var jar = directory.resolve("later.jar");
+    var files = new ReleasedFiles(release, directory);
     AgentTool.in(directory)
-        .succeed("brand %s --profile %s --since %s", jar, profile, release.resolve("branded.jar"));
-    assertThat(new AgentTool(directory, jar).succeed("dictionary event-store")).contains("laterCount");
+        .succeed("brand %s --profile %s --since %s", jar, profile, files.brandedJarWithItsFields());
+    assertThat(new AgentTool(directory, jar).succeed("dictionary event-store"))
+        .contains("laterCount");
 
     assertSendsTheFieldsOf(release, jar);
   }

@@ -173,6 +173,17 @@ class HouseTest {
         .check(CLASSES);
   }
 
+  /** Other parts of OSHI start programs, and its logging is not the server's. */
+  @Test
+  void only_one_class_asks_oshi_and_none_logs_through_its_slf4j() {
+    noClasses()
+        .that(not(nameMatching(".*\\.report\\.Oshi")))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("oshi..", "org.slf4j..").and(not(name("oshi.util.PlatformEnum"))))
+        .check(CLASSES);
+  }
+
   @Test
   void only_consent_grants() {
     constructors().that().areDeclaredIn(Consent.Granted.class).should().bePrivate().check(CLASSES);

@@ -36,10 +36,11 @@ final class Hadoop extends LoggedServer {
   }
 
   static Hadoop journalNode(Run run, Path directory) {
- return new Hadoop(run, directory, "hdfs.qjournal.server.JournalNode", "IPC Server listener on", 0);
- }
+    return new Hadoop(
+        run, directory, "hdfs.qjournal.server.JournalNode", "IPC Server listener on", 0);
+  }
 
- static Hadoop resourceManager(Run run, Path directory) {
+  static Hadoop resourceManager(Run run, Path directory) {
     var mainClass = "yarn.server.resourcemanager.ResourceManager";
     return new Hadoop(run, directory, mainClass, "Transitioned to active state", 0);
   }

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.AgentTool;
-import dev.usagetelemetry.it.OurLines;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.AgentTool;
 import dev.usagetelemetry.it.Messages;
+import dev.usagetelemetry.it.OurLines;
 import org.junit.jupiter.api.Test;
 
 /** Runs unmodified Apache Hadoop from its published artifacts. */
@@ -37,20 +37,21 @@ class HadoopIT extends ServerTrial<Hadoop> {
   }
 
   /** No hook knows this process, and it starts a Jetty. */
- @Test
- void a_journal_node_does_not_report_as_its_web_server() throws Exception {
- try (var node = RunningServer.start(Hadoop.journalNode(newest(), directory))) {
- var status = AgentTool.in(directory).run("status", node.process().pidOfJvm());
- var log = node.server().log(node.process());
+  @Test
+  void a_journal_node_does_not_report_as_its_web_server() throws Exception {
+    try (var node = RunningServer.start(Hadoop.journalNode(newest(), directory))) {
+      var status = AgentTool.in(directory).run("status", node.process().pidOfJvm());
+      var log = node.server().log(node.process());
 
- assertThat(log).contains("jetty-", "Started");
- assertThat(status.out()).contains("has seen no server that matches a profile");
- assertThat(OurLines.in(log + node.process().console())).isEmpty();
- assertThat(node.receiver().bodies()).isEmpty();
- }
- }
+      assertThat(log).contains("jetty-", "Started");
+      assertThat(status.out()).contains("has seen no server that matches a profile");
+      assertThat(OurLines.in(log + node.process().console())).isEmpty();
+      assertThat(node.receiver().bodies()).isEmpty();
+    }
+  }
 
- @Test void a_resource_manager_reports_in_its_role() throws Exception {
+  @Test
+  void a_resource_manager_reports_in_its_role() throws Exception {
     try (var manager = RunningServer.launch(Hadoop.resourceManager(newest(), directory))) {
       manager.awaitRole("resource-manager");
       manager.assertPromisesKept();

@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  * Explains why a value is absent: it names the first step of its path that gave nothing. It uses
  * the words of the profile and never a text of the server.
  */
-public record Absence(Readings readings) {
+public final class Absence {
+
+  private final Readings readings;
+
+  public Absence(Readings readings) {
+    this.readings = readings;
+  }
 
   /**
    * Why a field is absent. If the field accepts only listed words, there may be a value. That is

@@ -5,7 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code [*]} and the steps after it to one value or to several. */
-record ElementSteps(Members members, Elements elements) {
+final class ElementSteps {
+
+  private final Members members;
+  private final Elements elements;
+
+  ElementSteps(Members members, Elements elements) {
+    this.members = members;
+    this.elements = elements;
+  }
 
   /** One step of a path. */
   interface Step {

@@ -18,15 +18,32 @@ import org.jspecify.annotations.Nullable;
  * stays unknown unless the other side of an {@code and} or {@code or} decides. So a profile never
  * guesses.
  */
-record Evaluation(
-    Readings readings,
-    CapturedObjects captured,
-    Members members,
-    Elements elements,
-    ElementSteps several,
-    LoadedClasses loadedClasses,
-    DerivedFromText derived)
-    implements Expr.Visitor<Object, Object> {
+final class Evaluation implements Expr.Visitor<Object, Object> {
+
+  private final Readings readings;
+  private final CapturedObjects captured;
+  private final Members members;
+  private final Elements elements;
+  private final ElementSteps several;
+  private final LoadedClasses loadedClasses;
+  private final DerivedFromText derived;
+
+  Evaluation(
+      Readings readings,
+      CapturedObjects captured,
+      Members members,
+      Elements elements,
+      ElementSteps several,
+      LoadedClasses loadedClasses,
+      DerivedFromText derived) {
+    this.readings = readings;
+    this.captured = captured;
+    this.members = members;
+    this.elements = elements;
+    this.several = several;
+    this.loadedClasses = loadedClasses;
+    this.derived = derived;
+  }
 
   private @Nullable Object value(Expr expr, @Nullable Object it) {
     return readings.evaluate(expr, it);

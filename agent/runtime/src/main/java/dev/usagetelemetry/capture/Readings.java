@@ -1,5 +1,6 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.capture.Reading.Member;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
@@ -66,22 +67,14 @@ public final class Readings {
     this.perElementLets = PerElementLets.in(lets);
   }
 
-  /** Stands for the id of nobody, such as the leader during an election. */
-  public static final Object NOBODY = new Object();
-
-  /** A member of a cluster. */
-  public record Member(String id, String state) {}
-
   /**
-   * The current value of a field, in the type of its kind: a {@code Long} for numbers and counts, a
-   * {@code Boolean} for a flag, a list of texts for a tally, a list of {@link Member}s, and a
-   * {@code String} for all others. An id may also be {@link #NOBODY}.
+   * The current value of a field.
    *
    * @return null if it is absent
    * @throws ReadingFailed if it has another type, or if it would be a number or a version that was
    *     made of a text, which can only be compared
    */
-  public @Nullable Object read(Field field) {
+  public @Nullable Reading read(Field field) {
     var kind = field.kind();
     var value =
         field.source() instanceof Alternatives ways
@@ -91,23 +84,29 @@ public final class Readings {
       return kind instanceof Kind.Id id
               && id.zeroWhenAbsent()
               && !dependsOnGoneObject(field.source().expressions())
-          ? NOBODY
+          ? new Reading.NoId()
           : null;
     } else if (kind instanceof Kind.Whole) {
-      return whole(value);
+      return new Reading.Whole(whole(value));
     } else if (kind instanceof Kind.Count) {
-      return count(value);
+      return new Reading.Count(count(value));
     } else if (kind instanceof Kind.Flag) {
-      if (value instanceof Boolean) {
-        return value;
+      if (value instanceof Boolean flag) {
+        return new Reading.Flag(flag);
       }
       throw ReadingFailed.wrongType(value, "true or false");
-    } else if (kind instanceof Kind.Tally) {
-      return elements(value).stream().map(Comparing::text).toList();
-    } else if (kind instanceof Kind.Members members) {
-      return members(elements(value), members);
+    } else if (kind instanceof Kind.Version) {
+      return new Reading.Version(Comparing.text(value));
+    } else if (kind instanceof Kind.Id) {
+      return new Reading.Id(Comparing.text(value));
+    } else if (kind instanceof Kind.Token token) {
+      return new Reading.Token(Comparing.text(value), token.vocabulary());
+    } else if (kind instanceof Kind.Tally tally) {
+      return new Reading.Tally(
+          elements(value).stream().map(Comparing::text).toList(), tally.vocabulary());
     }
-    return Comparing.text(value);
+    var cluster = (Kind.Members) kind;
+    return new Reading.Members(members(elements(value), cluster), cluster.vocabulary());
   }
 
   /**

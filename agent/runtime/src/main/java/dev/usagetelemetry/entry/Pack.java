@@ -21,6 +21,9 @@ final class Pack {
 
   private static final int LEVELS = 3;
 
+  /** Small libraries whose folders are all needed at once, so that each is one pack. */
+  private static final String[] WHOLE = {"oshi/", "org/slf4j/"};
+
   private final byte[] content;
 
   /** Where the bytes of a file begin and end. */
@@ -70,6 +73,11 @@ final class Pack {
    * file is in no folder.
    */
   static int endOfFolder(String path) {
+    for (String library : WHOLE) {
+      if (path.startsWith(library)) {
+        return library.length() - 1;
+      }
+    }
     int end = path.indexOf('/');
     for (int level = 2; level <= LEVELS; level++) {
       int next = path.indexOf('/', end + 1);

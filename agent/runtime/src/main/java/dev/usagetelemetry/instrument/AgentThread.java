@@ -28,7 +28,16 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
   }
 
   /** A privileged action, which hides the callers. */
-  private record Making(String name, Runnable work) implements PrivilegedAction<AgentThread> {
+  private static final class Making implements PrivilegedAction<AgentThread> {
+
+    private final String name;
+    private final Runnable work;
+
+    Making(String name, Runnable work) {
+      this.name = name;
+      this.work = work;
+    }
+
     @Override
     public AgentThread run() {
       var thread = new AgentThread(name, work);

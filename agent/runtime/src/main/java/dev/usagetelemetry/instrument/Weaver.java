@@ -27,12 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The weaver uses Byte Buddy's ASM layer directly: on a cold JVM, weaving a class costs 26
  * classes and about 20 ms this way, compared with 680 classes and 220 ms with {@code decorate} and
  * {@code Advice} (measurements in docs/decisions/0002).
- *
- * @param dispatcher internal name of the class whose {@code signal} is called
- * @param numbers assigns a number to each hook
- * @param receiver gets the result for the hooks
  */
-record Weaver(String dispatcher, Function<Hook, Integer> numbers, SignalReceiver receiver) {
+final class Weaver {
 
   /** Since Java 5, bytecode can push a class constant. */
   private static final int OLDEST_CLASS_FILE = Opcodes.V1_5;
@@ -49,6 +45,21 @@ record Weaver(String dispatcher, Function<Hook, Integer> numbers, SignalReceiver
   private static final String WITHOUT_CONDITION = "(Ljava/lang/Object;Ljava/lang/Class;I)V";
   private static final String WITH_CONDITION =
       "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Class;I)V";
+
+  private final String dispatcher;
+  private final Function<Hook, Integer> numbers;
+  private final SignalReceiver receiver;
+
+  /**
+   * @param dispatcher internal name of the class whose {@code signal} is called
+   * @param numbers assigns a number to each hook
+   * @param receiver gets the result for the hooks
+   */
+  Weaver(String dispatcher, Function<Hook, Integer> numbers, SignalReceiver receiver) {
+    this.dispatcher = dispatcher;
+    this.numbers = numbers;
+    this.receiver = receiver;
+  }
 
   /**
    * Weaves the hooks of one class and reports the result to the receiver.

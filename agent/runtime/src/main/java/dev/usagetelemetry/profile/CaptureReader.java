@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code capture} part of a profile into hooks. */
-record CaptureReader(String profile) {
+final class CaptureReader {
 
   static final List<String> KEYS =
       List.of("on", "take", "keep", "until", "if", "after", "means", "about");
@@ -22,6 +22,12 @@ record CaptureReader(String profile) {
 
   /** As many as {@code ProfileReader} allows lets, and for the same reason. */
   private static final int MOST_HOOKS = 200;
+
+  private final String profile;
+
+  CaptureReader(String profile) {
+    this.profile = profile;
+  }
 
   List<Hook> read(Jsonc captures) throws ProfileException {
     var hooks = new ArrayList<Hook>();

@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the {@code message} part of a profile. The key of each expression is the type of its value,
  * so that no value lacks a type.
- *
- * @param names of the captures and lets
  */
-record FieldReader(Set<String> names) {
+final class FieldReader {
 
   /** Keys that name a type. {@code members} comes first, since it contains some of the others. */
   static final List<String> KINDS =
@@ -40,6 +38,15 @@ record FieldReader(Set<String> names) {
       List.of(
           "members", "number", "count", "flag", "version", "token", "state", "id", "tally", "of",
           "else", "about");
+
+  private final Set<String> names;
+
+  /**
+   * @param names of the captures and lets
+   */
+  FieldReader(Set<String> names) {
+    this.names = names;
+  }
 
   Map<String, Profile.Entry> message(Jsonc json) throws ProfileException {
     var message = new LinkedHashMap<String, Profile.Entry>();

@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a function and its arguments: {@code count(...)}, {@code static(a.b.C)}. */
-record FunctionReader(Tokens tokens, Operand operand) {
+final class FunctionReader {
 
   static final List<String> FUNCTIONS =
       List.of(
@@ -30,6 +30,14 @@ record FunctionReader(Tokens tokens, Operand operand) {
           "simpleName",
           "number",
           "flag");
+
+  private final Tokens tokens;
+  private final Operand operand;
+
+  FunctionReader(Tokens tokens, Operand operand) {
+    this.tokens = tokens;
+    this.operand = operand;
+  }
 
   /** Parses an argument that is an expression. */
   interface Operand {

@@ -8,7 +8,6 @@ import dev.usagetelemetry.profile.Jsonc.Obj;
 import dev.usagetelemetry.profile.Jsonc.Str;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.regex.Pattern;
 
 /**
  * Parses JSON (RFC 8259) with {@code //} and {@code /* *}{@code /} comments. A duplicate key in an
@@ -20,9 +19,6 @@ public final class JsoncReader {
 
   /** Deeper than any profile; keeps a hostile file from exhausting the host's stack. */
   private static final int DEEPEST = 64;
-
-  private static final Pattern NUMBER =
-      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
   private final String text;
   private int at;
@@ -143,18 +139,52 @@ public final class JsoncReader {
     };
   }
 
+  /**
+   * Without a regular expression, whose classes premain would load in every JVM (decision 0005).
+   */
   private String number() throws ProfileException {
-    var number = NUMBER.matcher(text).region(at, text.length());
-    if (!number.lookingAt()) {
-      throw error(at < text.length() ? "not a JSON value" : "unexpected end of file");
+    var begin = at;
+    if (peek() == '-') {
+      at++;
     }
-    at = number.end();
-    if (peek() >= '0' && peek() <= '9') {
-      throw error("a number cannot start with 0");
-    } else if (peek() == '.' || peek() == 'e' || peek() == 'E') {
+    if (peek() == '0') {
+      at++;
+      if (isDigit(peek())) {
+        throw error("a number cannot start with 0");
+      }
+    } else if (begin == text.length()) {
+      throw error("unexpected end of file");
+    } else {
+      digits();
+    }
+    if (peek() == '.') {
+      at++;
+      digits();
+    }
+    if (peek() == 'e' || peek() == 'E') {
+      at++;
+      if (peek() == '+' || peek() == '-') {
+        at++;
+      }
+      digits();
+    }
+    if (peek() == '.' || peek() == 'e' || peek() == 'E') {
       throw error("not a JSON value");
     }
-    return number.group();
+    return text.substring(begin, at);
+  }
+
+  private void digits() throws ProfileException {
+    if (!isDigit(peek())) {
+      throw error("not a JSON value");
+    }
+    while (isDigit(peek())) {
+      at++;
+    }
+  }
+
+  private static boolean isDigit(int c) {
+    return c >= '0' && c <= '9';
   }
 
   private Jsonc word(String word, Jsonc value) throws ProfileException {

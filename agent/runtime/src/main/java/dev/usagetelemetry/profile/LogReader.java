@@ -10,13 +10,19 @@ import java.util.regex.Pattern;
  * a.package.of.its.own} for the server's relocated copy of SLF4J, or {@code logger EXPRESSION} for
  * a logger that the server itself provides.
  */
-record LogReader(FieldReader expressions) {
+final class LogReader {
 
   static final List<String> FRAMEWORKS = List.of("log4j2", "slf4j", "jboss", "jul");
 
   private static final String MOVED = "slf4j below ";
   private static final String LOGGER = "logger ";
   private static final Pattern PACKAGE = Pattern.compile("[A-Za-z_][\\w.]*\\w");
+
+  private final FieldReader expressions;
+
+  LogReader(FieldReader expressions) {
+    this.expressions = expressions;
+  }
 
   List<LogDeclaration> read(List<Jsonc.Str> declared) throws ProfileException {
     var ways = new ArrayList<LogDeclaration>();

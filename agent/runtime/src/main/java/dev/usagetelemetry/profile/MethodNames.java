@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tells from its name whether a method acts, such as {@code stop}, {@code doStop} or {@code
- * getAndIncrement}. The name decides only where nothing better does: {@code capture} reads the
- * accessor of a field whatever its name, and never calls a method that returns nothing.
+ * Tells from its name whether a method acts, such as {@code stop}, {@code extensionStart} or {@code
+ * getAndIncrement}: a verb counts wherever the name has it, unless it is used as a noun. The name
+ * decides only where nothing better does: {@code capture} reads the accessor of a field whatever
+ * its name, and never calls a method that returns nothing.
  */
 public final class MethodNames {
 
@@ -26,11 +27,14 @@ public final class MethodNames {
   /** Verbs that can be nouns: {@code startTime} and {@code commitId} are values. */
   private static final Set<String> ALSO_NOUNS =
       words(
-          "apply backup close commit complete connect copy deploy disable drop enable fail finish"
-              + " flush force fork go handle heartbeat join lease load lock log main mark notify open"
-              + " ping poll probe process provision read refresh release reload resume rotate run"
-              + " save schedule setup shutdown signal snapshot start startup step stop store trigger"
-              + " use vote wait warm write");
+          "activate apply backup cleanup close commit compact complete connect copy deactivate"
+              + " deploy deregister disable disconnect drop enable expire fail finish flush force"
+              + " fork go handle heartbeat init initialize install invalidate join launch lease load"
+              + " lock log main mark notify open pause ping poll probe process provision publish read"
+              + " rebalance reboot reconnect refresh release reload resume rollback rotate run save"
+              + " schedule setup shutdown signal snapshot start startup step stop store subscribe"
+              + " suspend trigger undeploy uninstall unload unregister unsubscribe use vote wait warm"
+              + " wipe write");
 
   /** Verbs that act only upon something. */
   private static final Set<String> UPON = words("parse query with");
@@ -40,11 +44,43 @@ public final class MethodNames {
       words(
           "all any async class dead down everything gc idle it join later next now one stream up value");
 
-  /** Verbs at the end of a name: {@code doStop}, {@code cacheEvict}. */
+  /** Verbs that act at the end of a name, whatever comes before: {@code autoFlush}. */
   private static final Set<String> AT_THE_END =
       words("acquire close drop evict finish flush reset stop");
 
   private static final Set<String> DESCRIBING = words("are can did get had has have is last was");
+
+  /** First words that make a noun of what follows: {@code currentRun}, {@code shouldRestart}. */
+  private static final Set<String> QUALIFYING =
+      words(
+          "active allow allows auto average current default dry expected find first latest max min"
+              + " needs newest num oldest pending requires should supports total");
+
+  /** Last words that make a noun of what comes before: {@code topicDeleteCount}. */
+  private static final Set<String> MEASURES =
+      words(
+          "allowed bytes config count counter date delay disable disabled duration enable enabled"
+              + " epoch errors factor failures handler id interval latency limit listener manager"
+              + " metrics millis mode ms nanos offset pending period policy queue rate ratio required"
+              + " seconds service size state stats status strategy threads threshold time timeout"
+              + " timestamp total type version");
+
+  /** Verbs that name a thing after another word: {@code keySet()}, {@code topologySnapshot()}. */
+  private static final Set<String> THINGS =
+      words(
+          "backup check commit complete copy handle heartbeat join lease load lock log lookup main"
+              + " mark new open probe process read release schedule set setup signal snapshot step"
+              + " store trigger use vote wait write");
+
+  /** Things that an argument picks: {@code partitionLog(name)}. */
+  private static final Set<String> PICKED = words("log lookup main resolve snapshot step store");
+
+  /** Words that announce a verb, even one that could name a thing: {@code doCommit}. */
+  private static final Set<String> BEFORE_A_VERB = words("do force maybe try");
+
+  /** A verb after one of them names an event: {@code timeToRestart}. */
+  private static final Set<String> PREPOSITIONS =
+      words("after at before for in of on per since to until");
 
   /** {@code nextToken} uses a token up, {@code nextFireTime} and {@code nextOffset} do not. */
   private static final Set<String> POSITIONS =
@@ -71,13 +107,16 @@ public final class MethodNames {
     var first = words.get(0);
     var rest = words.subList(1, words.size());
     if (DESCRIBING.contains(first)) {
-      return actsBehindAnd(words)
+      return actsBehind("and", words)
+          || (first.equals("get") && actsBehind("or", words))
           || (first.equals("get") && !rest.isEmpty() && gets(rest, arguments));
     }
     var upon = arguments > 0 || !Collections.disjoint(OBJECTS, rest);
     // For example, log(name) finds a logger.
     var looksUp = arguments > 0 && List.of("log", "lookup", "resolve").contains(first);
-    return actsBehindAnd(words)
+    return actsBehind("and", words)
+        || actsBehind("or", words)
+        || hasLaterVerb(words, arguments)
         || words.contains("then")
         || isNext(words)
         || (!rest.isEmpty() && AT_THE_END.contains(words.get(words.size() - 1)))
@@ -97,12 +136,59 @@ public final class MethodNames {
         || (arguments > 0 && !Collections.disjoint(OPENED, what));
   }
 
-  /** {@code isClosedAndClose} acts, {@code isReadAndWriteEnabled} does not. */
-  private static boolean actsBehindAnd(List<String> words) {
-    var last = words.get(words.size() - 1);
-    return words.size() > 2
-        && words.get(words.size() - 2).equals("and")
-        && (ACTING.contains(last) || AT_THE_END.contains(last));
+  /**
+   * {@code isClosedAndClose} and {@code findOrCreate} act, {@code isReadAndWriteEnabled} does not.
+   */
+  private static boolean actsBehind(String conjunction, List<String> words) {
+    for (var i = 2; i < words.size(); i++) {
+      var word = words.get(i);
+      if (words.get(i - 1).equals(conjunction)
+          && (ACTING.contains(word) || AT_THE_END.contains(word))
+          && (i == words.size() - 1 || !(isMeasure(words) || THINGS.contains(word)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a word after the first is a verb: {@code extensionStart}, {@code cacheClearAll}. */
+  private static boolean hasLaterVerb(List<String> words, int arguments) {
+    var first = words.get(0);
+    for (var i = 1; i < words.size() && !QUALIFYING.contains(first); i++) {
+      var word = words.get(i);
+      if (!ACTING.contains(word) && !ALSO_NOUNS.contains(word)) {
+        continue;
+      }
+      if (BEFORE_A_VERB.contains(first) && (i == 1 || words.get(i - 1).equals("to"))) {
+        return true;
+      }
+      var isEvent = i > 1 && PREPOSITIONS.contains(words.get(i - 1));
+      if (!isEvent && (arguments > 0 ? actsUponArgument(words, i) : actsByItself(words, i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** {@code poolSetSize(3)} acts, {@code nodeStartTime(id)} does not. */
+  private static boolean actsUponArgument(List<String> words, int verb) {
+    var word = words.get(verb);
+    return !PICKED.contains(word)
+        && (ACTING.contains(word) || verb == words.size() - 1 || !isMeasure(words));
+  }
+
+  /**
+   * {@code brokerStart()} and {@code queuePurgeMessages()} act, {@code commitLogDirs()} does not.
+   */
+  private static boolean actsByItself(List<String> words, int verb) {
+    var word = words.get(verb);
+    return !THINGS.contains(word)
+        && !isMeasure(words)
+        && (ACTING.contains(word) || OBJECTS.containsAll(words.subList(verb + 1, words.size())));
+  }
+
+  private static boolean isMeasure(List<String> words) {
+    return MEASURES.contains(words.get(words.size() - 1)) || words.contains("per");
   }
 
   /** Asking for the next one uses it up, unless the question is when or where. */

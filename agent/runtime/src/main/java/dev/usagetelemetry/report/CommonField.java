@@ -1,5 +1,7 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.FieldType;
+import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.model.Precision;
 import java.util.List;
 import java.util.Set;
@@ -9,13 +11,12 @@ import java.util.stream.Collectors;
  * A field that any message may have, whatever its profile. The documents say what it means.
  *
  * @param key with its section, such as {@code environment.coreCount}
- * @param type what it is, in words
  * @param upTo the least exact precision that still has it. A field that makes too many servers
  *     stand out is left out of the others ({@code FleetPrivacyTest})
  */
-public record CommonField(String key, String type, Precision upTo) {
+public record CommonField(String key, FieldType type, Precision upTo) {
 
-  CommonField(String key, String type) {
+  CommonField(String key, FieldType type) {
     this(key, type, Precision.STRICT);
   }
 
@@ -32,21 +33,20 @@ public record CommonField(String key, String type, Precision upTo) {
   /** In the order in which people see them. */
   public static final List<CommonField> ALL =
       List.of(
-          new CommonField("uptime", "time span"),
-          new CommonField(ENVIRONMENT + "coreCount", "count"),
-          new CommonField(ENVIRONMENT + "isContainer", "true or false"),
-          new CommonField(ENVIRONMENT + "isKubernetes", "true or false"),
-          new CommonField(
-              ENVIRONMENT + "processorArchitecture", "one of X86, X64, Arm, Arm64 and its like"),
-          new CommonField(ENVIRONMENT + "totalDiskSpace", "count", Precision.COARSE),
-          new CommonField(ENVIRONMENT + "totalMemory", "count", Precision.COARSE),
-          new CommonField(ENVIRONMENT + "javaVersion", "count", Precision.EXACT),
+          new CommonField("uptime", Plain.TIME_SPAN),
+          new CommonField(ENVIRONMENT + "coreCount", Plain.COUNT),
+          new CommonField(ENVIRONMENT + "isContainer", Plain.FLAG),
+          new CommonField(ENVIRONMENT + "isKubernetes", Plain.FLAG),
+          new CommonField(ENVIRONMENT + "processorArchitecture", Plain.ARCHITECTURE),
+          new CommonField(ENVIRONMENT + "totalDiskSpace", Plain.COUNT, Precision.COARSE),
+          new CommonField(ENVIRONMENT + "totalMemory", Plain.COUNT, Precision.COARSE),
+          new CommonField(ENVIRONMENT + "javaVersion", Plain.COUNT, Precision.EXACT),
           new CommonField(
               ENVIRONMENT + "operatingSystem",
-              "one of Linux, Windows, MacOs, Other",
+              new FieldType.Token(List.of("Linux", "Windows", "MacOs", "Other")),
               Precision.EXACT),
-          new CommonField("components", "profile to version"),
-          new CommonField(RECEIPT, "random id"));
+          new CommonField("components", Plain.COMPONENTS),
+          new CommonField(RECEIPT, Plain.RANDOM_ID));
 
   /** The keys that messages of a precision do not have. */
   static Set<String> leftOut(Precision precision) {

@@ -1,51 +1,87 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.file.SystemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
- * Detects whether the process runs in a container. No single clue is enough: containerd leaves no
- * marker file, a new control group hides its path, a container can share the host's processes, and
- * a cleaned environment hides Kubernetes.
- *
- * @param environment the process's environment variables
- * @param root of the file system; another folder in tests
+ * Detects whether the process runs in a container: what OSHI says, and the clues that it lacks. No
+ * single clue is enough: containerd leaves no marker file, a new control group hides its path, a
+ * container can share the host's processes, and a cleaned environment hides Kubernetes.
  */
-record ContainerClues(Map<String, String> environment, Path root) {
-
-  /**
-   * Made by Docker and Podman, and by systemd for LXC, nspawn and others (<a
-   * href="https://systemd.io/CONTAINER_INTERFACE/">its container interface</a>).
-   */
-  private static final List<String> MARKER_FILES =
-      List.of(
-          ".dockerenv", "run/.containerenv", "run/systemd/container", "run/host/container-manager");
+final class ContainerClues {
 
   /** Set by Podman for every process, by LXC and nspawn only for the first. */
   private static final String MARKER_VARIABLE = "container";
 
+  /** The name under which systemd counts a distribution on Windows among the containers. */
+  private static final String WSL = "wsl";
+
   /** The processes of the machine itself: {@code PROC_PID_INIT_INO} of Linux. */
   private static final String OF_THE_MACHINE = "pid:[4026531836]";
+
+  private final Map<String, String> environment;
+  private final Path root;
+  private final BooleanSupplier oshi;
+  private final ControlGroups groups;
+
+  /**
+   * @param environment the process's environment variables
+   * @param root of the file system; another folder in tests
+   * @param oshi whether OSHI sees a container
+   */
+  ContainerClues(Map<String, String> environment, Path root, BooleanSupplier oshi) {
+    this.environment = environment;
+    this.root = root;
+    this.oshi = oshi;
+    this.groups = new ControlGroups(root);
+  }
 
   boolean isKubernetes() {
     return isSet("KUBERNETES_SERVICE_HOST") || exists("var/run/secrets/kubernetes.io");
   }
 
+  /** OSHI comes last, since it fails without {@code /proc}, where the other clues still tell. */
   boolean isContainer() throws IOException {
     return isKubernetes()
         || isSet(MARKER_VARIABLE)
-        || MARKER_FILES.stream().anyMatch(this::exists)
-        || hasOwnProcesses()
-        || new ControlGroups(root).areOfAContainer();
+        || namesAManager("run/systemd/container")
+        || namesAManager("run/host/container-manager")
+        || groups.areOfAContainer()
+        || (hasOwnProcesses() && !isSeparatedByItsSystem())
+        || (!groups.areOnlyNamedLikeAContainer() && oshi.getAsBoolean());
+  }
+
+  /**
+   * Files of <a href="https://systemd.io/CONTAINER_INTERFACE/">systemd's container interface</a>,
+   * which LXC, nspawn and others follow.
+   */
+  private boolean namesAManager(String path) {
+    try {
+      return !SystemFile.text(root.resolve(path).toFile()).strip().equals(WSL);
+    } catch (IOException unreadable) {
+      return exists(path);
+    }
   }
 
   private boolean hasOwnProcesses() throws IOException {
     var namespace = root.resolve("proc/self/ns/pid");
     return Files.isSymbolicLink(namespace)
         && !Files.readSymbolicLink(namespace).toString().equals(OF_THE_MACHINE);
+  }
+
+  /**
+   * WSL gives each distribution its own processes, and so does systemd for a service with {@code
+   * PrivatePIDs=}. If systemd itself runs in a container, it has left one of its files.
+   */
+  private boolean isSeparatedByItsSystem() throws IOException {
+    return isSet("WSL_DISTRO_NAME")
+        || exists("run/WSL")
+        || exists("run/systemd/system")
+        || groups.areOfAService();
   }
 
   private boolean exists(String path) {

@@ -4,56 +4,116 @@ import dev.usagetelemetry.file.SystemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The control groups of this process, which Linux lists in {@code /proc/self/cgroup}. Container
- * runtimes limit memory with them, and so does systemd, also for a whole slice of services.
- *
- * @param root of the file system; another folder in tests
+ * What OSHI does not tell about the control groups of this process: the limits of the groups above
+ * its own, as systemd sets them for a whole slice of services, and what their names mean. Linux
+ * lists the groups in {@code /proc/self/cgroup}.
  */
-record ControlGroups(Path root) {
+final class ControlGroups {
+
+  /** A container's id of 64 digits, and the groups of runtimes that OSHI does not know. */
+  private static final Pattern OF_A_CONTAINER =
+      Pattern.compile("[0-9a-f]{64}|/kubepods|/lxc\\.|systemd-nspawn@");
+
+  /** OSHI takes {@code docker-registry-ui.service} for a container, since it begins like one. */
+  private static final Pattern LIKE_A_CONTAINER =
+      Pattern.compile("(?:docker|/crio|/libpod|/podman)-(?![0-9a-f]{64})");
+
+  private static final Pattern OF_A_SERVICE = Pattern.compile("(?m)\\.service$");
+
+  private final Path root;
 
   /**
-   * The groups of container runtimes. Most have the container's id of 64 digits, so that a host's
-   * {@code docker-registry-ui.service} does not count.
+   * @param root of the file system; another folder in tests
    */
-  private static final Pattern OF_A_CONTAINER =
-      Pattern.compile("[0-9a-f]{64}|/kubepods|/lxc[./]|/lxc\\.payload|systemd-nspawn@");
-
-  private static final Pattern TOTAL = Pattern.compile("MemTotal: *([0-9]+) kB");
+  ControlGroups(Path root) {
+    this.root = root;
+  }
 
   /** Whether a container runtime has made one of them. */
   boolean areOfAContainer() throws IOException {
     return OF_A_CONTAINER.matcher(list()).find();
   }
 
-  /**
-   * The smallest memory limit of a group and of all above it, else the machine's memory. Within a
-   * container, the path that the kernel names may not exist, but the limit is then at the top.
-   *
-   * @return in bytes; empty on other systems
-   */
-  OptionalLong memory() throws IOException {
-    var smallest = ofTheMachine();
-    for (var line : list().split("\n", -1)) {
-      // HIERARCHY:CONTROLLERS:PATH, without controllers in version 2.
-      var parts = line.split(":", 3);
-      if (parts.length == 3 && parts[1].isEmpty()) {
-        smallest = Math.min(smallest, limit("", parts[2], "memory.max"));
-      } else if (parts.length == 3 && ("," + parts[1] + ",").contains(",memory,")) {
-        smallest = Math.min(smallest, limit("memory", parts[2], "memory.limit_in_bytes"));
-      }
-    }
-    return smallest == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(smallest);
+  /** Whether one of them has the name of a container runtime, but no container's id. */
+  boolean areOnlyNamedLikeAContainer() throws IOException {
+    return LIKE_A_CONTAINER.matcher(list()).find();
   }
 
-  private long ofTheMachine() throws IOException {
-    var table = root.resolve("proc/meminfo");
-    var total = TOTAL.matcher(Files.exists(table) ? SystemFile.text(table.toFile()) : "");
-    return total.find() ? Long.parseLong(total.group(1)) * 1024 : Long.MAX_VALUE;
+  /** Whether systemd has started the process as a service. */
+  boolean areOfAService() throws IOException {
+    return OF_A_SERVICE.matcher(list()).find();
+  }
+
+  /** The smallest memory limit in bytes, or {@link Oshi#NO_LIMIT}. */
+  long memoryAbove() throws IOException {
+    var smallest = Oshi.NO_LIMIT;
+    for (var group : above("memory")) {
+      smallest = Math.min(smallest, positive(text(group, "memory.max")));
+      smallest = Math.min(smallest, positive(text(group, "memory.limit_in_bytes")));
+    }
+    return smallest;
+  }
+
+  /** The smallest quota, rounded up to whole processors, or {@link Oshi#NO_LIMIT}. */
+  long processorsAbove() throws IOException {
+    var smallest = Oshi.NO_LIMIT;
+    for (var group : above("cpu")) {
+      var both = text(group, "cpu.max").split(" ", 2);
+      smallest =
+          Math.min(
+              smallest,
+              both.length == 2
+                  ? processors(both[0], both[1])
+                  : processors(text(group, "cpu.cfs_quota_us"), text(group, "cpu.cfs_period_us")));
+    }
+    return smallest;
+  }
+
+  private static long processors(String quota, String period) {
+    return positive(quota) == Oshi.NO_LIMIT || positive(period) == Oshi.NO_LIMIT
+        ? Oshi.NO_LIMIT
+        : (long) Math.ceil((double) positive(quota) / positive(period));
+  }
+
+  /** The folders of the groups above the process's own, in either version of control groups. */
+  private List<Path> above(String controller) throws IOException {
+    var folders = new ArrayList<Path>();
+    var lines = list().lines().toList();
+    for (var line : lines) {
+      // HIERARCHY:CONTROLLERS:PATH, without controllers in version 2.
+      var parts = line.split(":", 3);
+      if (parts.length < 3) {
+        continue;
+      }
+      if (parts[1].isEmpty()) {
+        // Beside any other line, OSHI overlooks a group of version 2.
+        addFolders("", parts[2], lines.size() > 1, folders);
+      } else if (List.of(parts[1].split(",", -1)).contains(controller)) {
+        // OSHI finds a hierarchy with several controllers only under all their names.
+        addFolders(controller, parts[2], !parts[1].equals(controller), folders);
+      }
+    }
+    return folders;
+  }
+
+  /** Within a container, the path that the kernel names may not exist: the limit is at the top. */
+  private void addFolders(String hierarchy, String path, boolean withOwn, List<Path> to) {
+    var top = root.resolve("sys/fs/cgroup").resolve(hierarchy).normalize();
+    var own = top.resolve(path.substring(1)).normalize();
+    if (!own.startsWith(top)) {
+      to.add(top); // A container may see a path that leads out of what it can see.
+      return;
+    }
+    var group = withOwn ? own : own.getParent();
+    while (group != null && group.startsWith(top)) {
+      to.add(group);
+      group = group.getParent();
+    }
   }
 
   private String list() throws IOException {
@@ -61,25 +121,21 @@ record ControlGroups(Path root) {
     return Files.exists(file) ? SystemFile.text(file.toFile()) : "";
   }
 
-  private long limit(String controller, String path, String file) {
-    var top = root.resolve("sys/fs/cgroup").resolve(controller).normalize();
-    var own = top.resolve(path.substring(1)).normalize();
-    // A container may see a path that leads out of what it can see.
-    @Nullable Path group = own.startsWith(top) ? own : top;
-    var smallest = Long.MAX_VALUE;
-    while (group != null && group.startsWith(top)) {
-      smallest = Math.min(smallest, number(group.resolve(file)));
-      group = group.getParent();
+  private static String text(Path group, String file) {
+    try {
+      return SystemFile.text(group.resolve(file).toFile()).strip();
+    } catch (IOException none) {
+      return "";
     }
-    return smallest;
   }
 
-  /** The largest number if the group has no limit, which version 2 calls {@code max}. */
-  private static long number(Path file) {
+  /** A group without a limit says {@code max} in version 2, and may say -1 in version 1. */
+  private static long positive(String text) {
     try {
-      return Long.parseLong(SystemFile.text(file.toFile()).strip());
-    } catch (IOException | NumberFormatException none) {
-      return Long.MAX_VALUE;
+      var number = Long.parseLong(text);
+      return number > 0 ? number : Oshi.NO_LIMIT;
+    } catch (NumberFormatException none) {
+      return Oshi.NO_LIMIT;
     }
   }
 }

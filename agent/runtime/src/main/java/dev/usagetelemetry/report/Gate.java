@@ -1,9 +1,9 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.capture.Reading;
 import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.model.Field;
-import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.VersionText;
 import java.util.LinkedHashMap;
@@ -24,35 +24,44 @@ import org.jspecify.annotations.Nullable;
  * <p>An absent value gives empty. A value of the wrong type throws {@link ReadingFailed}, whose
  * message never contains the value.
  */
-record Gate(Readings readings, Supplier<Pseudonyms> pseudonyms) {
+final class Gate {
+
+  private final Readings readings;
+  private final Supplier<Pseudonyms> pseudonyms;
+
+  Gate(Readings readings, Supplier<Pseudonyms> pseudonyms) {
+    this.readings = readings;
+    this.pseudonyms = pseudonyms;
+  }
 
   /** Reads the current value of a profile's field. */
   Optional<MessagePart> part(Field field) {
     var read = readings.read(field);
-    return read == null ? Optional.empty() : Optional.ofNullable(part(field.kind(), read));
+    return read == null ? Optional.empty() : Optional.ofNullable(part(read));
   }
 
-  /**
-   * @param read of the type that {@link Readings#read} promises for this kind
-   */
-  private @Nullable MessagePart part(Kind kind, Object read) {
-    if (kind instanceof Kind.Whole) {
-      return new Value.Whole((Long) read);
-    } else if (kind instanceof Kind.Count) {
-      return new Value.Count((Long) read);
-    } else if (kind instanceof Kind.Flag) {
-      return new Value.Flag((Boolean) read);
-    } else if (kind instanceof Kind.Version) {
-      return version((String) read);
-    } else if (kind instanceof Kind.Id) {
-      return new Value.Pseudonym(
-          read == Readings.NOBODY ? Pseudonyms.NONE : pseudonyms.get().forId((String) read));
-    } else if (kind instanceof Kind.Token token) {
-      return token((String) read, token.vocabulary());
-    } else if (kind instanceof Kind.Tally tally) {
-      return tally((List<?>) read, tally.vocabulary());
+  private @Nullable MessagePart part(Reading read) {
+    if (read instanceof Reading.Whole whole) {
+      return new Value.Whole(whole.value());
+    } else if (read instanceof Reading.Count count) {
+      return new Value.Count(count.value());
+    } else if (read instanceof Reading.Flag flag) {
+      return new Value.Flag(flag.value());
+    } else if (read instanceof Reading.Version version) {
+      return version(version.text());
+    } else if (read instanceof Reading.Id id) {
+      return new Value.Pseudonym(pseudonyms.get().forId(id.text()));
+    } else if (read instanceof Reading.NoId) {
+      return new Value.Pseudonym(Pseudonyms.NONE);
+    } else if (read instanceof Reading.Token token) {
+      return token(token.text(), token.vocabulary());
+    } else if (read instanceof Reading.Tally tally) {
+      return tally(tally.texts(), tally.vocabulary());
+    } else if (read instanceof Reading.Members members) {
+      return members(members.members(), members.vocabulary());
     }
-    return members((List<?>) read, ((Kind.Members) kind).vocabulary());
+    // Java 17 cannot check that a sealed type is covered. The text names no value.
+    throw new IllegalStateException("no rule for " + read.getClass());
   }
 
   private static Value.Version version(String text) {
@@ -67,10 +76,10 @@ record Gate(Readings readings, Supplier<Pseudonyms> pseudonyms) {
     return token == null ? null : new Value.Token(token);
   }
 
-  private static MessagePart tally(List<?> texts, Vocabulary vocabulary) {
+  private static MessagePart tally(List<String> texts, Vocabulary vocabulary) {
     Map<String, Long> counts = new TreeMap<>();
     for (var text : texts) {
-      var token = token((String) text, vocabulary);
+      var token = token(text, vocabulary);
       if (token != null) {
         counts.merge(token.name(), 1L, Long::sum);
       }
@@ -79,10 +88,9 @@ record Gate(Readings readings, Supplier<Pseudonyms> pseudonyms) {
   }
 
   /** If two members have the same id, the first one counts. */
-  private MessagePart members(List<?> members, Vocabulary vocabulary) {
+  private MessagePart members(List<Reading.Member> members, Vocabulary vocabulary) {
     Map<UUID, Value.Token> states = new LinkedHashMap<>();
-    for (var each : members) {
-      var member = (Readings.Member) each;
+    for (var member : members) {
       var state = token(member.state(), vocabulary);
       if (state != null) {
         states.putIfAbsent(pseudonyms.get().forId(member.id()), state);

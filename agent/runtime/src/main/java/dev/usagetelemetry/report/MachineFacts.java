@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import oshi.util.PlatformEnum;
 
 /**
  * Reads the {@code environment} section: the size and kind of the machine or container that the
- * server runs in. Starts no program and opens no connection. Lists no file systems, since that
- * would contact network file servers.
+ * server runs in. The facts come from {@link Oshi}, and from the JVM and our own classes where it
+ * has no answer (decision 0018). Starts no program and opens no connection. Lists no file systems,
+ * since that would contact network file servers.
  */
 final class MachineFacts {
 
@@ -33,18 +35,28 @@ final class MachineFacts {
    *     process was started is used
    */
   static MessagePart.Section near(@Nullable String dataDirectory) {
-    var root = Path.of("/");
-    var clues = new ContainerClues(System.getenv(), root);
+    return near(dataDirectory, System.getenv(), Path.of("/"));
+  }
+
+  /**
+   * The same with other clues than OSHI's from elsewhere.
+   *
+   * @param root of the file system
+   */
+  static MessagePart.Section near(
+      @Nullable String dataDirectory, Map<String, String> environment, Path root) {
+    var groups = new ControlGroups(root);
+    var clues = new ContainerClues(environment, root, Oshi::isContainerized);
     var data = new File(dataDirectory == null ? "" : dataDirectory).getAbsoluteFile();
     var facts = new MachineFacts();
-    facts.add("coreCount", () -> count(Runtime.getRuntime().availableProcessors()));
+    facts.add("coreCount", () -> count(processors(groups)));
     facts.add("isContainer", () -> new Value.Flag(clues.isContainer()));
     facts.add("isKubernetes", () -> new Value.Flag(clues.isKubernetes()));
     facts.add("processorArchitecture", () -> architecture(System.getProperty("os.arch")));
     facts.add("totalDiskSpace", () -> count(Files.getFileStore(data.toPath()).getTotalSpace()));
-    facts.add("totalMemory", () -> count(memory(new ControlGroups(root))));
+    facts.add("totalMemory", () -> count(memory(groups)));
     facts.add("javaVersion", () -> count(Runtime.version().feature()));
-    facts.add("operatingSystem", () -> operatingSystem(System.getProperty("os.name")));
+    facts.add("operatingSystem", () -> operatingSystem(Oshi.platform()));
     return new MessagePart.Section(facts.fields);
   }
 
@@ -60,31 +72,39 @@ final class MachineFacts {
     }
   }
 
-  /**
-   * The memory that the process can use: the smallest limit, else the machine's memory. The JVM
-   * finds the limit of its own control group, but only newer ones find those above it, and none if
-   * it is told not to ({@code -XX:-UseContainerSupport}). A JVM with few modules tells nothing.
-   */
+  /** The JVM knows to which processors it is pinned, but may not know the quotas. */
+  private static long processors(ControlGroups groups) throws IOException {
+    var quota = Math.min(Oshi.groupProcessors(), groups.processorsAbove());
+    return Math.min(quota, Runtime.getRuntime().availableProcessors());
+  }
+
+  /** The memory that the process can use: the smallest limit, else the machine's memory. */
   private static long memory(ControlGroups groups) throws IOException {
-    var linux = groups.memory().orElse(Long.MAX_VALUE);
+    var smallest =
+        Math.min(
+            Math.min(Oshi.machineMemory(), Oshi.groupMemory()),
+            Math.min(groups.memoryAbove(), memoryOfTheJvm()));
+    return smallest == Oshi.NO_LIMIT ? 0 : smallest;
+  }
+
+  /** The only answer on other systems than Linux. A JVM with few modules tells nothing. */
+  private static long memoryOfTheJvm() {
     try {
-      return Math.min(
-          linux,
-          ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+      return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     } catch (LinkageError noManagement) {
-      return linux == Long.MAX_VALUE ? 0 : linux;
+      return Oshi.NO_LIMIT;
     }
   }
 
-  /** Messages tell four apart. {@code os.name} is for instance {@code Windows Server 2022}. */
-  static Value.Token operatingSystem(String osName) {
-    var name =
-        osName.equals("Linux")
-            ? "Linux"
-            : osName.startsWith("Windows")
-                ? "Windows"
-                : osName.startsWith("Mac OS") ? "MacOs" : "Other";
-    return new Value.Token(name);
+  /** Messages tell four apart. */
+  static Value.Token operatingSystem(PlatformEnum platform) {
+    return new Value.Token(
+        switch (platform) {
+          case LINUX -> "Linux";
+          case WINDOWS -> "Windows";
+          case MACOS -> "MacOs";
+          default -> "Other";
+        });
   }
 
   /** Zero means "unknown": no machine has zero processors, memory or disk space. */

@@ -428,8 +428,10 @@ class PureReadingsTest {
   /** Reads as for a number or a version in the message. */
   private @Nullable Object readAmount(String expression) {
     var source = new Field.Alternatives(OneServer.alternatives(PROFILE, expression));
-    return OneServer.readings(PROFILE, server, Server.class)
-        .read(new Field(new Field.Kind.Whole(), source, ""));
+    var read =
+        OneServer.readings(PROFILE, server, Server.class)
+            .read(new Field(new Field.Kind.Whole(), source, ""));
+    return read == null ? null : (Object) ((Reading.Whole) read).value();
   }
 
   private @Nullable Object read(String expression) {

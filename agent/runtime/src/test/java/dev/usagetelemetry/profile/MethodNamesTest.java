@@ -28,6 +28,10 @@ class MethodNamesTest {
       force_close connectionReset poolClose warmUp ping lock unlock next previousId
       getFromPool forkJoin provision quiesce heartbeat trigger recheck withdraw mint
       nextToken stopGC
+      brokerStart nodeShutdown cacheClear cacheClearAll queuePurgeMessages clusterRestartNow
+      indexRebuild sessionKill adminDeleteTopics consumerPause configReload pluginUnload doCommit
+      tryToReconnect forceSnapshot findOrCreate getCacheOrCreate getStatusAndResetCounters
+      commitAndRestartTx
       """;
 
   /** Names of methods without parameters that read. */
@@ -44,6 +48,8 @@ class MethodNamesTest {
       isReadAndWriteEnabled signals votes leases isAutoCreateTopicEnable resolvedCount usage
       usedMemory marker withSecurity localNodeId keepAliveSeconds useSsl startTimeMs
       requestTimeoutMs
+      keySet topologySnapshot gitCommit systemLoad serverStartTime topicDeleteCount lastStart
+      currentRun timeToRestart shouldRestart cacheRemoveListener healthCheck isCreateOrUpdate
       """;
 
   /** Names of methods that act upon their only argument. */
@@ -51,6 +57,8 @@ class MethodNamesTest {
       """
       startTime closeCount open query parseExpression processAll withName getWriterUnsafe
       getReaderWithRepair
+      extensionStart extensionStop extensionEnable extensionLoad jobRun transactionCommit
+      poolSetSize topicCreateIfAbsent userAdd extensionStartAsync
       """;
 
   @Test
@@ -73,6 +81,9 @@ class MethodNamesTest {
     assertThat(MethodNames.acts("resolveDependency", 1)).isFalse();
     assertThat(MethodNames.acts("resolveDependency", 0)).isTrue();
     assertThat(MethodNames.acts("log", 1)).isFalse();
+    assertThat(MethodNames.acts("partitionLog", 1)).isFalse();
+    assertThat(MethodNames.acts("nodeStartTime", 1)).isFalse();
+    assertThat(MethodNames.acts("findSnapshot", 1)).isFalse();
     assertThat(MethodNames.acts("enableUserDefinedFunctions", 1)).isTrue();
   }
 }

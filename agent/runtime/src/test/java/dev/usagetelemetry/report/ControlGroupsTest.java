@@ -22,7 +22,7 @@ class ControlGroupsTest {
     write("sys/fs/cgroup/web.slice/kafka.service/memory.max", "max\n");
     assertThat(limit()).isEqualTo(4 * GIB);
 
-    write("sys/fs/cgroup/web.slice/kafka.service/memory.max", 2 * GIB + "\n");
+    write("sys/fs/cgroup/memory.max", 2 * GIB + "\n");
     assertThat(limit()).isEqualTo(2 * GIB);
   }
 
@@ -43,17 +43,42 @@ class ControlGroupsTest {
   }
 
   @Test
-  void without_a_limit_it_is_the_memory_of_the_machine() throws IOException {
-    assertThat(new ControlGroups(root).memory()).as("another system").isEmpty();
+  void a_group_of_version_2_counts_beside_a_named_hierarchy() throws IOException {
+    write("proc/self/cgroup", "1:name=systemd:/\n0::/kafka.service\n");
+    write("sys/fs/cgroup/kafka.service/memory.max", GIB + "\n");
+    assertThat(limit()).isEqualTo(GIB);
+  }
 
-    write("proc/self/cgroup", "0::/\n");
+  @Test
+  void the_quota_of_a_slice_counts_in_whole_processors() throws IOException {
+    write("proc/self/cgroup", "0::/all.slice/web.slice/kafka.service\n");
+    write("sys/fs/cgroup/all.slice/cpu.max", "150000 100000\n");
+    write("sys/fs/cgroup/all.slice/web.slice/cpu.max", "max 100000\n");
+    assertThat(new ControlGroups(root).processorsAbove()).isEqualTo(2);
+  }
+
+  @Test
+  void version_1_has_the_quota_and_its_period_in_two_files() throws IOException {
+    write("proc/self/cgroup", "5:cpu,cpuacct:/web.slice/kafka.service\n4:cpuset:/\n");
+    write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1\n");
+    write("sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000\n");
+    write("sys/fs/cgroup/cpu/web.slice/cpu.cfs_quota_us", "150000\n");
+    write("sys/fs/cgroup/cpu/web.slice/cpu.cfs_period_us", "50000\n");
+    assertThat(new ControlGroups(root).processorsAbove()).isEqualTo(3);
+  }
+
+  @Test
+  void there_may_be_no_limit() throws IOException {
+    assertThat(limit()).as("another system").isEqualTo(Oshi.NO_LIMIT);
+
+    write("proc/self/cgroup", "0::/kafka.service\n");
     write("sys/fs/cgroup/memory.max", "max\n");
-    write("proc/meminfo", "MemTotal:        8388608 kB\nMemFree:         1024 kB\n");
-    assertThat(limit()).isEqualTo(8 * GIB);
+    assertThat(limit()).isEqualTo(Oshi.NO_LIMIT);
+    assertThat(new ControlGroups(root).processorsAbove()).isEqualTo(Oshi.NO_LIMIT);
   }
 
   private long limit() throws IOException {
-    return new ControlGroups(root).memory().orElseThrow();
+    return new ControlGroups(root).memoryAbove();
   }
 
   private void write(String path, String text) throws IOException {

@@ -9,13 +9,11 @@ import org.junit.jupiter.api.Test;
 class FieldSetTest {
 
   private static final FieldSet OLD =
-      new FieldSet(Map.of("version", "version", "queues.count", "count (coarse)", "gone", "count"));
+      FieldSet.of("\tversion=version\tqueues.count=count (coarse)\tgone=count");
 
   @Test
   void covers_only_earlier_fields_that_reveal_no_more() {
-    var now =
-        new FieldSet(
-            Map.of("version", "version (coarse)", "queues.count", "count", "new", "count"));
+    var now = FieldSet.of("\tversion=version (coarse)\tqueues.count=count\tnew=count");
     assertThat(now.coveredBy(OLD)).containsExactly("version");
     assertThat(now.coveredBy(now)).isEqualTo(now.fields().keySet());
   }
@@ -30,19 +28,21 @@ class FieldSetTest {
   /** Who has said yes to the set of the first release keeps saying it. */
   @Test
   void finds_the_set_without_the_fields_that_every_message_has_got_since() {
-    var before = new FieldSet(Map.of("environment.coreCount", "count"));
+    var before = FieldSet.of("\tenvironment.coreCount=count");
     var now =
-        new FieldSet(
-            Map.of(
-                "environment.coreCount",
-                "count",
-                "environment.javaVersion",
-                "count",
-                "environment.operatingSystem",
-                "one of Linux"));
+        FieldSet.of(
+            "\tenvironment.coreCount=count\tenvironment.javaVersion=count"
+                + "\tenvironment.operatingSystem=one of Linux");
     assertThat(now.before(before.name()).map(now::coveredBy))
         .contains(Set.of("environment.coreCount"));
     assertThat(now.before(OLD.name())).isEmpty();
+  }
+
+  @Test
+  void keeps_a_type_of_another_release_as_it_was_stored() {
+    var other = FieldSet.of("\tload=fraction (coarse)");
+    assertThat(other.line()).endsWith("\tload=fraction (coarse)");
+    assertThat(FieldSet.of("\tload=count").coveredBy(other)).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import oshi.util.PlatformEnum;
 
 class MachineFactsTest {
 
@@ -55,15 +56,15 @@ class MachineFactsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Linux, Linux",
-    "Windows Server 2022, Windows",
-    "Windows 11, Windows",
-    "Mac OS X, MacOs",
-    "FreeBSD, Other",
-    "AIX, Other"
+    "LINUX, Linux",
+    "WINDOWS, Windows",
+    "MACOS, MacOs",
+    "FREEBSD, Other",
+    "AIX, Other",
+    "UNKNOWN, Other"
   })
-  void names_one_of_four_operating_systems(String osName, String token) {
-    assertThat(MachineFacts.operatingSystem(osName)).isEqualTo(new Value.Token(token));
+  void names_one_of_four_operating_systems(PlatformEnum platform, String token) {
+    assertThat(MachineFacts.operatingSystem(platform)).isEqualTo(new Value.Token(token));
   }
 
   @ParameterizedTest

@@ -3,7 +3,9 @@ package dev.usagetelemetry.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.report.FieldSet;
+import dev.usagetelemetry.report.SentType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +110,7 @@ class ConsentTableTest {
     today = new Jvm().fields(PROFILE);
     var fields = new TreeMap<>(today.fields());
     fields.remove("topics.count");
-    fields.put("topics.gone", "count");
+    fields.put("topics.gone", new SentType(FieldType.Plain.COUNT, SentType.Reduction.NONE));
     earlier = new FieldSet(fields);
     history = Path.of(ConsentTableTest.class.getResource("/").toURI()).resolve("fields.history");
     Files.writeString(history, earlier.line() + "\n");

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.cli.brand.BrandCommand;
 import dev.usagetelemetry.cli.check.CheckCommand;
-import dev.usagetelemetry.cli.check.InitCommand;
-import dev.usagetelemetry.cli.check.MembersCommand;
 import dev.usagetelemetry.cli.document.DictionaryCommand;
 import dev.usagetelemetry.cli.document.ManifestCommand;
+import dev.usagetelemetry.cli.init.InitCommand;
+import dev.usagetelemetry.cli.members.MembersCommand;
 import dev.usagetelemetry.cli.message.LedgerCommand;
 import dev.usagetelemetry.cli.message.ReceiveCommand;
 import dev.usagetelemetry.cli.server.ExplainCommand;

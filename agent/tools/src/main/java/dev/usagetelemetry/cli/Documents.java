@@ -1,11 +1,14 @@
 package dev.usagetelemetry.cli;
 
+import com.samskivert.mustache.Mustache;
+import java.io.StringReader;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes documents from the templates in the folder {@code documents} of the resources. */
+/**
+ * Writes documents from the Mustache templates in the folder {@code documents} of the resources.
+ */
 public final class Documents {
 
   /**
@@ -27,13 +30,24 @@ public final class Documents {
    * @param values a record or a map
    */
   public static String write(String name, Object values) {
-    UnaryOperator<String> escape =
+    Mustache.Escaper escape =
         switch (name.substring(name.indexOf('.'))) {
           case ".html" -> Documents::html;
           case ".md" -> Documents::markdown;
           default -> Documents::json;
         };
-    return new Template(escape).fill(read(name), values);
+    return fill(read(name), escape, values);
+  }
+
+  /** A name that the values lack is an error, also in a section: it is mistyped. */
+  static String fill(String template, Mustache.Escaper escape, Object values) {
+    return Mustache.compiler()
+        .withEscaper(escape)
+        .withLoader(name -> new StringReader(read(name)))
+        .strictSections(true)
+        .emptyStringIsFalse(true)
+        .compile(template)
+        .execute(values);
   }
 
   /** The text of a file in that folder. */

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
@@ -8,7 +10,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Checks what a profile captures. A start that no hook sees is an error, anything else a note. */
-record CaptureCheck(Versions versions, CommonCauses causes, List<Finding> findings) {
+final class CaptureCheck {
+
+  private final Versions versions;
+  private final CommonCauses causes;
+  private final List<Finding> findings;
+
+  private CaptureCheck(Versions versions, CommonCauses causes, List<Finding> findings) {
+    this.versions = versions;
+    this.causes = causes;
+    this.findings = findings;
+  }
 
   /**
    * Finds the captures that a version of the server lacks.

@@ -4,6 +4,8 @@ import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.cli.classfile.ClassPath;
+import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.JsoncReader;
 import dev.usagetelemetry.profile.NearestKey;

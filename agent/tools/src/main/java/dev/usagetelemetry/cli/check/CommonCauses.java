@@ -1,5 +1,7 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.HookedMethods;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

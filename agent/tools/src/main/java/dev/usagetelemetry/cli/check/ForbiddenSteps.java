@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Kind;
@@ -10,7 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the steps of a profile that do more than read, without the class files of its server. */
-record ForbiddenSteps(List<Finding> findings) {
+final class ForbiddenSteps {
+
+  private final List<Finding> findings;
+
+  private ForbiddenSteps(List<Finding> findings) {
+    this.findings = findings;
+  }
 
   static List<Finding> in(Profile profile) {
     var steps = new ForbiddenSteps(new ArrayList<>());

@@ -1,6 +1,12 @@
 package dev.usagetelemetry.cli.check;
 
-import dev.usagetelemetry.cli.check.ResolvedType.Missing;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.resolve.ComparisonCheck;
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.MeaningfulText;
+import dev.usagetelemetry.cli.resolve.PathNotes;
+import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
@@ -33,6 +39,9 @@ import java.util.stream.Stream;
  * a note says how far it could be followed.
  */
 public final class ProfileCheck {
+
+  /** Begins the JSON path of a let. */
+  private static final String LET = "let.";
 
   private final Profile profile;
   private final Versions versions;
@@ -71,7 +80,7 @@ public final class ProfileCheck {
               (name, let) -> {
                 // An expression with "it" is followed where it is used: there the element is known.
                 if (!ofEachElement.contains(name)) {
-                  checkAlternatives("let." + name, let);
+                  checkAlternatives(LET + name, let);
                 }
               });
       checkText("pseudonymKey", "random id", profile.pseudonymKey(), MeaningfulText::mayBeKey);
@@ -142,7 +151,7 @@ public final class ProfileCheck {
       checkSteps(where, alternatives.size() > 1, notes(alternative));
       if (alternative instanceof Expr.Unary unary
           && unary.question() == Expr.Question.EXISTS
-          && !where.startsWith("let.")) {
+          && !isLet(where)) {
         checkExists(where, unary.of());
       }
       if (alternatives.size() > 1 && versions.without(alternative).size() == versions.size()) {
@@ -158,14 +167,18 @@ public final class ProfileCheck {
     var last = alternatives.get(alternatives.size() - 1);
     if (without.size() == versions.size()) {
       var why = versions.why(last);
-      if (where.startsWith("let.")) {
+      if (isLet(where)) {
         causes.add(where, why);
       } else if (!causes.explain(why)) {
         findings.add(Finding.error(where, "resolves in no version: " + why));
       }
-    } else if (!where.startsWith("let.")) {
+    } else if (!isLet(where)) {
       addAbsent(where, without, last);
     }
+  }
+
+  private static boolean isLet(String where) {
+    return where.startsWith(LET);
   }
 
   private void addAbsent(String where, List<String> without, Expr expression) {
@@ -208,7 +221,7 @@ public final class ProfileCheck {
       if (!saidOfLets.contains(finding.what())) {
         findings.add(finding);
       }
-      if (where.startsWith("let.")) {
+      if (isLet(where)) {
         saidOfLets.add(finding.what());
       }
     }
@@ -222,7 +235,7 @@ public final class ProfileCheck {
         .forEach(what -> findings.add(Finding.error(where, "a profile can only read: " + what)));
     noted(notes, each -> each.acting)
         .distinct()
-        .forEach(what -> findings.add(Finding.note(where, "does more than read: " + what)));
+        .forEach(what -> findings.add(Finding.error(where, "does more than read: " + what)));
     // Each version names a missing member once, so one that all versions name never exists.
     var never = noted(notes, each -> each.missing).toList();
     never.stream()

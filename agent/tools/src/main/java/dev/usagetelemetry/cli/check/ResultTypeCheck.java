@@ -1,6 +1,11 @@
 package dev.usagetelemetry.cli.check;
 
-import dev.usagetelemetry.cli.check.ResolvedType.Types;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.ResolvedType;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
+import dev.usagetelemetry.cli.classfile.ValueTypes;
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.profile.ExprText;
@@ -10,7 +15,13 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
 /** Finds expressions that end in a type that cannot be used. Reports each once. */
-record ResultTypeCheck(Versions versions) {
+final class ResultTypeCheck {
+
+  private final Versions versions;
+
+  ResultTypeCheck(Versions versions) {
+    this.versions = versions;
+  }
 
   /** Checks the expression of a value in the message. */
   List<Finding> value(String where, Kind kind, Expr expression) {

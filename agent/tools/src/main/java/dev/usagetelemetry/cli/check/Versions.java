@@ -1,13 +1,16 @@
 package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.Command;
-import dev.usagetelemetry.cli.check.ResolvedType.Missing;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ExprText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,13 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /** The versions of a server that a profile is checked against, in the order they were given. */
-record Versions(Map<String, Paths> byName) {
+final class Versions {
+
+  private final Map<String, Paths> byName;
+
+  private Versions(Map<String, Paths> byName) {
+    this.byName = byName;
+  }
 
   /**
    * Reads the classes of each.
@@ -33,6 +42,10 @@ record Versions(Map<String, Paths> byName) {
       byName.put(version.getKey(), new Paths(profile, classes));
     }
     return new Versions(byName);
+  }
+
+  Map<String, Paths> byName() {
+    return Collections.unmodifiableMap(byName);
   }
 
   Collection<Paths> all() {

@@ -4,10 +4,10 @@ import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.CommonField;
-import dev.usagetelemetry.report.FieldSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,12 +29,16 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
    * One field.
    *
    * @param key with its section, such as {@code cluster.nodeState}
-   * @param type what it is, in words
    * @param sample a value that it might have
    * @param about what it means
    * @param why what it is collected for; empty if the profile does not say
    */
-  public record Entry(String key, String type, String sample, String about, String why) {
+  public record Entry(String key, FieldType fieldType, String sample, String about, String why) {
+    /** What it is, in words. */
+    String type() {
+      return TypeDescriptions.of(fieldType);
+    }
+
     /** For HTML: a narrow page may break it after each dot. */
     String breakableKey() {
       return key.replace(".", ".<wbr>");
@@ -114,7 +118,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       to.add(
           new Entry(
               key,
-              FieldSet.typeOf(field.kind()),
+              FieldType.of(field.kind()),
               sample(key, field.kind()),
               field.about(),
               profile.purposeOf(key)));

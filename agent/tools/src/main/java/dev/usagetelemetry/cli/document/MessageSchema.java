@@ -1,6 +1,8 @@
 package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.document.Dictionary.Entry;
+import dev.usagetelemetry.model.FieldType;
+import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.report.CommonField;
@@ -15,10 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class MessageSchema {
 
-  private static final String ONE_OF = "one of ";
-  private static final String COUNT_OF_EACH = "count of each of ";
-  private static final String IDS_TO = "pseudonym to one of ";
-
   private final ObjectNode properties = object();
 
   private MessageSchema() {}
@@ -29,12 +27,12 @@ final class MessageSchema {
     var schema = new MessageSchema();
     Dictionary.entries(profile, profile.message()).forEach(schema::add);
     dictionary.components().forEach(component -> component.entries().forEach(schema::add));
-    schema.properties.set("uptime", text(StringShape.TIME_SPAN));
+    schema.properties.set("uptime", schema(Plain.TIME_SPAN));
     dictionary.entries().stream()
         .filter(entry -> entry.key().startsWith(CommonField.ENVIRONMENT))
         .forEach(schema::add);
-    schema.properties.set("components", components());
-    schema.properties.set(CommonField.RECEIPT, text(StringShape.UUID));
+    schema.properties.set("components", schema(Plain.COMPONENTS));
+    schema.properties.set(CommonField.RECEIPT, schema(Plain.RANDOM_ID));
     var document = object();
     document.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     document.put("title", "Usage telemetry of " + profile.product());
@@ -49,7 +47,7 @@ final class MessageSchema {
   }
 
   private void add(Entry entry) {
-    var schema = schema(entry.type());
+    var schema = schema(entry.fieldType());
     if (!entry.about().isEmpty()) {
       schema.put("description", entry.about());
     }
@@ -66,37 +64,31 @@ final class MessageSchema {
     }
   }
 
-  /**
-   * The schema for a type in words, as people read it in the documents. These words cannot change:
-   * the name of a set of fields, to which people consent, is made of them.
-   */
-  private static ObjectNode schema(String type) {
-    if (type.startsWith(COUNT_OF_EACH)) {
+  private static ObjectNode schema(FieldType type) {
+    if (type instanceof FieldType.Token token) {
+      return oneOf(token.tokens());
+    } else if (type instanceof FieldType.Tally tally) {
       var counts = object();
-      names(type, COUNT_OF_EACH).forEach(name -> counts.set(name, schema("count")));
+      tally.tokens().forEach(name -> counts.set(name, schema(Plain.COUNT)));
       return closed(object(), counts);
-    } else if (type.startsWith(IDS_TO)) {
-      var members = type("object");
-      members.set("propertyNames", text(StringShape.UUID));
-      members.set("additionalProperties", oneOf(names(type, IDS_TO)));
-      return members;
-    } else if (type.endsWith(" and its like")) {
-      return text(StringShape.TOKEN);
-    } else if (type.startsWith(ONE_OF)) {
-      return oneOf(names(type, ONE_OF));
+    } else if (type instanceof FieldType.Members members) {
+      var states = type("object");
+      states.set("propertyNames", text(StringShape.UUID));
+      states.set("additionalProperties", oneOf(members.tokens()));
+      return states;
+    } else if (type instanceof Plain plain) {
+      return switch (plain) {
+        case WHOLE -> type("integer");
+        case COUNT -> type("integer").put("minimum", 0);
+        case FLAG -> type("boolean");
+        case VERSION -> text(StringShape.VERSION);
+        case PSEUDONYM, RANDOM_ID -> text(StringShape.UUID);
+        case TIME_SPAN -> text(StringShape.TIME_SPAN);
+        case ARCHITECTURE -> text(StringShape.TOKEN);
+        case COMPONENTS -> components();
+      };
     }
-    return switch (type) {
-      case "whole number" -> type("integer");
-      case "count" -> type("integer").put("minimum", 0);
-      case "true or false" -> type("boolean");
-      case "version" -> text(StringShape.VERSION);
-      case "pseudonym" -> text(StringShape.UUID);
-      default -> throw new IllegalArgumentException(type);
-    };
-  }
-
-  private static List<String> names(String type, String begin) {
-    return List.of(type.substring(begin.length()).split(", ", -1));
+    throw new IllegalArgumentException("no profile of this release has a field of " + type);
   }
 
   private static ObjectNode oneOf(List<String> names) {

@@ -120,9 +120,11 @@ public final class OldFields {
             (key, type) -> {
               var before = old.fields().get(key);
               if (before == null) {
-                lines.append("- added: %s (%s)%n".formatted(key, type));
+                lines.append("- added: %s (%s)%n".formatted(key, TypeDescriptions.of(type)));
               } else if (!before.equals(type)) {
-                lines.append("- changed: %s (%s, was %s)%n".formatted(key, type, before));
+                lines.append(
+                    "- changed: %s (%s, was %s)%n"
+                        .formatted(key, TypeDescriptions.of(type), TypeDescriptions.of(before)));
               }
             });
     for (var key : old.fields().keySet()) {

@@ -3,6 +3,7 @@ package dev.usagetelemetry.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.cli.resolve.Finding;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** A server for tests that check profiles against its class files. Nobody calls its methods. */
 @SuppressWarnings({"unused", "UnusedVariable", "UnusedMethod"})
-class Shop {
+public class Shop {
 
   private final Map<String, Shelf> shelves = new ConcurrentHashMap<>();
   private final Optional<Till> till = Optional.empty();
@@ -23,7 +23,7 @@ class Shop {
 
   public void open(int doors) {}
 
-  static Shop founded(String... names) {
+  public static Shop founded(String... names) {
     return new Shop();
   }
 
@@ -39,7 +39,7 @@ class Shop {
     return names.length;
   }
 
-  void close() {}
+  public void close() {}
 
   CompletionStage<Shop> openLater() {
     return CompletableFuture.completedFuture(this);
@@ -119,7 +119,7 @@ class Shop {
   }
 
   /** Has nothing to report, not even a version. */
-  static final class Stall {
+  public static final class Stall {
     void start() {}
 
     CompletableFuture<Void> start(int hours) {

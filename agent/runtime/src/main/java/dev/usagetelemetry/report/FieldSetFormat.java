@@ -1,0 +1,110 @@
+package dev.usagetelemetry.report;
+
+import dev.usagetelemetry.model.FieldType;
+import dev.usagetelemetry.model.FieldType.Plain;
+import dev.usagetelemetry.report.SentType.Reduction;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The stored format of a {@link FieldSet}: {@code KEY=CODE} for each field. Vendors' jars keep it,
+ * and its hash is the name to which operators have said yes.
+ *
+ * <p>The codes look like English, but no code may ever change, not even its spelling: every yes
+ * that names a set with it would stop counting. The words for people are in the templates of the
+ * command line.
+ */
+final class FieldSetFormat {
+
+  private static final String TOKEN = "one of ";
+  private static final String TALLY = "count of each of ";
+  private static final String MEMBERS = "pseudonym to one of ";
+  private static final String BETWEEN_TOKENS = ", ";
+
+  private FieldSetFormat() {}
+
+  /** Writes the fields in the order of the map. */
+  static String write(Map<String, SentType> fields, String separator) {
+    return fields.entrySet().stream()
+        .map(
+            field ->
+                field.getKey()
+                    + "="
+                    + code(field.getValue().type())
+                    + suffix(field.getValue().reduction()))
+        .collect(Collectors.joining(separator));
+  }
+
+  /** Reads what {@link #write} of any release has written. */
+  static Map<String, SentType> read(String text, String separator) {
+    var fields = new TreeMap<String, SentType>();
+    for (var field : text.split(separator, -1)) {
+      var equals = field.indexOf('=');
+      fields.put(field.substring(0, Math.max(equals, 0)), sentType(field.substring(equals + 1)));
+    }
+    return fields;
+  }
+
+  private static String code(FieldType type) {
+    if (type instanceof FieldType.Token token) {
+      return TOKEN + String.join(BETWEEN_TOKENS, token.tokens());
+    } else if (type instanceof FieldType.Tally tally) {
+      return TALLY + String.join(BETWEEN_TOKENS, tally.tokens());
+    } else if (type instanceof FieldType.Members members) {
+      return MEMBERS + String.join(BETWEEN_TOKENS, members.tokens());
+    } else if (type instanceof FieldType.Foreign foreign) {
+      return foreign.code();
+    }
+    return switch ((Plain) type) {
+      case WHOLE -> "whole number";
+      case COUNT -> "count";
+      case FLAG -> "true or false";
+      case VERSION -> "version";
+      case PSEUDONYM -> "pseudonym";
+      case TIME_SPAN -> "time span";
+      case ARCHITECTURE -> "one of X86, X64, Arm, Arm64 and its like";
+      case COMPONENTS -> "profile to version";
+      case RANDOM_ID -> "random id";
+    };
+  }
+
+  private static String suffix(Reduction reduction) {
+    return switch (reduction) {
+      case NONE -> "";
+      case COARSE -> " (coarse)";
+      case OF_ONE_RUN -> " (of one run)";
+    };
+  }
+
+  private static SentType sentType(String code) {
+    for (var reduction : Reduction.values()) {
+      var suffix = suffix(reduction);
+      if (reduction != Reduction.NONE && code.endsWith(suffix)) {
+        return new SentType(type(code.substring(0, code.length() - suffix.length())), reduction);
+      }
+    }
+    return new SentType(type(code), Reduction.NONE);
+  }
+
+  private static FieldType type(String code) {
+    for (var plain : Plain.values()) {
+      if (code.equals(code(plain))) {
+        return plain;
+      }
+    }
+    if (code.startsWith(TOKEN)) {
+      return new FieldType.Token(tokens(code, TOKEN));
+    } else if (code.startsWith(TALLY)) {
+      return new FieldType.Tally(tokens(code, TALLY));
+    } else if (code.startsWith(MEMBERS)) {
+      return new FieldType.Members(tokens(code, MEMBERS));
+    }
+    return new FieldType.Foreign(code);
+  }
+
+  private static List<String> tokens(String code, String prefix) {
+    return List.of(code.substring(prefix.length()).split(BETWEEN_TOKENS, -1));
+  }
+}

@@ -1,0 +1,181 @@
+package dev.usagetelemetry.cli.classfile;
+
+import dev.usagetelemetry.profile.JdkReaders;
+import dev.usagetelemetry.profile.NearestKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The classes of one version of a server and their hierarchy, including the JDK's classes. */
+public final class ClassFiles {
+
+  private final ClassPath path;
+  private final Map<String, byte[]> bytes;
+  private final Map<String, Optional<ClassShape>> shapes = new HashMap<>();
+  private final Map<String, List<String>> subtypes = new HashMap<>();
+  private final Map<String, List<ClassShape>> above = new HashMap<>();
+
+  /** The names of a class's supertypes, cached since each step of each path needs the same few. */
+  private final Map<String, Set<String>> namesAbove = new HashMap<>();
+
+  private ClassFiles(ClassPath path) {
+    this.path = path;
+    this.bytes = path.classes();
+  }
+
+  /** Reads all classes below some {@linkplain ClassPath#of places}. */
+  public static ClassFiles in(List<Path> places) throws IOException {
+    return new ClassFiles(ClassPath.of(places));
+  }
+
+  /** The files that these classes came from, and those beside them. */
+  public ClassPath path() {
+    return path;
+  }
+
+  public boolean isEmpty() {
+    return bytes.isEmpty();
+  }
+
+  /** The names of the server's own classes. */
+  public Set<String> names() {
+    return bytes.keySet();
+  }
+
+  /** The class file of one of the server's own classes. */
+  public Optional<byte[]> classFile(String name) {
+    return Optional.ofNullable(bytes.get(name));
+  }
+
+  /** Finds a class of the server or of the JDK. */
+  public Optional<ClassShape> find(String name) {
+    return shapes.computeIfAbsent(name, this::read);
+  }
+
+  private Optional<ClassShape> read(String name) {
+    var own = bytes.get(name);
+    if (own != null) {
+      try {
+        return Optional.of(ClassShape.read(own));
+      } catch (RuntimeException damaged) {
+        throw new UncheckedIOException(
+            new IOException("the class file of " + name + " is damaged", damaged));
+      }
+    }
+    var file = name.replace('.', '/') + ".class";
+    try (var in = ClassLoader.getSystemResourceAsStream(file)) {
+      return in == null || !isOfTheJdk(name)
+          ? Optional.empty()
+          : Optional.of(ClassShape.read(in.readAllBytes()));
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Suggests a class of the same name in another package, or one with a similar name. */
+  public String suggestName(String missing) {
+    var simple = missing.substring(missing.lastIndexOf('.') + 1);
+    for (var name : bytes.keySet()) {
+      if (name.endsWith("." + simple)) {
+        return " (did you mean " + name + "?)";
+      }
+    }
+    var near = NearestKey.find(missing, bytes.keySet());
+    return near == null ? "" : " (did you mean " + near + "?)";
+  }
+
+  /** {@code a.Outer$Inner} for {@code a.Outer.Inner}; null if there is no such class. */
+  public @Nullable String nested(String missing) {
+    for (var at = missing.lastIndexOf('.'); at > 0; at = missing.lastIndexOf('.', at - 1)) {
+      var name = missing.substring(0, at) + "$" + missing.substring(at + 1).replace('.', '$');
+      if (bytes.containsKey(name)) {
+        return name;
+      }
+    }
+    return null;
+  }
+
+  /** Whether a class came with the JDK, and not with the server under a name like the JDK's. */
+  public boolean isJdk(String name) {
+    return !bytes.containsKey(name) && JdkReaders.isJdk(name);
+  }
+
+  private static boolean isOfTheJdk(String name) {
+    return name.startsWith("java.") || name.startsWith("javax.") || name.startsWith("jdk.");
+  }
+
+  /** A class, its superclasses and its interfaces, nearest first; those that can be found. */
+  public List<ClassShape> withSupers(String name) {
+    return above.computeIfAbsent(name, this::lookUpwards);
+  }
+
+  /** The methods that a class declares or inherits. */
+  public Stream<ClassShape.Method> methods(String name) {
+    return withSupers(name).stream().flatMap(shape -> shape.methods().stream());
+  }
+
+  private List<ClassShape> lookUpwards(String name) {
+    var found = new ArrayList<ClassShape>();
+    var seen = new HashSet<String>();
+    var waiting = new ArrayList<>(List.of(name));
+    for (var i = 0; i < waiting.size(); i++) {
+      if (seen.add(waiting.get(i))) {
+        find(waiting.get(i))
+            .ifPresent(
+                shape -> {
+                  found.add(shape);
+                  waiting.addAll(shape.supers());
+                });
+      }
+    }
+    return found;
+  }
+
+  /** Whether a class is another one or a subtype of it, as far as class files tell. */
+  public boolean isA(String name, String wanted) {
+    return name.equals(wanted)
+        || namesAbove.computeIfAbsent(name, this::namesAbove).contains(wanted);
+  }
+
+  private Set<String> namesAbove(String name) {
+    var names = new HashSet<String>();
+    for (var shape : withSupers(name)) {
+      names.add(shape.name());
+      names.addAll(shape.supers());
+    }
+    return names;
+  }
+
+  /** All subtypes of a class among the server's own classes. */
+  public Set<String> subtypesOf(String name) {
+    if (subtypes.isEmpty()) {
+      for (var each : bytes.keySet()) {
+        find(each)
+            .ifPresent(
+                shape ->
+                    shape
+                        .supers()
+                        .forEach(
+                            above ->
+                                subtypes.computeIfAbsent(above, x -> new ArrayList<>()).add(each)));
+      }
+    }
+    var all = new HashSet<String>();
+    var waiting = new ArrayList<>(subtypes.getOrDefault(name, List.of()));
+    for (var i = 0; i < waiting.size(); i++) {
+      if (all.add(waiting.get(i))) {
+        waiting.addAll(subtypes.getOrDefault(waiting.get(i), List.of()));
+      }
+    }
+    return all;
+  }
+}

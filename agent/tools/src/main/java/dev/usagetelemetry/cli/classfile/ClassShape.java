@@ -1,0 +1,158 @@
+package dev.usagetelemetry.cli.classfile;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.FieldVisitor;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A class as its class file describes it: its supertypes and its members, including private ones.
+ *
+ * @param name with dots
+ * @param isInterface whether something else has to implement it
+ * @param formals names of its type parameters
+ * @param supers names of the superclass and the interfaces
+ * @param fields the signature or descriptor, by name
+ * @param staticFields the names of the static fields
+ * @param constants of an enum, in order; empty for any other class
+ */
+public record ClassShape(
+    String name,
+    boolean isInterface,
+    List<String> formals,
+    List<String> supers,
+    Map<String, String> fields,
+    Set<String> staticFields,
+    List<String> constants,
+    List<Method> methods) {
+
+  /**
+   * A method.
+   *
+   * @param descriptor as hooks match it
+   * @param signature the generic one if there is one, else the descriptor
+   * @param hasBody whether there is anything to hook: abstract and native methods have none
+   */
+  public record Method(
+      String name,
+      String descriptor,
+      String signature,
+      boolean hasBody,
+      boolean isStatic,
+      boolean isPublic) {
+    public int parameterCount() {
+      return Type.getArgumentTypes(descriptor).length;
+    }
+
+    /** The name of the result's type. */
+    public String result() {
+      return Type.getReturnType(descriptor).getClassName();
+    }
+
+    /** As a hook names it: {@code startup(java.util.Map)}. */
+    public String written() {
+      return Stream.of(Type.getArgumentTypes(descriptor))
+          .map(Type::getClassName)
+          .collect(Collectors.joining(", ", name + "(", ")"));
+    }
+  }
+
+  static ClassShape read(byte[] classFile) {
+    var reader = new Reader();
+    new ClassReader(classFile)
+        .accept(reader, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    return new ClassShape(
+        reader.name,
+        reader.isInterface,
+        reader.formals,
+        reader.supers,
+        reader.fields,
+        reader.staticFields,
+        reader.constants,
+        reader.methods);
+  }
+
+  private static final class Reader extends ClassVisitor {
+    private String name = "";
+    private boolean isInterface;
+    private final List<String> formals = new ArrayList<>();
+    private final List<String> supers = new ArrayList<>();
+    private final Map<String, String> fields = new HashMap<>();
+    private final Set<String> staticFields = new HashSet<>();
+    private final List<String> constants = new ArrayList<>();
+    private final List<Method> methods = new ArrayList<>();
+
+    Reader() {
+      super(Opcodes.ASM9);
+    }
+
+    @Override
+    public void visit(
+        int version,
+        int access,
+        String name,
+        @Nullable String signature,
+        @Nullable String superName,
+        String @Nullable [] interfaces) {
+      this.name = name.replace('/', '.');
+      this.isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
+      if (superName != null) {
+        supers.add(superName.replace('/', '.'));
+      }
+      if (interfaces != null) {
+        for (var each : interfaces) {
+          supers.add(each.replace('/', '.'));
+        }
+      }
+      if (signature != null) {
+        formals.addAll(Signature.parameters(signature));
+      }
+    }
+
+    @Override
+    public @Nullable FieldVisitor visitField(
+        int access,
+        String name,
+        String descriptor,
+        @Nullable String signature,
+        @Nullable Object value) {
+      fields.put(name, signature == null ? descriptor : signature);
+      if ((access & Opcodes.ACC_STATIC) != 0) {
+        staticFields.add(name);
+      }
+      if ((access & Opcodes.ACC_ENUM) != 0) {
+        constants.add(name);
+      }
+      return null;
+    }
+
+    @Override
+    public @Nullable MethodVisitor visitMethod(
+        int access,
+        String name,
+        String descriptor,
+        @Nullable String signature,
+        String @Nullable [] exceptions) {
+      methods.add(
+          new Method(
+              name,
+              descriptor,
+              signature == null ? descriptor : signature,
+              (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0,
+              (access & Opcodes.ACC_STATIC) != 0,
+              (access & Opcodes.ACC_PUBLIC) != 0));
+      return null;
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The command {@code init}: drafts a first profile from the class files of a server. */
+@NullMarked
+package dev.usagetelemetry.cli.init;
+
+import org.jspecify.annotations.NullMarked;

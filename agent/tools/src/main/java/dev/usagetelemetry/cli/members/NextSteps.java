@@ -1,0 +1,144 @@
+package dev.usagetelemetry.cli.members;
+
+import dev.usagetelemetry.cli.Command;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import dev.usagetelemetry.cli.classfile.DeclaredMembers;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.MethodEffect;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
+import dev.usagetelemetry.cli.classfile.Signature;
+import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.profile.ProfileException;
+import dev.usagetelemetry.profile.ProfileReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists what a profile can read next from a class or an expression: its fields, and its methods
+ * that only read. Replaces {@code javap}, which took most of the time of writing a profile.
+ *
+ * @param from the class that declares them
+ * @param steps each next step as a profile writes it, with its type
+ */
+public record NextSteps(String from, Map<String, String> steps) {
+
+  /** A profile calls no methods with more arguments. */
+  private static final int MOST_ARGUMENTS = 2;
+
+  /** Constants come last: a class may have a hundred, and a profile reads one of them at most. */
+  private static final Comparator<String> ORDER =
+      Comparator.<String, Boolean>comparing(step -> step.matches(".*\\.[A-Z0-9_]+"))
+          .thenComparing(Comparator.naturalOrder());
+
+  /** Copies the steps. */
+  public NextSteps {
+    var sorted = new TreeMap<String, String>(ORDER);
+    sorted.putAll(steps);
+    steps = sorted;
+  }
+
+  /** From a class, by its full name. */
+  public static List<NextSteps> fromClass(String name, List<Path> places) throws IOException {
+    var classes = ClassFiles.in(places);
+    if (classes.find(name).isEmpty()) {
+      throw new Command.Failed("there is no class " + name + classes.suggestName(name));
+    }
+    return of(JavaType.of(name), classes);
+  }
+
+  /**
+   * For the types that an expression of a profile leads to.
+   *
+   * @throws Command.Failed if it leads nowhere, or the class files do not tell where
+   */
+  public static List<NextSteps> from(Profile profile, String expression, List<Path> places)
+      throws IOException, ProfileException {
+    var classes = ClassFiles.in(places);
+    var found = new Paths(profile, classes).follow(ProfileReader.expression(expression, profile));
+    if (found instanceof Missing missing) {
+      throw new Command.Failed(missing.why());
+    }
+    var types = ((Types) found).types();
+    var all = new ArrayList<NextSteps>();
+    for (var type : types) {
+      if (type.isUnknown()) {
+        throw new Command.Failed("the class files do not give the type of " + expression);
+      }
+      all.addAll(of(type, classes));
+    }
+    return all;
+  }
+
+  /** For a container, lists the members of its elements. */
+  private static List<NextSteps> of(JavaType type, ClassFiles classes) {
+    var members = new DeclaredMembers(classes);
+    var element = members.element(type);
+    if (element.isPresent() && !element.get().isUnknown()) {
+      return of(element.get(), classes);
+    }
+    var effects = new MethodEffect(classes);
+    var interfacesBelow =
+        classes.subtypesOf(type.name()).stream()
+            .sorted()
+            .flatMap(name -> classes.find(name).stream())
+            .filter(ClassShape::isInterface);
+    return Stream.concat(classes.withSupers(type.name()).stream(), interfacesBelow)
+        .filter(shape -> !classes.isJdk(shape.name()))
+        .map(shape -> new NextSteps(shape.name(), steps(shape, members, effects)))
+        .filter(reachable -> !reachable.steps().isEmpty())
+        .toList();
+  }
+
+  private static Map<String, String> steps(
+      ClassShape shape, DeclaredMembers members, MethodEffect effects) {
+    var steps = new TreeMap<String, String>();
+    shape
+        .fields()
+        .forEach(
+            (name, signature) ->
+                steps.put(
+                    from(shape, shape.staticFields().contains(name)) + name,
+                    members.unwrapped(Signature.ofField(signature, Map.of())).toString()));
+    for (var method : shape.methods()) {
+      var types = Signature.ofMethod(method.signature(), Map.of());
+      var result = types.get(types.size() - 1);
+      var arguments = types.subList(0, types.size() - 1);
+      if (arguments.size() <= MOST_ARGUMENTS
+          && !isOfTheCompiler(method.name())
+          && !result.name().equals("void")
+          && !members.mayHaveSideEffects(JavaType.of(shape.name()), method.name(), arguments.size())
+          && !members.isOpened(result)
+          && effects.of(shape.name(), method.name(), method.descriptor()).isEmpty()) {
+        var given = arguments.stream().map(NextSteps::simple).collect(Collectors.joining(", "));
+        steps.put(
+            from(shape, method.isStatic()) + method.name() + "(" + given + ")",
+            members.unwrapped(result).toString());
+      }
+    }
+    return steps;
+  }
+
+  /** A static member belongs to the class, not to the object that was reached. */
+  private static String from(ClassShape shape, boolean isStatic) {
+    return isStatic ? "static(" + shape.name() + ")." : ".";
+  }
+
+  /** Constructors, lambdas and accessors of private members. */
+  private static boolean isOfTheCompiler(String method) {
+    return method.startsWith("<") || method.contains("$");
+  }
+
+  private static String simple(JavaType type) {
+    return type.toString().replaceAll("[\\w.]+[.$]", "");
+  }
+}

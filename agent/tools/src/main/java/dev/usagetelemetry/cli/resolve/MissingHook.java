@@ -1,0 +1,95 @@
+package dev.usagetelemetry.cli.resolve;
+
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import dev.usagetelemetry.cli.classfile.ClassShape.Method;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Hook.Condition.Kind;
+import dev.usagetelemetry.profile.JdkReaders;
+import dev.usagetelemetry.profile.NearestKey;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why a hook never fires in a version, and what to hook or take instead. */
+final class MissingHook {
+
+  private final Hook hook;
+  private final HookedMethods hooked;
+  private final ClassFiles classes;
+
+  MissingHook(Hook hook, HookedMethods hooked, ClassFiles classes) {
+    this.hook = hook;
+    this.hooked = hooked;
+    this.classes = classes;
+  }
+
+  String why() {
+    var shape = classes.find(hook.className());
+    if (shape.isEmpty()) {
+      return "there is no class " + hook.className() + classes.suggestName(hook.className());
+    }
+    var fitting = hooked.matchingMethods(hook).toList();
+    if (!fitting.isEmpty()) {
+      return whyNothingIsTaken(fitting);
+    }
+    var sameName =
+        shape.get().methods().stream().filter(each -> each.name().equals(hook.method())).toList();
+    if (sameName.stream().anyMatch(each -> HookedMethods.fits(hook, each))) {
+      return "that method is abstract and has no body: hook the class that implements it"
+          + implementer();
+    } else if (!sameName.isEmpty()) {
+      return "the class has " + String.join(", ", sameName.stream().map(Method::written).toList());
+    }
+    return whyTheNameIsMissing(shape.get());
+  }
+
+  /** The method exists, but does not have what the hook takes or tests. */
+  private String whyNothingIsTaken(List<Method> fitting) {
+    var never =
+        fitting.stream()
+            .map(method -> hooked.whyNever(hook, method))
+            .filter(Objects::nonNull)
+            .findFirst();
+    if (hook.valueToCapture().isReturn()
+        && fitting.stream()
+            .allMatch(method -> hooked.value(hook, hook.valueToCapture(), method).isEmpty())) {
+      return "that method returns nothing: take this, or an argument";
+    } else if (never.isPresent()) {
+      return never.get();
+    } else if (!hook.valueToCapture().fields().isEmpty()) {
+      return "the value that it takes has no " + hook.valueToCapture().fields();
+    } else if (hook.condition() != null && hook.condition().kind() == Kind.COMPLETED) {
+      return "that method does not return a CompletableFuture";
+    }
+    return "the class has " + String.join(", ", fitting.stream().map(Method::written).toList());
+  }
+
+  private String whyTheNameIsMissing(ClassShape shape) {
+    for (var above : classes.withSupers(hook.className())) {
+      if (above.methods().stream().anyMatch(each -> HookedMethods.fits(hook, each))) {
+        return JdkReaders.isJdk(above.name())
+            ? "the class inherits that method from the JDK: hook one that it declares itself"
+            : above.name() + " declares that method: use that class";
+      }
+    }
+    var names = shape.methods().stream().map(Method::name).distinct().toList();
+    @Nullable String near = NearestKey.find(hook.method(), names);
+    return "the class has no method "
+        + hook.method()
+        + (near == null ? "" : " (did you mean " + near + "?)");
+  }
+
+  private String implementer() {
+    return classes.subtypesOf(hook.className()).stream()
+        .filter(
+            name ->
+                classes.find(name).stream()
+                    .flatMap(shape -> shape.methods().stream())
+                    .anyMatch(method -> HookedMethods.fits(hook, method) && method.hasBody()))
+        .sorted()
+        .findFirst()
+        .map(name -> ", such as " + name)
+        .orElse("");
+  }
+}

@@ -1,0 +1,146 @@
+package dev.usagetelemetry.cli.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.Jars;
+import dev.usagetelemetry.cli.check.ProfileCheck;
+import dev.usagetelemetry.cli.check.Shop;
+import dev.usagetelemetry.profile.ProfileReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProfileDraftTest {
+
+  private static final Path CLASSES = Path.of("target/test-classes");
+  private static final String SHOP = Shop.class.getName();
+  private static final String STALL_FILE = Shop.Stall.class.getName().replace('.', '/') + ".class";
+
+  @Test
+  void drafts_a_valid_profile() throws Exception {
+    var first = ProfileDraft.of(SHOP, List.of(CLASSES));
+    assertThat(first)
+        .contains("\"on\": \"exit of " + SHOP + ".open(int)\", \"means\": \"started\"")
+        .contains("\"on\": \"entry of " + SHOP + ".close()\", \"means\": \"stopping\"")
+        .contains("\"version\": [\"server.getVersion()\"")
+        .contains("\"crowded\": { \"flag\": \"server.isCrowded()\"")
+        .contains("\"maxCustomers\": { \"number\": \"server.getMaxCustomers()\"")
+        .contains("// the field shelves is a java.util.Map<java.lang.String, " + SHOP + "$Shelf>")
+        .contains("\"tills\": { \"count\"");
+    assertResolves(first, CLASSES);
+  }
+
+  @Test
+  void prefers_the_manifest_to_the_version_of_another_system() throws Exception {
+    var ferry = "static(" + Ferry.class.getName() + ").";
+    assertThat(ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES)))
+        .contains(
+            "[\""
+                + ferry
+                + "FERRY_VERSION\", \"manifest('Implementation-Version')\", \""
+                + ferry
+                + "PIER_COMPATIBLE_VERSION\"]");
+  }
+
+  @Test
+  void an_iterator_in_a_field_is_not_counted() throws Exception {
+    var first = ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES));
+    assertThat(first).contains("server.cars").doesNotContain("server.route");
+    assertResolves(first, CLASSES);
+  }
+
+  @Test
+  void waits_for_a_future_only_if_every_start_method_returns_one() throws Exception {
+    assertThat(ProfileDraft.of(SHOP + "$Online", List.of(CLASSES)))
+        .contains("$Online.start()\", \"if\": \"return completes\", \"means\": \"started\"");
+    assertThat(ProfileDraft.of(SHOP + "$Branch", List.of(CLASSES)))
+        .contains("$Branch.start(..)\", \"if\": \"return completes\", \"means\": \"started\"");
+    assertThat(ProfileDraft.of(SHOP + "$Stall", List.of(CLASSES)))
+        .contains("$Stall.start(..)\", \"means\": \"started\"");
+  }
+
+  @Test
+  void suggests_an_implementation_for_an_interface() {
+    assertThatThrownBy(() -> ProfileDraft.of(SHOP + "$Opener", List.of(CLASSES)))
+        .hasMessageEndingWith("name the class that has one, such as " + SHOP + "$Corner");
+  }
+
+  @Test
+  void drafts_a_profile_for_a_server_without_a_version(@TempDir Path folder) throws Exception {
+    var jar = folder.resolve("stall.jar");
+    var manifest = "Manifest-Version: 1.0\n".getBytes(UTF_8);
+    var stall = CopyingLoader.classFile(Shop.Stall.class);
+    Jars.write(jar, Map.of("META-INF/MANIFEST.MF", manifest, STALL_FILE, stall));
+
+    var first = ProfileDraft.of(SHOP + "$Stall", List.of(jar));
+
+    assertThat(first).contains("// the jar does not state its version");
+    assertResolves(first, jar);
+  }
+
+  @Test
+  void finds_the_server_that_main_starts() throws Exception {
+    var first = ProfileDraft.of(Program.class.getName(), List.of(CLASSES));
+    assertThat(first)
+        .contains("\"main\": { \"on\": \"entry of " + Program.class.getName() + ".main(")
+        .contains("exit of " + SHOP + ".open(int)\", \"after\": \"main\", \"means\": \"started\"")
+        .contains("\"product\": \"Program\"")
+        .contains("\"tills\": { \"count\"");
+    assertResolves(first, CLASSES);
+  }
+
+  @Test
+  void names_a_class_that_main_uses_if_it_starts_none() {
+    assertThatThrownBy(() -> ProfileDraft.of(Visitor.class.getName(), List.of(CLASSES)))
+        .hasMessageEndingWith("name the class that has one, such as " + SHOP);
+  }
+
+  @Test
+  void the_body_of_a_thread_has_started_when_it_begins() throws Exception {
+    assertThat(ProfileDraft.of(Worker.class.getName(), List.of(CLASSES)))
+        .contains("once it is up, such as finishInitialization()\n")
+        .contains("\"entry of " + Worker.class.getName() + ".run()\", \"means\": \"started\"");
+  }
+
+  @Test
+  void reads_a_jar_that_begins_with_a_shell_script(@TempDir Path folder) throws Exception {
+    var jar = folder.resolve("executable.jar");
+    Files.writeString(jar, "#!/bin/bash\nexec java -jar \"$0\"\n");
+    Jars.write(
+        jar, Map.of("BOOT-INF/classes/" + STALL_FILE, CopyingLoader.classFile(Shop.Stall.class)));
+    assertThat(ProfileDraft.of(SHOP + "$Stall", List.of(jar))).contains("$Stall.start(..)");
+  }
+
+  /** Like the main class of many products. */
+  static final class Program {
+    public static void main(String[] arguments) {
+      new Shop().open(arguments.length);
+    }
+  }
+
+  static final class Visitor {
+    public static void main(String[] arguments) {
+      Shop.founded(arguments).close();
+    }
+  }
+
+  static final class Worker implements Runnable {
+    @Override
+    public void run() {
+      finishInitialization();
+    }
+
+    private void finishInitialization() {}
+  }
+
+  private static void assertResolves(String first, Path place) throws Exception {
+    var profile = ProfileReader.read(first);
+    assertThat(new ProfileCheck(profile, Map.of("one", List.of(place))).findings()).isEmpty();
+  }
+}
