@@ -24,7 +24,10 @@
     </Console>
     <Async name="ASYNC"><AppenderRef ref="FILE"/></Async>
     <Async name="ASYNC_WARNINGS" blocking="true"><AppenderRef ref="FILE" level="warn"/></Async>
-    <Failover name="FAILOVER" primary="NOTHING">
+    <Failover name="FAILOVER" primary="FILE">
+      <Failovers><AppenderRef ref="NOTHING"/></Failovers>
+    </Failover>
+    <Failover name="FAILOVER_FROM_NOTHING" primary="NOTHING">
       <Failovers><AppenderRef ref="FILE"/></Failovers>
     </Failover>
     <Failover name="FAILOVER_TO_NOTHING" primary="NOTHING">
@@ -33,6 +36,9 @@
     <Rewrite name="REWRITE"><AppenderRef ref="FILE"/></Rewrite>
     <Rewrite name="REWRITE_NOTHING"><AppenderRef ref="NOTHING"/></Rewrite>
     <Routing name="ROUTING">
+      <Routes pattern="$${ctx:r}"><Route ref="FILE"/></Routes>
+    </Routing>
+    <Routing name="ROUTING_OF_ANOTHER_KEY">
       <Routes pattern="$${ctx:r}"><Route ref="FILE" key="k"/></Routes>
     </Routing>
     <Routing name="ROUTING_TO_ITS_OWN">

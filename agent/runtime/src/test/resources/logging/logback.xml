@@ -26,9 +26,12 @@
     <appender-ref ref="FILE"/>
   </appender>
   <appender name="ASYNC_CONSOLE" class="ch.qos.logback.classic.AsyncAppender">
+    <appender-ref ref="CONSOLE"/>
+  </appender>
+  <appender name="ASYNC_DISCARDING" class="ch.qos.logback.classic.AsyncAppender">
     <queueSize>256</queueSize>
     <discardingThreshold>1000</discardingThreshold>
-    <appender-ref ref="CONSOLE"/>
+    <appender-ref ref="FILE"/>
   </appender>
   <appender name="ASYNC_NOTHING" class="ch.qos.logback.classic.AsyncAppender"/>
   <logger name="alone" additivity="false"/>

@@ -25,9 +25,7 @@ public final class AgentJar {
    * @param libraries that the agent needs
    */
   public static Path of(String premainClass, Path directory, Path... libraries) throws IOException {
-    var jar = Files.createDirectories(directory).resolve(UUID.randomUUID() + ".part");
     var manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().putValue("Premain-Class", premainClass);
     manifest.getMainAttributes().putValue("Can-Retransform-Classes", "true");
     manifest
@@ -37,14 +35,31 @@ public final class AgentJar {
             Stream.of(libraries)
                 .map(library -> directory.relativize(library).toString())
                 .collect(Collectors.joining(" ")));
-    var name = premainClass.replace('.', '/') + ".class";
+    return write(premainClass, manifest, directory);
+  }
+
+  /** For a running JVM. It is on the boot class path, where no security manager restricts it. */
+  static Path attachable(String agentClass) throws IOException {
+    var manifest = new Manifest();
+    manifest.getMainAttributes().putValue("Agent-Class", agentClass);
+    manifest.getMainAttributes().putValue("Boot-Class-Path", agentClass + ".jar");
+    var directory = Files.createDirectories(Built.target().resolve("agents"));
+    // A JVM that has opened the jar must go on finding the same file.
+    return write(agentClass, manifest, Files.createTempDirectory(directory, "attached"));
+  }
+
+  private static Path write(String agentClass, Manifest manifest, Path directory)
+      throws IOException {
+    var jar = Files.createDirectories(directory).resolve(UUID.randomUUID() + ".part");
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    var name = agentClass.replace('.', '/') + ".class";
     try (var from = new JarFile(Built.jar("example-programs.jar").toFile());
         var to = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
       copy(from, name, to);
     }
     // Another test may be starting a JVM with the same jar.
     return Files.move(
-        jar, directory.resolve(premainClass + ".jar"), StandardCopyOption.ATOMIC_MOVE);
+        jar, directory.resolve(agentClass + ".jar"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** A copy of the built agent in which one of the example programs starts first. */

@@ -80,7 +80,7 @@ public final class JavaCommand {
   }
 
   /** Gives the quick compiler to the JVMs that a script starts. Each says so on standard error. */
-  JavaCommand withQuickJvms() {
+  public JavaCommand withQuickJvms() {
     return variable("JDK_JAVA_OPTIONS", QUICK_COMPILER);
   }
 

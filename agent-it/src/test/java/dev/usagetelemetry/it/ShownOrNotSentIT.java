@@ -47,17 +47,15 @@ class ShownOrNotSentIT {
     }
   }
 
-  /** That is no hiding of ours, and the server's own lines are lost too. */
   @Test
   @Tag("full")
-  void a_log_on_a_full_disk_still_counts() throws Exception {
+  void falls_back_to_standard_error_if_the_disk_of_the_log_is_full() throws Exception {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
         var process = server.start(server.command(receiver).option(loggingToFullDisk(server)))) {
       receiver.awaitAny();
       assertThat(process.err())
-          .contains("No space left on device")
-          .doesNotContain("Sending usage telemetry");
+          .contains("Sending usage telemetry to " + receiver.url());
     }
   }
 

@@ -60,7 +60,11 @@ class HouseTest {
 
   /** Linked only after the server has created its LogManager, which JulLogging checks first. */
   private static final String SPEAKS_TO_THE_LOG_MANAGER_OF_THE_SERVER =
-      ".*\\.logging\\.Jul(Logging|Line|Audience)";
+      ".*\\.logging\\.(Jul(Logging|Line|Inspector)|ServerHandlers)";
+
+  /** These get the host's streams, and open none by a name that somebody has given. */
+  private static final String LOOKS_AT_OPEN_DESCRIPTORS =
+      ".*\\.logging\\.(NullDevice|StreamInspector)";
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -160,6 +164,7 @@ class HouseTest {
     noClasses()
         .that(not(resideInAPackage(ROOT + "file..")))
         .and(not(nameMatching(RUNS_IN_THE_BUILD)))
+        .and(not(nameMatching(LOOKS_AT_OPEN_DESCRIPTORS)))
         .should()
         .dependOnClassesThat(
             nameMatching("java\\.io\\.(FileInputStream|FileReader|RandomAccessFile)"))
@@ -255,7 +260,7 @@ class HouseTest {
   @Test
   void nothing_prints_on_standard_output_or_ends_the_jvm_but_the_main_class() {
     noClasses()
-        .that(not(nameMatching(".*\\.entry\\.Main|.*\\.logging\\.Outlet(\\$.*)?")))
+        .that(not(nameMatching(".*\\.entry\\.Main|.*\\.logging\\.StreamInspector")))
         .should()
         .accessField(System.class, "out")
         .orShould()

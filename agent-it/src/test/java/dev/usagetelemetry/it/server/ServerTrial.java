@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.AgentPromises;
 import dev.usagetelemetry.it.Footprint;
 import dev.usagetelemetry.it.Ports;
+import dev.usagetelemetry.it.QuietLog;
 import dev.usagetelemetry.it.RealServer;
 import dev.usagetelemetry.it.Resource;
 import dev.usagetelemetry.it.Run;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The tests that every server needs: its first message is as expected, its counts follow its users,
- * the agent keeps its promises, and the server's tools stay silent. A subclass says how to start
+ * the agent keeps its promises, also with a quiet log, and the server's tools stay silent. A subclass says how to start
  * the server and how to use it, and adds tests of a cluster.
  */
 @TestInstance(Lifecycle.PER_CLASS) // so that each server can list its own versions
@@ -95,6 +96,7 @@ abstract class ServerTrial<S extends RealServer> {
       for (var record : records()) {
         assertThat(server.log(node.process())).containsPattern(record);
       }
+      QuietLog.assertAllSentIsShown(server, node.process(), node.receiver());
       AgentPromises.assertEndsCleanly(node.process());
     }
   }

@@ -50,6 +50,11 @@ public final class BriefThreadLog implements Output {
   }
 
   @Override
+  public Reach expected() {
+    return log.expected();
+  }
+
+  @Override
   public synchronized Reach write(String text) {
     if (stuck != null && stuck.isAlive()) {
       return Reach.NOBODY;

@@ -4,27 +4,37 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A Log4j 2 event at INFO, to test against the thresholds and filters of its context. */
+/** A Log4j 2 event at INFO, to test against the levels, filters and layouts of its context. */
 final class Log4j2Event {
 
-  /** Filters that always give the same answer. Others may count their calls. */
+  /** Filters that change no event and always give the same answer, so that they can be asked. */
   private static final List<String> KNOWN_FILTERS =
       List.of(
-          "DenyAllFilter",
-          "LevelMatchFilter",
-          "LevelRangeFilter",
-          "MarkerFilter",
-          "RegexFilter",
-          "StringMatchFilter",
-          "ThresholdFilter");
+          "log4j.core.filter.DenyAllFilter",
+          "log4j.core.filter.DynamicThresholdFilter",
+          "log4j.core.filter.LevelMatchFilter",
+          "log4j.core.filter.LevelRangeFilter",
+          "log4j.core.filter.MarkerFilter",
+          "log4j.core.filter.NoMarkerFilter",
+          "log4j.core.filter.RegexFilter",
+          "log4j.core.filter.StringMatchFilter",
+          "log4j.core.filter.ThreadContextMapFilter",
+          "log4j.core.filter.ThresholdFilter");
 
-  private static final String UNDECIDED = "NEUTRAL";
+  /** It lets everything through and counts it, so it must not be asked. */
+  private static final String COUNTING =
+      "io.micrometer.core.instrument.binder.logging.Log4j2Metrics$MetricsFilter";
 
+  private static final String TEMPLATE = "{}";
+
+  private final Object logger;
   private final String text;
-  private final Object event;
+  private final Object info;
+  private final Class<?> level;
+  private final Class<?> marker;
   private final Class<?> contract;
-  private final int info;
-  private final @Nullable Object configuration;
+  private final Object event;
+  private final Object configuration;
 
   /**
    * Creates an event without logging it.
@@ -32,23 +42,27 @@ final class Log4j2Event {
    * @param logger of Log4j's core
    */
   Log4j2Event(Object logger, String text) throws ReflectiveOperationException {
+    this.logger = logger;
     this.text = text;
     var library = packageOf(logger);
     var core = logger.getClass().getClassLoader();
-    var level = logger.getClass().getMethod("getLevel").getReturnType();
-    var atInfo = level.getField("INFO").get(null);
-    this.info = (int) level.getMethod("intLevel").invoke(atInfo);
+    this.level = logger.getClass().getMethod("getLevel").getReturnType();
+    this.info = level.getField("INFO").get(null);
     this.contract = Class.forName(library + "core.LogEvent", false, core);
-    var factory = logger.getClass().getMethod("getMessageFactory").invoke(logger);
-    var message = factory.getClass().getMethod("newMessage", String.class).invoke(factory, text);
+    this.marker = contract.getMethod("getMarker").getReturnType();
+    var factory = Reflected.get(logger, "getMessageFactory");
+    var message =
+        factory
+            .getClass()
+            .getMethod("newMessage", String.class, Object[].class)
+            .invoke(factory, TEMPLATE, new Object[] {text});
     var events = Class.forName(library + "core.impl.Log4jLogEvent", false, core);
     var builder = events.getMethod("newBuilder").invoke(null);
-    Reflected.call(builder, "setLoggerName", LogRoute.LOGGER);
-    Reflected.call(builder, "setLevel", atInfo);
+    Reflected.call(builder, "setLoggerName", Reflected.get(logger, "getName"));
+    Reflected.call(builder, "setLevel", info);
     Reflected.call(builder, "setMessage", message);
     this.event = builder.getClass().getMethod("build").invoke(builder);
-    var context = Reflected.call(logger, "getContext");
-    this.configuration = context == null ? null : Reflected.call(context, "getConfiguration");
+    this.configuration = Reflected.get(Reflected.get(logger, "getContext"), "getConfiguration");
   }
 
   /**
@@ -63,53 +77,68 @@ final class Log4j2Event {
     throw new ClassNotFoundException("core.Logger");
   }
 
-  String text() {
-    return text;
-  }
-
-  /** Whether a filter of the whole context rejects the event. */
-  boolean isDeniedByTheConfiguration() throws ReflectiveOperationException {
-    return configuration != null && isDeniedBy(configuration);
-  }
-
-  /** Whether the filter of a logger's configuration or of an appender rejects the event. */
-  boolean isDeniedBy(Object filterable) throws ReflectiveOperationException {
-    return Reflected.has(filterable, "getFilter", 0)
-        && isDenied(Reflected.call(filterable, "getFilter"));
-  }
-
-  private boolean isDenied(@Nullable Object filter) throws ReflectiveOperationException {
-    return filter != null && "DENY".equals(decision(filter));
-  }
-
-  /** Calls only known filters, since a server's own filter may count its calls. */
-  private String decision(Object filter) throws ReflectiveOperationException {
-    if (filter.getClass().getSimpleName().equals("CompositeFilter")
-        && Reflected.call(filter, "getFiltersArray") instanceof Object[] all) {
-      for (var each : all) {
-        var decision = decision(each);
-        if (!decision.equals(UNDECIDED)) {
-          return decision;
-        }
+  /** What the logger's level and the filters of the whole context say. These get no event. */
+  Reach ofLogger() throws ReflectiveOperationException {
+    for (var filter : filtersOf(configuration)) {
+      if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+        return Reach.UNKNOWN;
       }
     }
-    return KNOWN_FILTERS.contains(filter.getClass().getSimpleName())
-        ? String.valueOf(filter.getClass().getMethod("filter", contract).invoke(filter, event))
-        : UNDECIDED;
+    var isEnabled =
+        logger.getClass().getMethod("isEnabled", level, marker, String.class, Object.class);
+    return (boolean) isEnabled.invoke(logger, info, null, TEMPLATE, text)
+        ? Reach.UNHINDERED
+        : Reach.NOBODY;
   }
 
-  /** Whether the level and the filter of one use of an appender let the event through. */
-  boolean passes(Object use) throws ReflectiveOperationException {
-    var level = Reflected.fieldOrNull(use, "level");
-    return (level == null || (int) level.getClass().getMethod("intLevel").invoke(level) >= info)
-        && !isDeniedBy(use);
+  /** What the filters of a logger's configuration, of an appender or of its use say. */
+  Reach ofFilter(Object filterable) throws ReflectiveOperationException {
+    for (var filter : filtersOf(filterable)) {
+      if (Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+        var decision = filter.getClass().getMethod("filter", contract).invoke(filter, event);
+        if (!decision.toString().equals("NEUTRAL")) {
+          return decision.toString().equals("DENY") ? Reach.NOBODY : Reach.UNHINDERED;
+        }
+      } else if (!filter.getClass().getName().equals(COUNTING)) {
+        return Reach.UNKNOWN;
+      }
+    }
+    return Reach.UNHINDERED;
+  }
+
+  private static List<?> filtersOf(Object filterable) throws ReflectiveOperationException {
+    var filter = Reflected.call(filterable, "getFilter");
+    if (filter == null) {
+      return List.of();
+    }
+    return Reflected.isA(filter, "log4j.core.filter.CompositeFilter")
+        ? List.of((Object[]) Reflected.get(filter, "getFiltersArray"))
+        : List.of(filter);
+  }
+
+  /** What the level and the filter of one use of an appender say. */
+  Reach ofUse(Object use) throws ReflectiveOperationException {
+    var least = Reflected.fieldOrNull(use, "level");
+    return least == null
+            || (int) Reflected.get(least, "intLevel") >= (int) Reflected.get(info, "intLevel")
+        ? ofFilter(use)
+        : Reach.NOBODY;
+  }
+
+  /** Whether a layout writes the whole text. */
+  Reach ofLayout(Object layout) throws ReflectiveOperationException {
+    return FormattedText.holds((byte[]) Reflected.call(layout, "toByteArray", event), text);
+  }
+
+  /** A pattern with its lookups replaced, as for this event. */
+  String substitute(String pattern) throws ReflectiveOperationException {
+    var lookups = Reflected.get(configuration, "getStrSubstitutor");
+    var replace = lookups.getClass().getMethod("replace", contract, String.class);
+    return (String) replace.invoke(lookups, event, pattern);
   }
 
   /** The appender with a name in the whole configuration. */
   @Nullable Object appender(Object name) throws ReflectiveOperationException {
-    return configuration != null
-            && Reflected.call(configuration, "getAppenders") instanceof Map<?, ?> appenders
-        ? appenders.get(name)
-        : null;
+    return ((Map<?, ?>) Reflected.get(configuration, "getAppenders")).get(name);
   }
 }

@@ -9,6 +9,11 @@ public interface LogLine {
   /** The logger, of the framework or of a façade. */
   Object logger();
 
+  /** Whether the profile says that this logger of the server's own passes texts on. */
+  default boolean isNamedByProfile() {
+    return false;
+  }
+
   /** Passes the text to the logger unchanged; false if the logger has no such method. */
   boolean write() throws ReflectiveOperationException;
 

@@ -6,4 +6,9 @@ public interface Output {
 
   /** Writes a text at the host's normal level, and says how far it got. Never throws. */
   Reach write(String text);
+
+  /** How far any text would get, if that is known without writing one. */
+  default Reach expected() {
+    return Reach.UNKNOWN;
+  }
 }

@@ -1,24 +1,32 @@
 package dev.usagetelemetry.logging;
 
-/** How far a line gets. A text was shown if it got to a log or to a console. */
+/** How far a text gets, from worst to best. It was shown if it got to a log or to a console. */
 public enum Reach {
   /** Nobody can read it: a threshold, a missing appender or a closed stream stops it. */
   NOBODY,
-  /**
-   * The agent does not understand the logger, or the log has only a part of the text, so standard
-   * error gets it as well.
-   */
+  /** Something on its way is not understood, or only a part of it arrives. */
   UNKNOWN,
-  /** The server's configuration writes it to a file, a socket or an appender of its own. */
+  /** A standard stream gets it, but this system cannot tell that stream from the null device. */
+  CONSOLE_OR_NULL_DEVICE,
+  /** An output that the agent understands writes all of it to a file. */
   LOG,
-  /** A console of this process gets it. */
+  /** A console of this process gets all of it. */
   CONSOLE;
 
+  /** What a filter or a layout says that holds nothing back: the output behind it decides. */
+  static final Reach UNHINDERED = CONSOLE;
+
   boolean isShown() {
-    return compareTo(UNKNOWN) > 0;
+    return this == LOG || this == CONSOLE;
   }
 
+  /** For two outputs side by side, of which one is enough. */
   Reach or(Reach other) {
     return compareTo(other) >= 0 ? this : other;
+  }
+
+  /** For two steps in a row, both of which the text has to pass. */
+  Reach and(Reach other) {
+    return compareTo(other) <= 0 ? this : other;
   }
 }

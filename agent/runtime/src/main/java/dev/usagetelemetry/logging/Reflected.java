@@ -1,6 +1,7 @@
 package dev.usagetelemetry.logging;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Calls methods of a logging framework by their names, whichever copy of it a server has. */
@@ -19,6 +20,25 @@ final class Reflected {
       }
     }
     return false;
+  }
+
+  /** Whether an object is of exactly one of these classes: a subclass may do anything. */
+  static boolean isOneOf(Object object, List<String> classes) {
+    for (var name : classes) {
+      if (object.getClass().getName().endsWith(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Calls a getter that must have a result. */
+  static Object get(Object target, String name) throws ReflectiveOperationException {
+    var value = call(target, name);
+    if (value == null) {
+      throw new NoSuchFieldException(name);
+    }
+    return value;
   }
 
   /** Calls a method without a parameter. */

@@ -20,9 +20,19 @@ public final class ServerClasses {
    * @param loader of the class that the server has started with
    */
   ServerClasses(ClassLoader loader, JvmClasses jvm) {
+    this(loader, jvm, jvm.loaded());
+  }
+
+  private ServerClasses(ClassLoader loader, JvmClasses jvm, Class<?>[] loaded) {
     this.loader = loader;
     this.jvm = jvm;
-    this.loaded = jvm.loaded();
+    this.loaded = loaded;
+  }
+
+  /** The classes that one of the server's libraries sees. */
+  ServerClasses seenBy(Class<?> library) {
+    var its = library.getClassLoader();
+    return its == null ? this : new ServerClasses(its, jvm, loaded);
   }
 
   ClassLoader loader() {
@@ -56,6 +66,22 @@ public final class ServerClasses {
   /** Makes the private members of a framework readable that is a module of its own. */
   void open(Module module) {
     jvm.open(module);
+  }
+
+  /** The same for a logger, and for the JDK's logging if a log manager extends that. */
+  void openFrameworkOf(Object logger) {
+    for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
+      jvm.open(type.getModule());
+    }
+    // A framework may have its appenders in another module than its loggers.
+    var layer = logger.getClass().getModule().getLayer();
+    if (layer != null && logger.getClass().getClassLoader() != null) {
+      for (var module : layer.modules()) {
+        if (KnownCode.isOfAFramework(module.getName())) {
+          jvm.open(module);
+        }
+      }
+    }
   }
 
   /**

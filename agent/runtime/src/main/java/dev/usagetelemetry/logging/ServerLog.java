@@ -55,13 +55,14 @@ public final class ServerLog implements Output {
   }
 
   private Reach write(ServerClasses classes, String text) {
+    var inspector = new LogInspector(classes, text);
     for (LogRoute route : order) {
       try {
         var line = route.line(classes, text);
-        if (line != null && Audience.of(line.logger(), text, jvm) != Reach.NOBODY) {
+        if (line != null && inspector.of(line) != Reach.NOBODY) {
           // Try no other route after this one: most lead to the same appenders. The framework is
-          // asked again, since a console's stream shows only now that it has failed.
-          return line.write() ? Audience.of(line.logger(), text, jvm) : Reach.NOBODY;
+          // asked again, since only now a stream shows that it has failed, or a file exists.
+          return line.write() ? inspector.of(line) : Reach.NOBODY;
         }
       } catch (Throwable notThisWay) {
         // The framework is of an unknown version, half shut down, or throws. The next may work.

@@ -6,17 +6,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes through SLF4J. If SLF4J is bound to Log4j 2, {@link Log4j2Logging} writes instead, for the
  * reason given there.
- *
- * @param prefix of the package names, if the server has a relocated copy of SLF4J (RocketMQ: {@code
- *     org.apache.rocketmq.logging.}); else empty
  */
-record Slf4jLogging(String prefix) implements LogRoute {
+final class Slf4jLogging implements LogRoute {
 
   /** No-op loggers, and loggers that keep events until there is a binding, if ever. */
   private static final String PLACEHOLDERS = "org.slf4j.helpers.";
 
   /** {@code LoggerFactory.SUCCESSFUL_INITIALIZATION}, from 1.6 to 2.0. */
   private static final int SUCCESSFUL = 3;
+
+  private final String prefix;
+
+  /**
+   * Creates the route.
+   *
+   * @param prefix of the package names, if the server has a relocated copy of SLF4J (RocketMQ:
+   *     {@code org.apache.rocketmq.logging.}); else empty
+   */
+  Slf4jLogging(String prefix) {
+    this.prefix = prefix;
+  }
 
   @Override
   public @Nullable LogLine line(ServerClasses classes, String text)

@@ -7,17 +7,32 @@ import dev.usagetelemetry.model.ConsoleMode;
  * Standard error gets whatever the log does not take.
  *
  * <p>Only this class says whether the disclosure or a message was shown, and a message may be sent
- * only if it was. The server's log counts if its configuration writes lines at INFO somewhere
- * ({@link Audience}), and standard error if the system has taken every byte ({@link
+ * only if it was. The server's log counts if an output that the agent understands writes all of the
+ * text ({@link LogInspector}), and standard error if the system has taken every byte ({@link
  * StandardError}).
- *
- * @param standardError of the process, even if the server redirects {@code System.err}
- * @param mode what also goes to standard error; texts that the log has not taken always do
- * @param serverReachesConsole whether the server's stock configuration already writes its log to
- *     the console, so that the disclosure would be there twice
  */
-public record TelemetryLog(
-    Output server, Output standardError, ConsoleMode mode, boolean serverReachesConsole) {
+public final class TelemetryLog {
+
+  private final Output server;
+  private final Output standardError;
+  private final ConsoleMode mode;
+  private final boolean serverReachesConsole;
+
+  /**
+   * Creates the log of one server.
+   *
+   * @param standardError of the process, even if the server redirects {@code System.err}
+   * @param mode what also goes to standard error; texts that the log has not taken always do
+   * @param serverReachesConsole whether the server's stock configuration already writes its log to
+   *     the console, so that the disclosure would be there twice
+   */
+  public TelemetryLog(
+      Output server, Output standardError, ConsoleMode mode, boolean serverReachesConsole) {
+    this.server = server;
+    this.standardError = standardError;
+    this.mode = mode;
+    this.serverReachesConsole = serverReachesConsole;
+  }
 
   /**
    * Writes the disclosure to the server's log, and to the console for the operator who starts it.
@@ -41,6 +56,10 @@ public record TelemetryLog(
     // Some start scripts, such as WildFly's, treat this word on the console as a failed start.
     String harmless = text.replace("WARNING", "Warning");
     var inServerLog = server.write(harmless);
+    if (inServerLog == Reach.CONSOLE_OR_NULL_DEVICE && standardError.expected() == inServerLog) {
+      // A second copy would prove no more than the first.
+      return false;
+    }
     boolean wantsConsole =
         !inServerLog.isShown()
             || mode == ConsoleMode.ALWAYS

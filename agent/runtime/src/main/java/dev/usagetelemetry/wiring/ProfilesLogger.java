@@ -42,6 +42,11 @@ final class ProfilesLogger implements LogRoute {
     }
 
     @Override
+    public boolean isNamedByProfile() {
+      return true;
+    }
+
+    @Override
     public boolean write() {
       return route.readings().log(logger, text);
     }

@@ -1,21 +1,36 @@
 package dev.usagetelemetry.logging;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.FileHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** Records the lines of the JDK logger that the agent uses. */
+/** Records the lines of the JDK logger that the agent uses, which also go to a file. */
 final class JulProbe extends Handler implements AutoCloseable {
 
   final Logger logger = Logger.getLogger(LogRoute.LOGGER);
   final List<String> texts = new ArrayList<>();
   Runnable onPublish = () -> {};
 
+  private final Path path;
+  final Handler file;
+
   JulProbe() {
+    try {
+      path = Files.createTempFile("probe", ".log");
+      file = new FileHandler(path.toString());
+    } catch (IOException noFile) {
+      throw new UncheckedIOException(noFile);
+    }
+    logger.addHandler(file);
     logger.setUseParentHandlers(false);
     logger.setLevel(Level.INFO);
     logger.addHandler(this);
@@ -33,5 +48,8 @@ final class JulProbe extends Handler implements AutoCloseable {
   @Override
   public void close() {
     logger.removeHandler(this);
+    logger.removeHandler(file);
+    file.close();
+    path.toFile().delete();
   }
 }

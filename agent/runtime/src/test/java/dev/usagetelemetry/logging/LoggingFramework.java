@@ -1,9 +1,11 @@
 package dev.usagetelemetry.logging;
 
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.wiring.InstrumentedClasses;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -32,6 +34,10 @@ final class LoggingFramework implements AutoCloseable {
           "slf4j-simple", "slf4j-api slf4j-simple",
           "slf4j-alone", "slf4j-api",
           "jboss", "jboss-logging");
+
+  static {
+    openStreams();
+  }
 
   private final Path folder;
   private final URLClassLoader loader;
@@ -71,6 +77,11 @@ final class LoggingFramework implements AutoCloseable {
       }
     }
     loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  /** As the agent does for every server. */
+  static void openStreams() {
+    Modules.open(ByteBuddyAgent.install(), PrintStream.class);
   }
 
   static Path[] jarsOf(String framework) {

@@ -49,6 +49,26 @@ class TelemetryLogTest {
   }
 
   @Test
+  void a_console_that_may_be_the_null_device_shows_nothing_and_gets_each_text_once() {
+    var mayBeNull =
+        new Output() {
+          @Override
+          public Reach write(String text) {
+            return add(standardError, text, expected());
+          }
+
+          @Override
+          public Reach expected() {
+            return Reach.CONSOLE_OR_NULL_DEVICE;
+          }
+        };
+
+    assertThat(new TelemetryLog(mayBeNull, mayBeNull, ConsoleMode.AUTO, true).info("a")).isFalse();
+    assertThat(new TelemetryLog(mayBeNull, this::print, ConsoleMode.AUTO, true).info("b")).isTrue();
+    assertThat(standardError).containsExactly("a", "b", "b");
+  }
+
+  @Test
   void never_prints_warning_in_capital_letters() {
     var server = new ArrayList<String>();
     new TelemetryLog(text -> add(server, text, Reach.LOG), this::print, ConsoleMode.ALWAYS, false)

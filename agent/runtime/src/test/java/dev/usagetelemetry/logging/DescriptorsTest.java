@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which file descriptors count as read by somebody. Each replaces that of standard error. */
-class StandardErrorTest {
+class DescriptorsTest {
 
   private final Path file;
 
-  StandardErrorTest(@TempDir Path folder) throws IOException {
+  DescriptorsTest(@TempDir Path folder) throws IOException {
     this.file = Files.createFile(folder.toRealPath().resolve("server.err"));
   }
 
@@ -27,10 +27,10 @@ class StandardErrorTest {
     var open = new FileOutputStream(file.toFile());
     try (open) {
       var descriptor = descriptorOf(file);
-      assertThat(StandardError.hasReader(descriptor)).isTrue();
+      assertThat(Descriptors.hasReader(descriptor)).isTrue();
 
       Files.delete(file);
-      assertThat(StandardError.hasReader(descriptor)).isFalse();
+      assertThat(Descriptors.hasReader(descriptor)).isFalse();
     }
   }
 
@@ -38,7 +38,7 @@ class StandardErrorTest {
   void a_read_only_descriptor_is_not_standard_error() throws IOException {
     var open = new FileInputStream(file.toFile());
     try (open) {
-      assertThat(StandardError.hasReader(descriptorOf(file))).isFalse();
+      assertThat(Descriptors.hasReader(descriptorOf(file))).isFalse();
     }
   }
 
@@ -46,7 +46,7 @@ class StandardErrorTest {
   void a_log_file_of_the_jvm_is_not_standard_error() throws Exception {
     jvmLog("what=gc");
     try {
-      assertThat(StandardError.hasReader(descriptorOf(file))).isFalse();
+      assertThat(Descriptors.hasReader(descriptorOf(file))).isFalse();
     } finally {
       jvmLog("what=gc=off");
     }

@@ -2,10 +2,10 @@ package dev.usagetelemetry.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.instrument.Modules;
 import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.ConsoleHandler;
@@ -16,7 +16,6 @@ import java.util.logging.Logger;
 import java.util.logging.MemoryHandler;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
-import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,14 +24,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests with the real logging frameworks, each of which has its own ways to drop a line. */
-class AudienceTest {
+class LogInspectorTest {
 
   @TempDir Path folder;
 
   /** As the agent does for every server. */
   @BeforeAll
   static void openStreams() {
-    Modules.open(ByteBuddyAgent.install(), PrintStream.class);
+    LoggingFramework.openStreams();
   }
 
   /** Their configurations are in the test resources. */
@@ -47,6 +46,7 @@ class AudienceTest {
           logback  | <appender-ref ref="WARNINGS"/>                                | NOBODY
           logback  | <appender-ref ref="ASYNC"/>                                   | LOG
           logback  | <appender-ref ref="ASYNC_NOTHING"/>                           | NOBODY
+          logback  | <appender-ref ref="ASYNC_DISCARDING"/>                        | NOBODY
           logback  | <appender-ref ref="CUT_AT_20"/>                               | UNKNOWN
           logback  | <appender-ref ref="CUT_AT_200"/>                              | LOG
 
@@ -66,11 +66,13 @@ class AudienceTest {
           log4j2   | <AppenderRef ref="ASYNC"/>                                    | LOG
           log4j2   | <AppenderRef ref="ASYNC_WARNINGS"/>                           | NOBODY
           log4j2   | <AppenderRef ref="FAILOVER"/>                                 | LOG
+          log4j2   | <AppenderRef ref="FAILOVER_FROM_NOTHING"/>                    | NOBODY
           log4j2   | <AppenderRef ref="FAILOVER_TO_NOTHING"/>                      | NOBODY
           log4j2   | <AppenderRef ref="REWRITE"/>                                  | LOG
           log4j2   | <AppenderRef ref="REWRITE_NOTHING"/>                          | NOBODY
           log4j2   | <AppenderRef ref="ROUTING"/>                                  | LOG
-          log4j2   | <AppenderRef ref="ROUTING_TO_ITS_OWN"/>                       | LOG
+          log4j2   | <AppenderRef ref="ROUTING_TO_ITS_OWN"/>                       | UNKNOWN
+          log4j2   | <AppenderRef ref="ROUTING_OF_ANOTHER_KEY"/>                   | NOBODY
           log4j2   | <AppenderRef ref="ROUTING_TO_NOTHING"/>                       | NOBODY
 
           reload4j | FILE                                                          | LOG
@@ -145,13 +147,15 @@ class AudienceTest {
   }
 
   @Test
-  void does_not_call_a_jdk_filter() {
+  void an_unknown_filter_is_not_asked_and_may_drop_the_text() {
     var asked = new AtomicInteger();
     try (var probe = new JulProbe()) {
-      probe.setFilter(line -> asked.incrementAndGet() > 0);
-      probe.logger.setFilter(line -> asked.incrementAndGet() > 0);
+      probe.file.setFilter(line -> asked.incrementAndGet() > 0);
+      assertThat(reach(probe.logger)).isEqualTo(Reach.UNKNOWN);
 
-      assertThat(reach(probe.logger)).isEqualTo(Reach.LOG);
+      probe.file.setFilter(null);
+      probe.logger.setFilter(line -> asked.incrementAndGet() > 0);
+      assertThat(reach(probe.logger)).isEqualTo(Reach.UNKNOWN);
       assertThat(asked).hasValue(0);
       probe.logger.setFilter(null);
     }
@@ -176,6 +180,44 @@ class AudienceTest {
     assertThat(reach(new Object())).as("no logger that we know").isEqualTo(Reach.UNKNOWN);
   }
 
+  @Test
+  void the_level_of_the_logger_behind_a_servers_own_classes_counts() {
+    try (var probe = new JulProbe()) {
+      assertThat(reach(new Inner(probe.logger))).isEqualTo(Reach.LOG);
+      probe.logger.setLevel(Level.WARNING);
+      assertThat(reach(new Inner(probe.logger))).isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  @Test
+  void a_stream_of_the_hosts_own_may_drop_the_text() throws IOException {
+    try (var file = new FileOutputStream(folder.resolve("jul.log").toFile())) {
+      var dropping =
+          new FilterOutputStream(file) {
+            @Override
+            public void write(int dropped) {}
+          };
+      assertThat(reach(handledBy(new StreamHandler(dropping, new SimpleFormatter()))))
+          .isEqualTo(Reach.UNKNOWN);
+    }
+  }
+
+  @Test
+  void a_deleted_log_file_reaches_nobody() throws Exception {
+    try (var logback = new LoggingFramework("logback", folder)) {
+      var logger = logger(logback, LogRoute.LOGGER);
+      Files.delete(logback.file());
+      assertThat(reach(logger)).isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  private record Unwritten(Object logger) implements LogLine {
+    @Override
+    public boolean write() {
+      throw new AssertionError("inspecting writes nothing");
+    }
+  }
+
   private interface ServersLog {}
 
   private record Inner(Logger logger) implements ServersLog {}
@@ -183,7 +225,8 @@ class AudienceTest {
   private record Outer(ServersLog delegate) implements ServersLog {}
 
   private static Reach reach(Object logger) {
-    return Audience.of(logger, "Sending usage telemetry", LoggingFramework.LOADED);
+    var classes = new ServerClasses(ClassLoader.getSystemClassLoader(), LoggingFramework.LOADED);
+    return new LogInspector(classes, "Sending usage telemetry").of(new Unwritten(logger));
   }
 
   /** A logger that no configuration has touched. */

@@ -1,0 +1,128 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+import java.util.logging.Filter;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows a record through the handlers of {@code java.util.logging}, or of a log manager that
+ * replaces its internals. The record goes to the handlers of its logger and of each parent, until a
+ * logger does not use its parent's handlers.
+ */
+final class JulInspector {
+
+  /** Filters that change nothing and always give the same answer, so that they can be asked. */
+  private static final List<String> KNOWN_FILTERS =
+      List.of(
+          "org.jboss.logmanager.filters.AcceptAllFilter",
+          "org.jboss.logmanager.filters.DenyAllFilter",
+          "org.jboss.logmanager.filters.LevelFilter",
+          "org.jboss.logmanager.filters.LevelRangeFilter",
+          "org.jboss.logmanager.filters.RegexFilter",
+          "io.quarkus.runtime.logging.LogCleanupFilter");
+
+  /** Handlers that pass each record on to nested ones. */
+  private static final List<String> FORWARDING =
+      List.of(
+          "org.jboss.logmanager.handlers.AsyncHandler",
+          "org.jboss.logmanager.handlers.DelayedHandler",
+          "io.quarkus.bootstrap.logging.QuarkusDelayedHandler");
+
+  private final LogRecord record;
+  private final LogInspector bridges;
+
+  private JulInspector(LogRecord record, LogInspector bridges) {
+    this.record = record;
+    this.bridges = bridges;
+  }
+
+  /** Takes an {@code Object}, since the caller must load in a JVM without this module. */
+  static Reach of(Object logger, String text, LogInspector bridges) {
+    var first = (Logger) logger;
+    return new JulInspector(JulLine.of(first, text).record(), bridges).of(first);
+  }
+
+  private Reach of(Logger first) {
+    if (!first.isLoggable(Level.INFO)) {
+      return Reach.NOBODY;
+    }
+    // The JDK asks only the first logger's filter, but other log managers ask the parents' too.
+    var asksParents = first.getClass() != Logger.class;
+    var filters = Reach.UNHINDERED;
+    for (var at = first; at != null; at = asksParents ? at.getParent() : null) {
+      var verdict = verdict(at.getFilter());
+      filters = filters.and(at == first ? verdict : verdict.or(Reach.UNKNOWN));
+    }
+    var best = Reach.NOBODY;
+    for (var at = first; at != null; at = at.getUseParentHandlers() ? at.getParent() : null) {
+      best = best.or(best(at.getHandlers()));
+    }
+    return filters.and(best);
+  }
+
+  private Reach verdict(@Nullable Filter filter) {
+    if (filter == null) {
+      return Reach.UNHINDERED;
+    } else if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+      return Reach.UNKNOWN;
+    }
+    return filter.isLoggable(record) ? Reach.UNHINDERED : Reach.NOBODY;
+  }
+
+  private Reach best(Handler @Nullable [] handlers) {
+    var best = Reach.NOBODY;
+    for (var i = 0; handlers != null && i < handlers.length; i++) {
+      try {
+        var handler = handlers[i];
+        if (accepts(handler)) {
+          best = best.or(verdict(handler.getFilter()).and(ofHandler(handler)));
+        }
+      } catch (ReflectiveOperationException | RuntimeException | LinkageError notAsWeKnowIt) {
+        best = best.or(Reach.UNKNOWN);
+      }
+    }
+    return best;
+  }
+
+  /** By its level, where {@code OFF} is higher than any. JBoss's can also be switched off. */
+  private boolean accepts(Handler handler) throws ReflectiveOperationException {
+    var level = handler.getLevel();
+    return (level == null || level.intValue() <= record.getLevel().intValue())
+        && (!Reflected.isA(handler, "org.jboss.logmanager.ExtHandler")
+            || Reflected.isTrue(handler, "isEnabled"));
+  }
+
+  private Reach ofHandler(Handler handler) throws ReflectiveOperationException {
+    if (!KnownCode.writesAsItsFramework(handler)) {
+      return formatted(handler, ServerHandlers.of(handler, record.getMessage()));
+    } else if (Reflected.isA(handler, "org.slf4j.bridge.SLF4JBridgeHandler")) {
+      return bridges.behind(handler, LogRoute.through("SLF4J", ""));
+    } else if (Reflected.isA(handler, "org.apache.logging.log4j.jul.Log4jBridgeHandler")) {
+      return bridges.behind(handler, LogRoute.through("LOG4J2", ""));
+    } else if (Reflected.isOneOf(handler, FORWARDING)) {
+      return best((Handler[]) Reflected.call(handler, "getHandlers"));
+    } else if (Reflected.isA(handler, "java.util.logging.MemoryHandler")) {
+      return Reach.NOBODY;
+    }
+    var stream = handler.getFormatter() == null ? Reach.UNKNOWN : StreamInspector.of(handler);
+    // Tomcat's opens its file for the first record.
+    var isLazy = Reflected.isA(handler, "org.apache.juli.FileHandler");
+    return formatted(handler, isLazy ? stream.or(Reach.UNKNOWN) : stream);
+  }
+
+  /** What is left of the reach of a handler's stream after its formatter. */
+  private Reach formatted(Handler handler, Reach stream) {
+    var formatter = handler.getFormatter();
+    if (formatter == null || stream == Reach.NOBODY || stream == Reach.UNKNOWN) {
+      return stream;
+    }
+    // Under the handler's lock, as when it publishes: a formatter need not be thread-safe.
+    synchronized (handler) {
+      return stream.and(FormattedText.holds(formatter.format(record), record.getMessage()));
+    }
+  }
+}

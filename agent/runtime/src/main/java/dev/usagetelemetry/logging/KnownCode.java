@@ -1,0 +1,88 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+import java.util.Set;
+
+/** Tells the code of the logging frameworks, which the agent understands, from anybody else's. */
+final class KnownCode {
+
+  /** Packages and single classes. A server may have put a prefix before these names. */
+  private static final List<String> FRAMEWORKS =
+      List.of(
+          "ch.qos.logback.",
+          "org.apache.juli.",
+          "org.apache.log4j.",
+          "org.apache.logging.",
+          "org.apache.tomcat.util.log.",
+          "org.eclipse.jetty.logging.",
+          "org.fusesource.jansi.",
+          "org.glassfish.main.jul.GlassFishLogger",
+          "org.glassfish.main.jul.handler.SimpleLogHandler",
+          "org.glassfish.main.jul.rotation.",
+          "com.ibm.ws.logging.internal.WsLogger",
+          "io.airlift.log.NonCloseableOutputStream",
+          "org.jboss.logging.",
+          "org.jboss.logmanager.",
+          "org.jboss.slf4j.",
+          "org.slf4j.",
+          "io.quarkus.bootstrap.logging.");
+
+  /** The methods of loggers, handlers, appenders and streams through which a text passes. */
+  private static final Set<String> WRITING =
+      Set.of(
+          "append",
+          "checkEntryConditions",
+          "directEncodeEvent",
+          "doAppend",
+          "doPublish",
+          "emit",
+          "getFilterChainDecision",
+          "info",
+          "isDiscardable",
+          "isFiltered",
+          "isLoggable",
+          "log",
+          "logMessage",
+          "preWrite",
+          "preprocess",
+          "print",
+          "println",
+          "publish",
+          "subAppend",
+          "write",
+          "writeOut",
+          "writeToDestination");
+
+  private KnownCode() {}
+
+  /**
+   * Whether only a framework's code handles the texts that an object gets. A server's subclass that
+   * just configures an appender does; one that overrides how it writes may drop anything.
+   */
+  static boolean writesAsItsFramework(Object object) {
+    for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
+      if (!isOfAFramework(type)) {
+        for (var method : type.getDeclaredMethods()) {
+          if (WRITING.contains(method.getName())) {
+            return false;
+          }
+        }
+      }
+    }
+    return true;
+  }
+
+  static boolean isOfAFramework(Class<?> type) {
+    return type.getName().startsWith("java.") || isOfAFramework(type.getName());
+  }
+
+  /** For the name of a class or of a module. */
+  static boolean isOfAFramework(String name) {
+    for (var framework : FRAMEWORKS) {
+      if (name.contains(framework)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The appenders of Log4j 1 and reload4j have a threshold and a chain of filters. */
+final class Log4j1Inspector extends AppenderInspector {
+
+  /** Filters that change nothing and always give the same answer, so that they can be asked. */
+  private static final List<String> KNOWN_FILTERS =
+      List.of(
+          "org.apache.log4j.varia.DenyAllFilter",
+          "org.apache.log4j.varia.LevelMatchFilter",
+          "org.apache.log4j.varia.LevelRangeFilter",
+          "org.apache.log4j.varia.StringMatchFilter");
+
+  private final String text;
+  private final Object event;
+
+  Log4j1Inspector(Object logger, String text) throws ReflectiveOperationException {
+    super(logger, "getAdditivity", "getAllAppenders");
+    this.text = text;
+    var library = logger.getClass().getClassLoader();
+    var category = Class.forName("org.apache.log4j.Category", false, library);
+    var priority = Class.forName("org.apache.log4j.Priority", false, library);
+    var level = Class.forName("org.apache.log4j.Level", false, library);
+    this.event =
+        Class.forName("org.apache.log4j.spi.LoggingEvent", false, library)
+            .getConstructor(String.class, category, priority, Object.class, Throwable.class)
+            .newInstance(category.getName(), logger, level.getField("INFO").get(null), text, null);
+  }
+
+  @Override
+  Reach ofLogger(Object logger) throws ReflectiveOperationException {
+    return Reflected.isTrue(logger, "isInfoEnabled") ? Reach.UNHINDERED : Reach.NOBODY;
+  }
+
+  @Override
+  Reach ofFilters(Object appender) throws ReflectiveOperationException {
+    if (Boolean.TRUE.equals(Reflected.fieldOrNull(appender, "closed"))
+        || !Boolean.TRUE.equals(
+            Reflected.call(appender, "isAsSevereAsThreshold", Reflected.get(event, "getLevel")))) {
+      return Reach.NOBODY;
+    }
+    for (@Nullable Object filter = Reflected.call(appender, "getFilter");
+        filter != null;
+        filter = Reflected.call(filter, "getNext")) {
+      if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+        return Reach.UNKNOWN;
+      } else if (Reflected.call(filter, "decide", event) instanceof Integer decision
+          && decision != 0) {
+        return decision < 0 ? Reach.NOBODY : Reach.UNHINDERED;
+      }
+    }
+    return Reach.UNHINDERED;
+  }
+
+  @Override
+  Reach ofOutput(Object appender) throws ReflectiveOperationException {
+    if (Reflected.isA(appender, "org.apache.log4j.AsyncAppender")) {
+      return ofAttached(appender);
+    } else if (!Reflected.isA(appender, "org.apache.log4j.WriterAppender")) {
+      return Reach.UNKNOWN;
+    }
+    // Under the appender's lock, as when it appends: its layouts share one buffer.
+    synchronized (appender) {
+      var line = Reflected.call(Reflected.get(appender, "getLayout"), "format", event);
+      return StreamInspector.of(appender).and(FormattedText.holds(String.valueOf(line), text));
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows an event through the appenders of Log4j 2. It goes to the appenders of its logger's
+ * configuration and of each parent, until one is not additive. Each configuration and each appender
+ * can have filters, and each use of an appender its own level and filter.
+ *
+ * <p>Log4j keeps these uses in private fields. Its public list of references lacks the appenders
+ * that a program has added.
+ */
+final class Log4j2Inspector {
+
+  /** Policies of a rewrite appender that leave a plain text and its level as they are. */
+  private static final List<String> KNOWN_POLICIES =
+      List.of(
+          "log4j.core.appender.rewrite.MapRewritePolicy",
+          "log4j.core.appender.rewrite.PropertiesRewritePolicy");
+
+  private final Object logger;
+  private final Log4j2Event event;
+
+  Log4j2Inspector(Object logger, String text) throws ReflectiveOperationException {
+    this.logger = logger;
+    this.event = new Log4j2Event(logger, text);
+  }
+
+  Reach reach() throws ReflectiveOperationException {
+    var filters = event.ofLogger();
+    var best = Reach.NOBODY;
+    for (@Nullable Object at = Reflected.call(logger, "get");
+        at != null && filters != Reach.NOBODY;
+        at = Reflected.isTrue(at, "isAdditive") ? Reflected.call(at, "getParent") : null) {
+      filters = filters.and(event.ofFilter(at));
+      var uses = (Object[]) Reflected.get(Reflected.field(at, "appenders"), "get");
+      best = best.or(filters.and(best(List.of(uses))));
+    }
+    return best;
+  }
+
+  private Reach best(Iterable<?> uses) {
+    var best = Reach.NOBODY;
+    for (var use : uses) {
+      try {
+        best = best.or(ofUse(use));
+      } catch (ReflectiveOperationException | RuntimeException | LinkageError notAsWeKnowIt) {
+        best = best.or(Reach.UNKNOWN);
+      }
+    }
+    return best;
+  }
+
+  /** One use of an appender: a control holds it, and a reference names it. */
+  private Reach ofUse(Object use) throws ReflectiveOperationException {
+    var filters = event.ofUse(use);
+    if (filters == Reach.NOBODY) {
+      return filters;
+    }
+    return filters.and(
+        ofAppender(
+            Reflected.has(use, "getAppender", 0)
+                ? Reflected.call(use, "getAppender")
+                : event.appender(Reflected.get(use, "getRef"))));
+  }
+
+  private Reach ofAppender(@Nullable Object appender) throws ReflectiveOperationException {
+    if (appender == null || !Reflected.isTrue(appender, "isStarted")) {
+      return Reach.NOBODY;
+    } else if (!KnownCode.writesAsItsFramework(appender)) {
+      return Reach.UNKNOWN;
+    }
+    var filters = event.ofFilter(appender);
+    return filters == Reach.NOBODY ? filters : filters.and(ofOutput(appender));
+  }
+
+  private Reach ofOutput(Object appender) throws ReflectiveOperationException {
+    if (Reflected.isA(appender, "log4j.core.appender.AbstractOutputStreamAppender")) {
+      var manager = Reflected.get(appender, "getManager");
+      var stream = StreamInspector.of(manager);
+      if (Boolean.TRUE.equals(Reflected.fieldOrNull(manager, "createOnDemand"))) {
+        stream = stream.or(Reach.UNKNOWN);
+      }
+      return stream.and(event.ofLayout(Reflected.get(appender, "getLayout")));
+    } else if (Reflected.isA(appender, "log4j.core.appender.AsyncAppender")) {
+      return (int) Reflected.get(appender, "getQueueRemainingCapacity") == 0
+          ? Reach.UNKNOWN
+          : best(List.of((Object[]) Reflected.field(appender, "appenderRefs")));
+    } else if (Reflected.isA(appender, "log4j.core.appender.FailoverAppender")) {
+      // The others get an event only if this one throws.
+      return ofUse(Reflected.field(appender, "primary"));
+    } else if (Reflected.isA(appender, "log4j.core.appender.rewrite.RewriteAppender")) {
+      var policy = Reflected.fieldOrNull(appender, "rewritePolicy");
+      return policy == null || Reflected.isOneOf(policy, KNOWN_POLICIES)
+          ? best(((Map<?, ?>) Reflected.field(appender, "appenders")).values())
+          : Reach.UNKNOWN;
+    } else if (Reflected.isA(appender, "log4j.core.appender.routing.RoutingAppender")) {
+      return ofRouting(appender);
+    }
+    return Reflected.isA(appender, "log4j.core.appender.NullAppender")
+        ? Reach.NOBODY
+        : Reach.UNKNOWN;
+  }
+
+  /** Takes the route of the event's key, else the default one. A route may create its appender. */
+  private Reach ofRouting(Object routing) throws ReflectiveOperationException {
+    var routes = Reflected.get(routing, "getRoutes");
+    if (Reflected.call(routes, "getPatternScript") != null
+        || Reflected.call(routing, "getDefaultRouteScript") != null
+        || Reflected.call(routing, "getRewritePolicy") != null) {
+      return Reach.UNKNOWN;
+    }
+    var key = event.substitute((String) Reflected.field(routes, "pattern"));
+    @Nullable Object taken = null;
+    for (var route : (Object[]) Reflected.get(routes, "getRoutes")) {
+      var ofRoute = Reflected.call(route, "getKey");
+      if (key.equals(ofRoute) || (ofRoute == null && taken == null)) {
+        taken = route;
+      }
+    }
+    if (taken == null) {
+      return Reach.NOBODY;
+    }
+    var name = Reflected.call(taken, "getAppenderRef");
+    if (name != null) {
+      return ofAppender(event.appender(name));
+    }
+    var created = ((Map<?, ?>) Reflected.get(routing, "getAppenders")).get(key);
+    return created == null ? Reach.UNKNOWN : ofUse(created);
+  }
+}

@@ -1,0 +1,98 @@
+package dev.usagetelemetry.logging;
+
+import java.util.List;
+
+/** Logback has filters on each appender, and turbo filters in front of all loggers. */
+final class LogbackInspector extends AppenderInspector {
+
+  /** Filters that change nothing and always give the same answer, so that they can be asked. */
+  private static final List<String> KNOWN_FILTERS =
+      List.of(
+          "ch.qos.logback.classic.filter.ThresholdFilter",
+          "ch.qos.logback.classic.filter.LevelFilter");
+
+  /** These never look at the text, so {@code isInfoEnabled} has their answer. */
+  private static final List<String> KNOWN_TURBO_FILTERS =
+      List.of(
+          "ch.qos.logback.classic.turbo.DynamicThresholdFilter",
+          "ch.qos.logback.classic.turbo.MarkerFilter",
+          "ch.qos.logback.classic.turbo.MDCFilter",
+          "ch.qos.logback.classic.turbo.ReconfigureOnChangeFilter",
+          "io.micrometer.core.instrument.binder.logging.MetricsTurboFilter");
+
+  private final String text;
+  private final Object event;
+
+  LogbackInspector(Object logger, String text) throws ReflectiveOperationException {
+    super(logger, "isAdditive", "iteratorForAppenders");
+    this.text = text;
+    var type = logger.getClass();
+    var events = type.getName().replace("classic.Logger", "classic.spi.LoggingEvent");
+    var level = type.getMethod("getEffectiveLevel").getReturnType();
+    var info = level.getField("INFO").get(null);
+    this.event =
+        Class.forName(events, false, type.getClassLoader())
+            .getConstructor(
+                String.class, type, level, String.class, Throwable.class, Object[].class)
+            .newInstance(type.getName(), logger, info, "{}", null, new Object[] {text});
+  }
+
+  @Override
+  Reach ofLogger(Object logger) throws ReflectiveOperationException {
+    for (var filter :
+        (List<?>) Reflected.get(Reflected.get(logger, "getLoggerContext"), "getTurboFilterList")) {
+      if (!Reflected.isOneOf(filter, KNOWN_TURBO_FILTERS)) {
+        return Reach.UNKNOWN;
+      }
+    }
+    return Reflected.isTrue(logger, "isInfoEnabled") ? Reach.UNHINDERED : Reach.NOBODY;
+  }
+
+  @Override
+  Reach ofFilters(Object appender) throws ReflectiveOperationException {
+    if (!Reflected.isTrue(appender, "isStarted")) {
+      return Reach.NOBODY;
+    }
+    for (var filter : (List<?>) Reflected.get(appender, "getCopyOfAttachedFiltersList")) {
+      if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+        return Reach.UNKNOWN;
+      }
+      var decision = String.valueOf(Reflected.call(filter, "decide", event));
+      if (!decision.equals("NEUTRAL")) {
+        return decision.equals("DENY") ? Reach.NOBODY : Reach.UNHINDERED;
+      }
+    }
+    return Reach.UNHINDERED;
+  }
+
+  @Override
+  Reach ofOutput(Object appender) throws ReflectiveOperationException {
+    if (Reflected.isA(appender, "ch.qos.logback.core.AsyncAppenderBase")) {
+      return hasRoom(appender) ? ofAttached(appender) : Reach.NOBODY;
+    } else if (Reflected.isA(appender, "ch.qos.logback.core.sift.SiftingAppenderBase")) {
+      return ofSifting(appender);
+    } else if (Reflected.isA(appender, "ch.qos.logback.core.OutputStreamAppender")) {
+      var bytes = Reflected.call(Reflected.get(appender, "getEncoder"), "encode", event);
+      return StreamInspector.of(appender).and(FormattedText.holds((byte[]) bytes, text));
+    }
+    return Reach.UNKNOWN;
+  }
+
+  /** A queue that is nearly full discards events at INFO. */
+  private static boolean hasRoom(Object queue) throws ReflectiveOperationException {
+    var room = (int) Reflected.get(queue, "getRemainingCapacity");
+    return room >= (int) Reflected.get(queue, "getDiscardingThreshold")
+        && (room > 0 || !Reflected.isTrue(queue, "isNeverBlock"));
+  }
+
+  /** It creates the appender for a key with the first event that has this key. */
+  private Reach ofSifting(Object sifting) throws ReflectiveOperationException {
+    var discriminator = Reflected.get(sifting, "getDiscriminator");
+    if (!KnownCode.isOfAFramework(discriminator.getClass())) {
+      return Reach.UNKNOWN;
+    }
+    var key = Reflected.call(discriminator, "getDiscriminatingValue", event);
+    var appender = Reflected.call(Reflected.get(sifting, "getAppenderTracker"), "find", key);
+    return appender == null ? Reach.UNKNOWN : ofAppender(appender);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.usagetelemetry.logging;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.logging.Handler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the file behind the handlers of servers that have built a logging framework of their own on
+ * {@code java.util.logging}. Any other handler of somebody's own is not understood.
+ */
+final class ServerHandlers {
+
+  private static final String LIBERTY = "com.ibm.ws.logging.internal.impl.BaseTraceService";
+
+  private ServerHandlers() {}
+
+  /** Where the handler writes a text. Its formatter, if it has one, is the caller's business. */
+  static Reach of(Handler handler, String text) throws ReflectiveOperationException {
+    var name = handler.getClass().getName();
+    return switch (name) {
+      case "org.glassfish.main.jul.handler.GlassFishLogHandler" ->
+          Reflected.isTrue(handler, "isEnabled")
+              ? StreamInspector.of(Reflected.field(handler, "logFileManager"))
+              : Reach.NOBODY;
+      case "io.airlift.log.OutputStreamHandler" ->
+          StreamInspector.of(Reflected.field(handler, "writer"));
+      case "io.airlift.log.BufferedHandler" ->
+          ofName(
+              Reflected.fieldOrNull(
+                  Reflected.field(handler, "messageOutput"), "currentOutputFile"));
+      default ->
+          name.startsWith(LIBERTY + "$")
+              ? ofLiberty(Reflected.field(handler, "this$0"), text)
+              : Reach.UNKNOWN;
+    };
+  }
+
+  /** For a file that is written through a channel, which does not show its descriptor. */
+  private static Reach ofName(@Nullable Object file) {
+    return file instanceof Path path && path.toFile().isFile()
+        ? Descriptors.ofReadableFile(path.toFile())
+        : Reach.UNKNOWN;
+  }
+
+  /** Its formats keep a text whole, but it can hide texts, and leave all out of messages.log. */
+  private static Reach ofLiberty(Object service, String text) throws ReflectiveOperationException {
+    for (var hidden : (Collection<?>) Reflected.field(service, "hideMessageids")) {
+      if (text.startsWith(hidden.toString())) {
+        return Reach.NOBODY;
+      }
+    }
+    var sources = Reflected.field(Reflected.field(service, "messageLogHandler"), "sourcesList");
+    return service.getClass().getName().equals(LIBERTY)
+            && ((Collection<?>) sources).contains("message")
+        ? StreamInspector.of(
+            Reflected.field(Reflected.field(service, "messagesLog"), "currentFileStream"))
+        : Reach.UNKNOWN;
+  }
+}

@@ -1,0 +1,110 @@
+package dev.usagetelemetry.logging;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.Writer;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out, without writing, where a stream of the host leads. A host can replace {@code
+ * System.err}, and an appender keeps the stream that it was created with. So this class follows
+ * what each stream wraps, down to a descriptor of the process. For the JDK's own streams and
+ * handlers, their packages must be open to the agent.
+ */
+final class StreamInspector {
+
+  /** Streams that write to whatever {@code System.out} is at that moment. */
+  private static final List<String> SYSTEM_OUT =
+      List.of("logback.core.joran.spi.ConsoleTarget$1", ".ConsoleAppender$SystemOutStream");
+
+  private static final List<String> SYSTEM_ERR =
+      List.of("logback.core.joran.spi.ConsoleTarget$2", ".ConsoleAppender$SystemErrStream");
+
+  /** More wrappers than this mean a cycle. */
+  private static final int DEEPEST = 12;
+
+  private StreamInspector() {}
+
+  static Reach ofSystemOut() throws ReflectiveOperationException {
+    return of(System.out);
+  }
+
+  /** Where a stream leads, or a handler or an appender that holds one. */
+  static Reach of(Object holder) throws ReflectiveOperationException {
+    return of(holder, DEEPEST);
+  }
+
+  private static Reach of(@Nullable Object holder, int depth) throws ReflectiveOperationException {
+    // A closed stream wraps nothing any more.
+    if (holder == null) {
+      return Reach.NOBODY;
+    } else if (depth == 0 || !KnownCode.writesAsItsFramework(holder)) {
+      return Reach.UNKNOWN;
+    } else if (hasFailed(holder)) {
+      return Reach.NOBODY;
+    } else if (Reflected.isOneOf(holder, SYSTEM_OUT)) {
+      return of(System.out, depth - 1);
+    } else if (Reflected.isOneOf(holder, SYSTEM_ERR)) {
+      return of(System.err, depth - 1);
+    } else if (holder instanceof OutputStreamWriter) {
+      // Its encoder is closed to us, but it takes its stream as its lock.
+      return of(Reflected.field(holder, "lock"), depth - 1);
+    }
+    try {
+      if (holder instanceof FileOutputStream file) {
+        return ofDescriptor(file.getFD());
+      }
+      return holder instanceof RandomAccessFile file
+          ? ofDescriptor(file.getFD())
+          : ofWrapped(holder, depth);
+    } catch (IOException closed) {
+      return Reach.NOBODY;
+    }
+  }
+
+  /** These two remember a failed write, such as to a pipe without a reader. */
+  private static boolean hasFailed(Object stream) {
+    return (stream instanceof PrintStream bytes && bytes.checkError())
+        || (stream instanceof PrintWriter characters && characters.checkError());
+  }
+
+  /** A stream that wraps no other, such as one that keeps or discards bytes, is not understood. */
+  private static Reach ofWrapped(Object holder, int depth) throws ReflectiveOperationException {
+    @Nullable Reach best = null;
+    for (Class<?> type = holder.getClass(); type != null; type = type.getSuperclass()) {
+      for (var field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())
+            && canLeadOn(holder, field.getType())
+            && field.trySetAccessible()) {
+          var reach = of(field.get(holder), depth - 1);
+          best = best == null ? reach : best.or(reach);
+        }
+      }
+    }
+    return best == null ? Reach.UNKNOWN : best;
+  }
+
+  /** The writers of a {@code PrintStream} lead back to it. */
+  private static boolean canLeadOn(Object holder, Class<?> field) {
+    return OutputStream.class.isAssignableFrom(field)
+        || field == RandomAccessFile.class
+        || (Writer.class.isAssignableFrom(field) && !(holder instanceof OutputStream));
+  }
+
+  private static Reach ofDescriptor(FileDescriptor descriptor) throws ReflectiveOperationException {
+    if (descriptor == FileDescriptor.out || descriptor == FileDescriptor.err) {
+      return Descriptors.ofStandardStream(descriptor);
+    }
+    return descriptor.valid()
+        ? Descriptors.ofFile(descriptor, (int) Reflected.field(descriptor, "fd"))
+        : Reach.NOBODY;
+  }
+}

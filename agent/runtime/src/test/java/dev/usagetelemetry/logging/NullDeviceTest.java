@@ -1,0 +1,39 @@
+package dev.usagetelemetry.logging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the way for systems without {@code /proc}, which works on any system. */
+class NullDeviceTest {
+
+  @BeforeAll
+  static void openStreams() {
+    LoggingFramework.openStreams();
+  }
+
+  @Test
+  void the_null_device_is_never_ruled_out_whatever_was_written() throws IOException {
+    try (var device = new FileOutputStream("/dev/null")) {
+      device.write(new byte[100]);
+      assertThat(NullDevice.isRuledOut(device.getFD())).isFalse();
+    }
+  }
+
+  @Test
+  void a_file_is_something_else_once_it_has_content(@TempDir Path folder) throws IOException {
+    var path = folder.resolve("server.log");
+    try (var file = new FileOutputStream(path.toFile())) {
+      assertThat(NullDevice.isRuledOut(file.getFD())).isFalse();
+      file.write('a');
+      assertThat(NullDevice.isRuledOut(file.getFD())).isTrue();
+      file.write('b');
+    }
+    assertThat(path).as("asking moves nothing").hasContent("ab");
+  }
+}
