@@ -106,7 +106,8 @@ public final class QuietLogAgent {
       var name = context.getClass().getName();
       var library = name.substring(0, Math.max(0, name.indexOf("org.apache.logging.")));
       var filters =
-          sibling(root.getClass(), library + "org.apache.logging.log4j.core.filter.ThresholdFilter");
+          sibling(
+              root.getClass(), library + "org.apache.logging.log4j.core.filter.ThresholdFilter");
       for (var appender : ((Map<?, ?>) call(root, "getAppenders")).values()) {
         call(appender, "addFilter", call(filters, "createFilter", of(levels, "WARN"), null, null));
       }

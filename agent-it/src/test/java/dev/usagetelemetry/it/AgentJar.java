@@ -58,8 +58,7 @@ public final class AgentJar {
       copy(from, name, to);
     }
     // Another test may be starting a JVM with the same jar.
-    return Files.move(
-        jar, directory.resolve(agentClass + ".jar"), StandardCopyOption.ATOMIC_MOVE);
+    return Files.move(jar, directory.resolve(agentClass + ".jar"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** A copy of the built agent in which one of the example programs starts first. */

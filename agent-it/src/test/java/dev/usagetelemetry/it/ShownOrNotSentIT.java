@@ -54,8 +54,7 @@ class ShownOrNotSentIT {
     try (var receiver = new Receiver();
         var process = server.start(server.command(receiver).option(loggingToFullDisk(server)))) {
       receiver.awaitAny();
-      assertThat(process.err())
-          .contains("Sending usage telemetry to " + receiver.url());
+      assertThat(process.err()).contains("Sending usage telemetry to " + receiver.url());
     }
   }
 

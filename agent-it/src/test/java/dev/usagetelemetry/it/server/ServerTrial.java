@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The tests that every server needs: its first message is as expected, its counts follow its users,
- * the agent keeps its promises, also with a quiet log, and the server's tools stay silent. A subclass says how to start
- * the server and how to use it, and adds tests of a cluster.
+ * the agent keeps its promises, also with a quiet log, and the server's tools stay silent. A
+ * subclass says how to start the server and how to use it, and adds tests of a cluster.
  */
 @TestInstance(Lifecycle.PER_CLASS) // so that each server can list its own versions
 abstract class ServerTrial<S extends RealServer> {
