@@ -245,7 +245,7 @@
                   <goal>java</goal>
                 </goals>
                 <configuration>
-                  <mainClass>dev.usagetelemetry.it.ServerTable</mainClass>
+                  <mainClass>dev.usagetelemetry.it.cost.ServerTable</mainClass>
                   <classpathScope>test</classpathScope>
                   <systemProperties>
                     <systemProperty>
@@ -444,7 +444,7 @@
                   <goal>java</goal>
                 </goals>
                 <configuration>
-                  <mainClass>dev.usagetelemetry.it.Prose</mainClass>
+                  <mainClass>dev.usagetelemetry.it.document.Prose</mainClass>
                   <classpathScope>test</classpathScope>
                   <systemProperties>
                     <systemProperty>
@@ -475,7 +475,7 @@
                   <goal>java</goal>
                 </goals>
                 <configuration>
-                  <mainClass>dev.usagetelemetry.it.Demo</mainClass>
+                  <mainClass>dev.usagetelemetry.it.demo.Demo</mainClass>
                   <classpathScope>test</classpathScope>
                   <cleanupDaemonThreads>false</cleanupDaemonThreads>
                   <systemProperties>

@@ -2,6 +2,10 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

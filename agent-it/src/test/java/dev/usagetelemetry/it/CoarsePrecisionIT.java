@@ -2,6 +2,16 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.Messages;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.assertion.PrintedSchema;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.KafkaClients;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.JavaProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

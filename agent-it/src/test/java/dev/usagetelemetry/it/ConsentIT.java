@@ -2,6 +2,14 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Ports;
+import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;

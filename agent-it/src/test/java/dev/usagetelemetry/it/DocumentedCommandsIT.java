@@ -2,6 +2,16 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.document.FencedBlock;
+import dev.usagetelemetry.it.document.RunElsewhere;
+import dev.usagetelemetry.it.document.Terminal;
+import dev.usagetelemetry.it.endpoint.Certificate;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.host.JobServer;
+import dev.usagetelemetry.it.process.Jdk;
+import dev.usagetelemetry.it.process.Network;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 @Tag("any-jdk")
-class DocumentedCommandsIT {
+public class DocumentedCommandsIT {
 
   private static final int WITH_AOT_CACHES = 25;
 

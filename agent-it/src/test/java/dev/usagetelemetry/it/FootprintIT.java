@@ -2,6 +2,19 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.cost.KernelAccount;
+import dev.usagetelemetry.it.cost.Memory;
+import dev.usagetelemetry.it.cost.ShortRuns;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.host.Tomcat;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

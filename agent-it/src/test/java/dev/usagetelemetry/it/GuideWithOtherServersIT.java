@@ -2,6 +2,11 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.document.FencedBlock;
+import dev.usagetelemetry.it.document.Terminal;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.Network;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;

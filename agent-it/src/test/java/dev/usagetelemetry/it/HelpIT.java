@@ -2,6 +2,9 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.cost.ShortRuns;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,13 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.process.AgentJar;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

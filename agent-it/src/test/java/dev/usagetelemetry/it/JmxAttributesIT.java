@@ -3,6 +3,12 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.tools.attach.VirtualMachine;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.host.Tomcat;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,15 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.assertion.Messages;
+import dev.usagetelemetry.it.assertion.WarningsOnly;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.KafkaClients;
+import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -9,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs unmodified Apache Kafka from its published artifacts. */
-class KafkaIT {
+public class KafkaIT {
 
   private static final String SOON = "first-report=PT2S,interval=PT3S,endpoint=";
 

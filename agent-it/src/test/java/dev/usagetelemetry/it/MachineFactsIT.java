@@ -2,6 +2,10 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.SystemCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

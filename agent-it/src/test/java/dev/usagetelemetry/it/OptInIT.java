@@ -1,5 +1,8 @@
 package dev.usagetelemetry.it;
 
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.assertion.OptInTrial;
+import dev.usagetelemetry.it.host.Tomcat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

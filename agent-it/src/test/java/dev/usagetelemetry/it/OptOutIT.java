@@ -2,6 +2,13 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.SystemCalls;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

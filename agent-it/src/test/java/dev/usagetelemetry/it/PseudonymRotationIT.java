@@ -2,6 +2,12 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.Planted;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.process.AgentJar;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,12 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.assertion.Planted;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EventStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,6 +2,14 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.artifact.ReleasedFiles;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,15 @@
 package dev.usagetelemetry.it;
 
-import static dev.usagetelemetry.it.CollectorJar.messageOfANewNode;
+import static dev.usagetelemetry.it.process.CollectorJar.messageOfANewNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.endpoint.Nginx;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.KafkaClients;
+import dev.usagetelemetry.it.process.CollectorJar;
+import dev.usagetelemetry.it.process.Ports;
+import dev.usagetelemetry.it.process.Wait;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,11 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.Differences;
+import dev.usagetelemetry.it.process.AgentTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

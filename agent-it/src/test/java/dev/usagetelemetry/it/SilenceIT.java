@@ -2,6 +2,11 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

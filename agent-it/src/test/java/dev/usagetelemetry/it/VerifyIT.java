@@ -2,6 +2,14 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.WebArchive;
+import dev.usagetelemetry.it.host.EventStore;
+import dev.usagetelemetry.it.host.Tomcat;
+import dev.usagetelemetry.it.process.AgentJar;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.SystemCalls;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

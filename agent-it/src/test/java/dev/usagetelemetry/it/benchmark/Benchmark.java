@@ -1,12 +1,12 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Footprint;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Jdk;
-import dev.usagetelemetry.it.KernelAccount;
-import dev.usagetelemetry.it.Network;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.cost.KernelAccount;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Jdk;
+import dev.usagetelemetry.it.process.Network;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Footprint;
-import dev.usagetelemetry.it.Ports;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.ShortRuns;
+import dev.usagetelemetry.it.cost.ShortRuns;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Network;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

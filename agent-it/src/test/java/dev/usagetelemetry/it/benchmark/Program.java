@@ -1,8 +1,8 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.KernelAccount;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.cost.KernelAccount;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.time.Duration;
 

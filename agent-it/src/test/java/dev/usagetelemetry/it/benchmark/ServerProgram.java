@@ -1,9 +1,9 @@
 package dev.usagetelemetry.it.benchmark;
 
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.Tomcat;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.Tomcat;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.AgentJar;
+import dev.usagetelemetry.it.process.AgentJar;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.JavaCommand;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

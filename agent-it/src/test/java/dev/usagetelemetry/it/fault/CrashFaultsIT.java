@@ -2,9 +2,9 @@ package dev.usagetelemetry.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentTool;
-import dev.usagetelemetry.it.Http;
-import dev.usagetelemetry.it.ScriptedEndpoint;
+import dev.usagetelemetry.it.endpoint.Http;
+import dev.usagetelemetry.it.endpoint.ScriptedEndpoint;
+import dev.usagetelemetry.it.process.AgentTool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

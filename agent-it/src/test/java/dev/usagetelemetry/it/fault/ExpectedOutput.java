@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.OurLines;
+import dev.usagetelemetry.it.assertion.OurLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.Built;
+import dev.usagetelemetry.it.artifact.Built;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

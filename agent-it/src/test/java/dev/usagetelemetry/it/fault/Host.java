@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.EmbeddedServer;
-import dev.usagetelemetry.it.JavaCommand;
+import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

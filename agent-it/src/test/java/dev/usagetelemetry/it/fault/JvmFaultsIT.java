@@ -1,8 +1,8 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Jdk;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.JavaCommand;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.Http;
+import dev.usagetelemetry.it.endpoint.Http;
 import dev.usagetelemetry.it.fault.NameServer.Answer;
 import java.io.IOException;
 import java.nio.file.Files;

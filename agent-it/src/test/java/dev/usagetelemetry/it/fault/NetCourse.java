@@ -2,13 +2,13 @@ package dev.usagetelemetry.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Http;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.OurLines;
-import dev.usagetelemetry.it.ScriptedEndpoint;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.endpoint.Http;
+import dev.usagetelemetry.it.endpoint.ScriptedEndpoint;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

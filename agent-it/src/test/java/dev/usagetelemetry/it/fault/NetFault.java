@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.ScriptedEndpoint;
+import dev.usagetelemetry.it.endpoint.ScriptedEndpoint;
 
 /**
  * A fault of an endpoint, or of something on the way to it.

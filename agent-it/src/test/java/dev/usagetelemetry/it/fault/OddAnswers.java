@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.fault;
 
-import static dev.usagetelemetry.it.Http.after;
-import static dev.usagetelemetry.it.Http.answers;
-import static dev.usagetelemetry.it.Http.repeats;
-import static dev.usagetelemetry.it.Http.status;
+import static dev.usagetelemetry.it.endpoint.Http.after;
+import static dev.usagetelemetry.it.endpoint.Http.answers;
+import static dev.usagetelemetry.it.endpoint.Http.repeats;
+import static dev.usagetelemetry.it.endpoint.Http.status;
 
-import dev.usagetelemetry.it.Http;
+import dev.usagetelemetry.it.endpoint.Http;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.fault;
 
-import static dev.usagetelemetry.it.Http.after;
+import static dev.usagetelemetry.it.endpoint.Http.after;
 import static dev.usagetelemetry.it.fault.OddAnswers.CONTINUE;
 
-import dev.usagetelemetry.it.Http;
-import dev.usagetelemetry.it.ScriptedEndpoint;
+import dev.usagetelemetry.it.endpoint.Http;
+import dev.usagetelemetry.it.endpoint.ScriptedEndpoint;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

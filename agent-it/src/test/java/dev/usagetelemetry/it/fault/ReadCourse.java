@@ -2,10 +2,10 @@ package dev.usagetelemetry.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.OurLines;
-import dev.usagetelemetry.it.Receiver;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

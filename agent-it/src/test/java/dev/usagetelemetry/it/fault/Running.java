@@ -2,11 +2,11 @@ package dev.usagetelemetry.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Ports;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

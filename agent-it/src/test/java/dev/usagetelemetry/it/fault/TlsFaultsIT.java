@@ -1,9 +1,9 @@
 package dev.usagetelemetry.it.fault;
 
-import static dev.usagetelemetry.it.Http.after;
+import static dev.usagetelemetry.it.endpoint.Http.after;
 
-import dev.usagetelemetry.it.Http;
-import dev.usagetelemetry.it.ScriptedEndpoint;
+import dev.usagetelemetry.it.endpoint.Http;
+import dev.usagetelemetry.it.endpoint.ScriptedEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.ScriptedEndpoint;
+import dev.usagetelemetry.it.endpoint.ScriptedEndpoint;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.concurrent.Callable;

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.fault;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Footprint;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Receiver;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Run;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.ClientProgram;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.process.ClientProgram;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

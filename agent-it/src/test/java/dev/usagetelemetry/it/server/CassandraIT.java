@@ -2,8 +2,8 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Silence;
+import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

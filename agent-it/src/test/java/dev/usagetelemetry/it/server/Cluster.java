@@ -2,9 +2,9 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.ExpectedMessage;
-import dev.usagetelemetry.it.RealServer;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.host.RealServer;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,12 +2,12 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.CollectorJar;
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.Planted;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.TestedVersions;
-import dev.usagetelemetry.it.Tomcat;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.Planted;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.Tomcat;
+import dev.usagetelemetry.it.process.CollectorJar;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package dev.usagetelemetry.it.server;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Certificate;
-import dev.usagetelemetry.it.ClientSources;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

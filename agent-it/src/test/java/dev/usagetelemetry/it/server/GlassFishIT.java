@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.WebArchive;
+import dev.usagetelemetry.it.artifact.WebArchive;
 import java.nio.file.Files;
 
 /** Runs unmodified Eclipse GlassFish from its published distribution. */

@@ -2,9 +2,9 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentTool;
-import dev.usagetelemetry.it.Messages;
-import dev.usagetelemetry.it.OurLines;
+import dev.usagetelemetry.it.assertion.Messages;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.process.AgentTool;
 import org.junit.jupiter.api.Test;
 
 /** Runs unmodified Apache Hadoop from its published artifacts. */

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Silence;
+import dev.usagetelemetry.it.assertion.Silence;
 import org.junit.jupiter.api.Test;
 
 /** Hazelcast members, alone and in a cluster of three, and the command line of its clients. */

@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Silence;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.Silence;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.assertion.Silence;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 

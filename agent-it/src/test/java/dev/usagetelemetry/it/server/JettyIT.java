@@ -1,8 +1,8 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.WebArchive;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.WebArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,11 +2,11 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentTool;
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Receiver;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dev.usagetelemetry.it.server;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.usagetelemetry.it.ClientSources;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Ports;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

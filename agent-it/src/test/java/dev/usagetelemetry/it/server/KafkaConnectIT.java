@@ -2,10 +2,10 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.TestedVersions;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

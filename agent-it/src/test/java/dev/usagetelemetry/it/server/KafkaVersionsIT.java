@@ -2,10 +2,10 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.KafkaClients;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.TestedVersions;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.KafkaClients;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

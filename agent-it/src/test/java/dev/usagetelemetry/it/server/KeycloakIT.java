@@ -2,10 +2,10 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.Footprint;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

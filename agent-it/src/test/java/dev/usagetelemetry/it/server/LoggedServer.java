@@ -1,12 +1,12 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.ClientProgram;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.RealServer;
-import dev.usagetelemetry.it.Resource;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Resource;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.host.RealServer;
+import dev.usagetelemetry.it.process.ClientProgram;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.WebArchive;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.WebArchive;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.TestedVersions;
-import dev.usagetelemetry.it.WarningsOnly;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.WarningsOnly;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.CollectorJar;
-import dev.usagetelemetry.it.FencedBlock;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Terminal;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.document.FencedBlock;
+import dev.usagetelemetry.it.document.Terminal;
+import dev.usagetelemetry.it.process.CollectorJar;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.WebArchive;
+import dev.usagetelemetry.it.artifact.WebArchive;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,10 +2,10 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Differences;
-import dev.usagetelemetry.it.ProfileResolves;
-import dev.usagetelemetry.it.TestedVersions;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.Differences;
+import dev.usagetelemetry.it.assertion.ProfileResolves;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.process.Wait;
 
 /** A standalone Apache Pulsar, in its own network. */
 class PulsarIT extends ServerTrial<Pulsar> {

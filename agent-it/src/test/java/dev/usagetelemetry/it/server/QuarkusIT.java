@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Ports;
+import dev.usagetelemetry.it.process.Ports;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.Footprint;
-import dev.usagetelemetry.it.WarningsOnly;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.WarningsOnly;
+import dev.usagetelemetry.it.cost.Footprint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

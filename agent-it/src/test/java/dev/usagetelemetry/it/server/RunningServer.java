@@ -2,13 +2,13 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.ExpectedMessage;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Messages;
-import dev.usagetelemetry.it.QuickSettings;
-import dev.usagetelemetry.it.RealServer;
-import dev.usagetelemetry.it.Receiver;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.assertion.Messages;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.RealServer;
+import dev.usagetelemetry.it.process.JavaProcess;
 import java.io.IOException;
 import tools.jackson.databind.JsonNode;
 

@@ -1,13 +1,13 @@
 package dev.usagetelemetry.it.server;
 
-import static dev.usagetelemetry.it.CollectorJar.messageOfANewNode;
+import static dev.usagetelemetry.it.process.CollectorJar.messageOfANewNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.CollectorJar;
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.KafkaClients;
-import dev.usagetelemetry.it.TestedVersions;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.KafkaClients;
+import dev.usagetelemetry.it.process.CollectorJar;
+import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.it.Ports;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package dev.usagetelemetry.it.server;
 
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
-import static dev.usagetelemetry.it.Certificate.PASSWORD;
-import static dev.usagetelemetry.it.CollectorJar.messageOfANewNode;
+import static dev.usagetelemetry.it.endpoint.Certificate.PASSWORD;
+import static dev.usagetelemetry.it.process.CollectorJar.messageOfANewNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.WireMock;
-import dev.usagetelemetry.it.Certificate;
-import dev.usagetelemetry.it.CollectorJar;
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.TestedVersions;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.endpoint.Certificate;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.process.CollectorJar;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

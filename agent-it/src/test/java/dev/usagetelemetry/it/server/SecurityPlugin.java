@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.Certificate;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.PasswordAuthentication;

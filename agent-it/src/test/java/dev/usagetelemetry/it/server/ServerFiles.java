@@ -1,9 +1,9 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.Kafka;
-import dev.usagetelemetry.it.Resource;
-import dev.usagetelemetry.it.Tomcat;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Resource;
+import dev.usagetelemetry.it.host.Kafka;
+import dev.usagetelemetry.it.host.Tomcat;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,14 +2,14 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.Footprint;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.QuietLog;
-import dev.usagetelemetry.it.RealServer;
-import dev.usagetelemetry.it.Resource;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.Silence;
+import dev.usagetelemetry.it.artifact.Resource;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.QuietLog;
+import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.host.RealServer;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,11 +2,11 @@ package dev.usagetelemetry.it.server;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.JavaProcess;
-import dev.usagetelemetry.it.Ports;
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

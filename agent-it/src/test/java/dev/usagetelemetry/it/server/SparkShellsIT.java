@@ -2,14 +2,14 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.Conda;
-import dev.usagetelemetry.it.JavaCommand;
-import dev.usagetelemetry.it.OurLines;
-import dev.usagetelemetry.it.QuickSettings;
-import dev.usagetelemetry.it.QuietLog;
-import dev.usagetelemetry.it.Receiver;
-import dev.usagetelemetry.it.Wait;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Conda;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.assertion.QuietLog;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

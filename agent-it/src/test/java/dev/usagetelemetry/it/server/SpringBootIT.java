@@ -2,11 +2,11 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.OptInTrial;
-import dev.usagetelemetry.it.OurLines;
-import dev.usagetelemetry.it.Run;
-import dev.usagetelemetry.it.TestedVersions;
-import dev.usagetelemetry.it.WarningsOnly;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.OptInTrial;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.assertion.WarningsOnly;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

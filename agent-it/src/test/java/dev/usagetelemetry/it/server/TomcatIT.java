@@ -2,14 +2,14 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.Certificate;
-import dev.usagetelemetry.it.ExpectedMessage;
-import dev.usagetelemetry.it.QuickSettings;
-import dev.usagetelemetry.it.Receiver;
-import dev.usagetelemetry.it.Tomcat;
-import dev.usagetelemetry.it.WarningsOnly;
-import dev.usagetelemetry.it.WebArchive;
+import dev.usagetelemetry.it.artifact.WebArchive;
+import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.assertion.WarningsOnly;
+import dev.usagetelemetry.it.endpoint.Certificate;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.Tomcat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.AgentPromises;
-import dev.usagetelemetry.it.Artifacts;
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.assertion.AgentPromises;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,12 +2,12 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.Built;
-import dev.usagetelemetry.it.QuickSettings;
-import dev.usagetelemetry.it.Receiver;
-import dev.usagetelemetry.it.Silence;
-import dev.usagetelemetry.it.WarningsOnly;
-import dev.usagetelemetry.it.WebArchive;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.WebArchive;
+import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.assertion.WarningsOnly;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

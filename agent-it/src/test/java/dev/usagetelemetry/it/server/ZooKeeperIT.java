@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.Run;
+import dev.usagetelemetry.it.artifact.Run;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

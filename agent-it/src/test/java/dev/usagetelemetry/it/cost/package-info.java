@@ -1,0 +1,2 @@
+/** Measures what the agent costs a JVM. */
+package dev.usagetelemetry.it.cost;

@@ -1,0 +1,95 @@
+package dev.usagetelemetry.it.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Network;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs the commands of a document as written, in a folder with the two jars under their documented
+ * names. A server runs until the next of its kind starts, or to the end.
+ */
+public final class Terminal implements AutoCloseable {
+
+  /** The console text that shows that a server is up, by a part of its command. */
+  private static final Map<String, String> SERVERS =
+      Map.of(
+          "collector.jar run ", "Listening on ",
+          "agent.jar receive ", "Receiving at ",
+          // The end of a message.
+          "-jar my-server.jar", "\n}\n",
+          "-jar job-server.jar", "\n}\n");
+
+  private final Path folder;
+  private final Optional<Network> network;
+  private final Map<String, JavaProcess> serving = new HashMap<>();
+
+  /**
+   * Opens a terminal.
+   *
+   * @param network where the documented ports are free; without it, they must be free on this
+   *     machine
+   */
+  public Terminal(Path folder, Optional<Network> network) throws IOException {
+    this.folder = folder;
+    this.network = network;
+    Files.copy(Built.agent(), folder.resolve("usage-telemetry-agent.jar"));
+    Files.createSymbolicLink(folder.resolve("usage-telemetry-collector.jar"), Built.collector());
+  }
+
+  /** Runs commands until they succeed or serve; returns their output. */
+  public String run(String commands) throws IOException {
+    for (var kind : SERVERS.keySet()) {
+      if (commands.contains(kind)) {
+        return serve(kind, commands);
+      }
+    }
+    var result = shell(commands).run();
+    assertThat(result.exit()).as(commands + result.out() + result.err()).isZero();
+    return result.out() + result.err();
+  }
+
+  private String serve(String kind, String commands) throws IOException {
+    var before = serving.remove(kind);
+    if (before != null) {
+      before.kill();
+    }
+    var server = shell(commands).start();
+    serving.put(kind, server);
+    server.awaitOnConsole(SERVERS.getOrDefault(kind, ""));
+    return server.console();
+  }
+
+  private JavaCommand shell(String commands) {
+    var path =
+        System.getProperty("it.maven.home")
+            + "/bin:"
+            + Built.jdk()
+            + "/bin:"
+            + System.getenv("PATH");
+    var shell =
+        new JavaCommand(folder)
+            .program(Path.of("/bin/bash"), "-e", "-c", commands)
+            .variable("PATH", path)
+            .variable("JAVA_HOME", Built.jdk().toString())
+            .withQuickJvms();
+    // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
+    return commands.startsWith("mvn ")
+        ? shell.variable("JAVA_HOME", System.getProperty("java.home"))
+        : network.map(own -> own.join(shell)).orElse(shell);
+  }
+
+  @Override
+  public void close() {
+    serving.values().forEach(JavaProcess::close);
+    network.ifPresent(Network::close);
+  }
+}

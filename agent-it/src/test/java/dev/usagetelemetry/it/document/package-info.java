@@ -1,0 +1,2 @@
+/** Reads the documents, and runs their commands. */
+package dev.usagetelemetry.it.document;

@@ -1,0 +1,2 @@
+/** Endpoints and proxies on loopback that the agent sends to. */
+package dev.usagetelemetry.it.endpoint;

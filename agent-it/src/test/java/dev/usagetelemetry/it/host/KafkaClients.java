@@ -1,0 +1,92 @@
+package dev.usagetelemetry.it.host;
+
+import dev.usagetelemetry.it.process.Wait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** Uses a Kafka cluster as its clients do. */
+public final class KafkaClients implements AutoCloseable {
+
+  private final String bootstrap;
+  private final Admin admin;
+
+  public KafkaClients(String bootstrap) {
+    this.bootstrap = bootstrap;
+    this.admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+  }
+
+  public void createTopic(String name) throws Exception {
+    admin.createTopics(List.of(new NewTopic(name, 2, (short) 1))).all().get();
+  }
+
+  public void deleteTopic(String name) throws Exception {
+    admin.deleteTopics(List.of(name)).all().get();
+  }
+
+  /**
+   * Makes a group join and leave. Its offsets remain.
+   *
+   * @param protocol {@code classic} or {@code consumer}
+   */
+  public void consume(String topic, String group, String protocol) {
+    Map<String, Object> settings =
+        Map.of(
+            "bootstrap.servers",
+            bootstrap,
+            "group.id",
+            group,
+            "group.protocol",
+            protocol,
+            "client.id",
+            "PLANTED-client",
+            "key.deserializer",
+            StringDeserializer.class,
+            "value.deserializer",
+            StringDeserializer.class,
+            "auto.offset.reset",
+            "earliest");
+    try (var consumer = new KafkaConsumer<String, String>(settings)) {
+      consumer.subscribe(List.of(topic));
+      Wait.patiently("partitions for " + group)
+          .pollInSameThread()
+          .until(
+              () -> {
+                consumer.poll(Duration.ofMillis(200));
+                return !consumer.assignment().isEmpty();
+              });
+      consumer.commitSync();
+    }
+  }
+
+  /** Whether a group has read a topic to its end. */
+  public boolean isRead(String topic, String group) throws Exception {
+    var read = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
+    for (var position : read.entrySet()) {
+      var partition = position.getKey();
+      var end =
+          admin
+              .listOffsets(Map.of(partition, OffsetSpec.latest()))
+              .partitionResult(partition)
+              .get();
+      if (position.getValue().offset() < end.offset()) {
+        return false;
+      }
+    }
+    return read.keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
+  }
+
+  public void deleteGroup(String group) throws Exception {
+    admin.deleteConsumerGroups(List.of(group)).all().get();
+  }
+
+  @Override
+  public void close() {
+    admin.close(Duration.ofSeconds(2));
+  }
+}

@@ -1,0 +1,37 @@
+package dev.usagetelemetry.it.process;
+
+import dev.usagetelemetry.it.artifact.Built;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Compiles sources of {@code src/test/clients} for the class path of a server. */
+public final class ClientSources {
+
+  private ClientSources() {}
+
+  /**
+   * Compiles a file.
+   *
+   * @param classPath annotation processors are found only without a wildcard
+   * @param source such as {@code trino/TrinoMain.java}
+   * @param to the folder for its classes, created if necessary
+   */
+  public static Path compile(Path jdk, String classPath, String source, Path to)
+      throws IOException {
+    var classes = Files.createDirectories(to);
+    new JavaCommand(classes)
+        .program(
+            jdk.resolve("bin/javac"),
+            "-d",
+            classes.toString(),
+            "-cp",
+            classPath,
+            // Newer JDKs look for annotation processors only where they are told to.
+            "-processorpath",
+            classPath,
+            Built.clients().resolve(source).toString())
+        .succeed();
+    return classes;
+  }
+}
