@@ -7,6 +7,7 @@ import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
@@ -115,15 +116,16 @@ public final class QuietLogAgent {
     call(context, "updateLoggers");
   }
 
+  /** Asks the manager, since {@code Logger.getLogger} has other loggers for the boot class path. */
   private void jdk() {
-    if (!LogManager.getLogManager().getClass().getName().contains("log4j")) {
-      KEPT.addAll(List.of(Logger.getLogger(""), Logger.getLogger("usage.telemetry")));
-      for (var logger : KEPT) {
+    var manager = LogManager.getLogManager();
+    for (var name : List.of("", "usage.telemetry")) {
+      var logger = manager.getClass().getName().contains("log4j") ? null : manager.getLogger(name);
+      if (logger != null) {
+        KEPT.add(logger);
         logger.setLevel(byThreshold ? Level.INFO : Level.WARNING);
-        for (var handler : logger.getHandlers()) {
-          if (byThreshold) {
-            handler.setLevel(Level.WARNING);
-          }
+        for (var handler : byThreshold ? logger.getHandlers() : new Handler[0]) {
+          handler.setLevel(Level.WARNING);
         }
       }
     }
