@@ -13,12 +13,6 @@ final class FormattedText {
   /** What layouts put in place of a line end, and of a character that their charset lacks. */
   private static final String SUBSTITUTES = "|_<?";
 
-  private static final String[][] ENTITIES = {
-    {"&quot;", "\""}, {"&apos;", "'"}, {"&lt;", "<"}, {"&gt;", ">"}, {"&#x2F;", "/"}, {"&amp;", "&"}
-  };
-
-  private static final int UNICODE_DIGITS = 4;
-
   private FormattedText() {}
 
   /** For bytes in any charset that writes ASCII as ASCII, with or without zeros between. */
@@ -32,8 +26,8 @@ final class FormattedText {
   static Reach holds(String formatted, String text) {
     var wanted = visible(text);
     return visible(formatted).contains(wanted)
-            || visible(withoutBackslashes(formatted)).contains(wanted)
-            || visible(withoutEntities(formatted)).contains(wanted)
+            || visible(Escapes.withoutBackslashes(formatted)).contains(wanted)
+            || visible(Escapes.withoutEntities(formatted)).contains(wanted)
         ? Reach.UNHINDERED
         : Reach.UNKNOWN;
   }
@@ -48,41 +42,5 @@ final class FormattedText {
       }
     }
     return kept.toString();
-  }
-
-  private static String withoutBackslashes(String text) {
-    var plain = new StringBuilder(text.length());
-    var i = 0;
-    while (i < text.length()) {
-      var each = text.charAt(i++);
-      if (each == '\\' && i < text.length()) {
-        each = text.charAt(i++);
-        if (each == 'u' && isHexadecimal(text, i)) {
-          each = (char) Integer.parseInt(text, i, i + UNICODE_DIGITS, 16);
-          i += UNICODE_DIGITS;
-        } else if (each == 'n' || each == 'r' || each == 't') {
-          each = ' ';
-        }
-      }
-      plain.append(each);
-    }
-    return plain.toString();
-  }
-
-  private static boolean isHexadecimal(String text, int from) {
-    for (var i = from; i < from + UNICODE_DIGITS; i++) {
-      if (i >= text.length() || Character.digit(text.charAt(i), 16) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static String withoutEntities(String text) {
-    var plain = text;
-    for (var entity : ENTITIES) {
-      plain = plain.replace(entity[0], entity[1]);
-    }
-    return plain;
   }
 }

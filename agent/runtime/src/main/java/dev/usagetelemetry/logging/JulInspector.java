@@ -23,7 +23,10 @@ final class JulInspector {
           "org.jboss.logmanager.filters.LevelFilter",
           "org.jboss.logmanager.filters.LevelRangeFilter",
           "org.jboss.logmanager.filters.RegexFilter",
-          "io.quarkus.runtime.logging.LogCleanupFilter");
+          "io.quarkus.runtime.logging.LogCleanupFilter",
+          "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter",
+          "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter$KeycloakConsoleLogFilter",
+          "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter$KeycloakFileLogFilter");
 
   /** Handlers that pass each record on to nested ones. */
   private static final List<String> FORWARDING =
@@ -41,12 +44,13 @@ final class JulInspector {
   }
 
   /** Takes an {@code Object}, since the caller must load in a JVM without this module. */
-  static Reach of(Object logger, String text, LogInspector bridges) {
+  static Reach of(Object logger, String text, LogInspector bridges)
+      throws ReflectiveOperationException {
     var first = (Logger) logger;
     return new JulInspector(JulLine.of(first, text).record(), bridges).of(first);
   }
 
-  private Reach of(Logger first) {
+  private Reach of(Logger first) throws ReflectiveOperationException {
     if (!first.isLoggable(Level.INFO)) {
       return Reach.NOBODY;
     }
@@ -64,18 +68,28 @@ final class JulInspector {
     return filters.and(best);
   }
 
-  private Reach verdict(@Nullable Filter filter) {
+  private Reach verdict(@Nullable Filter filter) throws ReflectiveOperationException {
     if (filter == null) {
       return Reach.UNHINDERED;
+    } else if (filter.getClass().getName().equals("org.jboss.logmanager.filters.AllFilter")) {
+      var all = Reach.UNHINDERED;
+      for (var each : (Filter[]) Reflected.field(filter, "filters")) {
+        all = all.and(verdict(each));
+      }
+      return all;
     } else if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
       return Reach.UNKNOWN;
     }
     return filter.isLoggable(record) ? Reach.UNHINDERED : Reach.NOBODY;
   }
 
+  /** Nothing is better than a console, and configurations usually name it last. */
   private Reach best(Handler @Nullable [] handlers) {
+    if (handlers == null) {
+      return Reach.NOBODY;
+    }
     var best = Reach.NOBODY;
-    for (var i = 0; handlers != null && i < handlers.length; i++) {
+    for (var i = handlers.length - 1; i >= 0 && best != Reach.CONSOLE; i--) {
       try {
         var handler = handlers[i];
         if (accepts(handler)) {

@@ -20,7 +20,6 @@ final class KnownCode {
           "org.glassfish.main.jul.handler.SimpleLogHandler",
           "org.glassfish.main.jul.rotation.",
           "com.ibm.ws.logging.internal.WsLogger",
-          "io.airlift.log.NonCloseableOutputStream",
           "org.jboss.logging.",
           "org.jboss.logmanager.",
           "org.jboss.slf4j.",

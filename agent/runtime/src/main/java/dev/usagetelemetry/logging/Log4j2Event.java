@@ -40,8 +40,9 @@ final class Log4j2Event {
    * Creates an event without logging it.
    *
    * @param logger of Log4j's core
+   * @param isArgument whether the logger gets the text as the argument of a template, or as it is
    */
-  Log4j2Event(Object logger, String text) throws ReflectiveOperationException {
+  Log4j2Event(Object logger, String text, boolean isArgument) throws ReflectiveOperationException {
     this.logger = logger;
     this.text = text;
     var library = packageOf(logger);
@@ -51,11 +52,13 @@ final class Log4j2Event {
     this.contract = Class.forName(library + "core.LogEvent", false, core);
     this.marker = contract.getMethod("getMarker").getReturnType();
     var factory = Reflected.get(logger, "getMessageFactory");
+    var factories = logger.getClass().getMethod("getMessageFactory").getReturnType();
     var message =
-        factory
-            .getClass()
-            .getMethod("newMessage", String.class, Object[].class)
-            .invoke(factory, TEMPLATE, new Object[] {text});
+        isArgument
+            ? factories
+                .getMethod("newMessage", String.class, Object[].class)
+                .invoke(factory, TEMPLATE, new Object[] {text})
+            : factories.getMethod("newMessage", String.class).invoke(factory, text);
     var events = Class.forName(library + "core.impl.Log4jLogEvent", false, core);
     var builder = events.getMethod("newBuilder").invoke(null);
     Reflected.call(builder, "setLoggerName", Reflected.get(logger, "getName"));

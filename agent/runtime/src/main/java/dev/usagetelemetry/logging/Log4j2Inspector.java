@@ -23,9 +23,10 @@ final class Log4j2Inspector {
   private final Object logger;
   private final Log4j2Event event;
 
-  Log4j2Inspector(Object logger, String text) throws ReflectiveOperationException {
+  Log4j2Inspector(Object logger, String text, boolean isArgument)
+      throws ReflectiveOperationException {
     this.logger = logger;
-    this.event = new Log4j2Event(logger, text);
+    this.event = new Log4j2Event(logger, text, isArgument);
   }
 
   Reach reach() throws ReflectiveOperationException {

@@ -50,9 +50,9 @@ final class ServerHandlers {
         return Reach.NOBODY;
       }
     }
-    var sources = Reflected.field(Reflected.field(service, "messageLogHandler"), "sourcesList");
+    var readers = Reflected.field(Reflected.field(service, "logConduit"), "synchronousHandlerSet");
     return service.getClass().getName().equals(LIBERTY)
-            && ((Collection<?>) sources).contains("message")
+            && ((Collection<?>) readers).contains(Reflected.field(service, "messageLogHandler"))
         ? StreamInspector.of(
             Reflected.field(Reflected.field(service, "messagesLog"), "currentFileStream"))
         : Reach.UNKNOWN;

@@ -78,25 +78,31 @@ final class StreamInspector {
 
   /** A stream that wraps no other, such as one that keeps or discards bytes, is not understood. */
   private static Reach ofWrapped(Object holder, int depth) throws ReflectiveOperationException {
-    @Nullable Reach best = null;
-    for (Class<?> type = holder.getClass(); type != null; type = type.getSuperclass()) {
-      for (var field : type.getDeclaredFields()) {
-        if (!Modifier.isStatic(field.getModifiers())
-            && canLeadOn(holder, field.getType())
-            && field.trySetAccessible()) {
-          var reach = of(field.get(holder), depth - 1);
-          best = best == null ? reach : best.or(reach);
-        }
-      }
+    // A writer beside a stream writes to that stream.
+    var best = ofFields(holder, List.of(OutputStream.class, RandomAccessFile.class), depth);
+    if (best == null) {
+      best = ofFields(holder, List.of(Writer.class), depth);
     }
     return best == null ? Reach.UNKNOWN : best;
   }
 
-  /** The writers of a {@code PrintStream} lead back to it. */
-  private static boolean canLeadOn(Object holder, Class<?> field) {
-    return OutputStream.class.isAssignableFrom(field)
-        || field == RandomAccessFile.class
-        || (Writer.class.isAssignableFrom(field) && !(holder instanceof OutputStream));
+  /** Null if the holder has no field of these types. */
+  private static @Nullable Reach ofFields(Object holder, List<Class<?>> kinds, int depth)
+      throws ReflectiveOperationException {
+    @Nullable Reach best = null;
+    for (Class<?> type = holder.getClass(); type != null; type = type.getSuperclass()) {
+      for (var field : type.getDeclaredFields()) {
+        for (var kind : kinds) {
+          if (kind.isAssignableFrom(field.getType())
+              && !Modifier.isStatic(field.getModifiers())
+              && field.trySetAccessible()) {
+            var reach = of(field.get(holder), depth - 1);
+            best = best == null ? reach : best.or(reach);
+          }
+        }
+      }
+    }
+    return best;
   }
 
   private static Reach ofDescriptor(FileDescriptor descriptor) throws ReflectiveOperationException {

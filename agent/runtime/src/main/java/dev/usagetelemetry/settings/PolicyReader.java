@@ -64,7 +64,7 @@ final class PolicyReader {
   }
 
   private Policy policy(Statement given) throws BadSetting {
-    var mode = Statements.oneOf(given, Mode.values());
+    var mode = Statements.oneOf(given, List.of(Mode.values()));
     var valid =
         switch (mode) {
           case OFF, LOG_ONLY, OPT_IN -> List.of(MODE);

@@ -40,20 +40,21 @@ public final class SettingsReader {
   Precision precision() throws BadSetting {
     return isStrict()
         ? Precision.STRICT
-        : Statements.oneOf(all.inEffect(Key.PRECISION), Precision.EXACT, Precision.COARSE);
+        : Statements.oneOf(all.inEffect(Key.PRECISION), List.of(Precision.EXACT, Precision.COARSE));
   }
 
   Ids ids() throws BadSetting {
     return isStrict()
         ? Ids.NONE
-        : Statements.oneOf(all.inEffect(Key.IDS), Ids.PERIOD, Ids.PROCESS, Ids.NONE);
+        : Statements.oneOf(all.inEffect(Key.IDS), List.of(Ids.PERIOD, Ids.PROCESS, Ids.NONE));
   }
 
   /** Empty unless it is set: a start does not need the formats. */
   static Optional<Format> format(@Nullable Statement said) throws BadSetting {
     return said == null
         ? Optional.empty()
-        : Optional.of(Statements.oneOf(said, Format.JSON, Format.OTLP, Format.CLOUDEVENTS));
+        : Optional.of(
+            Statements.oneOf(said, List.of(Format.JSON, Format.OTLP, Format.CLOUDEVENTS)));
   }
 
   void requireClearConsent() throws BadSetting {
@@ -211,7 +212,7 @@ public final class SettingsReader {
   ConsoleMode console() throws BadSetting {
     Statement said = all.inEffect(Key.CONSOLE);
     ConsoleMode mode =
-        Statements.oneOf(said, ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER);
+        Statements.oneOf(said, List.of(ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER));
     if (mode == ConsoleMode.NEVER
         && said != null
         && said.origin().kind() == Origin.Kind.VENDORS_JAR) {

@@ -95,19 +95,22 @@ public final class Statements {
         : null;
   }
 
-  /** The word of a setting that takes one of a few. The first one applies if it is not set. */
-  @SafeVarargs
-  static <E extends Enum<E>> E oneOf(@Nullable Statement said, E... allowed) throws BadSetting {
+  /**
+   * The word of a setting that takes one of a few. The first one applies if it is not set.
+   *
+   * @param allowed no array, whose enum the verifier would load even if the call is never made
+   */
+  static <E extends Enum<E>> E oneOf(@Nullable Statement said, List<E> allowed) throws BadSetting {
     if (said == null) {
-      return allowed[0];
+      return allowed.get(0);
     }
     StringBuilder words = new StringBuilder();
-    for (int i = 0; i < allowed.length; i++) {
-      if (Key.isLike(said.value(), allowed[i].name())) {
-        return allowed[i];
+    for (int i = 0; i < allowed.size(); i++) {
+      if (Key.isLike(said.value(), allowed.get(i).name())) {
+        return allowed.get(i);
       }
-      words.append(i == 0 ? "" : i == allowed.length - 1 ? " or " : ", ");
-      words.append(allowed[i].name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      words.append(i == 0 ? "" : i == allowed.size() - 1 ? " or " : ", ");
+      words.append(allowed.get(i).name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
     throw said.isNot(words.toString());
   }

@@ -4,17 +4,25 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.ledger.Entry;
 import dev.usagetelemetry.ledger.Ledger;
 import dev.usagetelemetry.ledger.LedgerRecorder;
+import dev.usagetelemetry.logging.BriefThreadLog;
+import dev.usagetelemetry.logging.LogRoute;
 import dev.usagetelemetry.logging.Management;
+import dev.usagetelemetry.logging.ServerLog;
+import dev.usagetelemetry.logging.StandardError;
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.schedule.CycleListener;
 import dev.usagetelemetry.schedule.Schedule;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import dev.usagetelemetry.schedule.Ticker;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,8 +122,7 @@ public final class Telemetry implements Runnable {
                 settings.firstReport().orElse(Schedule.FIRST),
                 settings.interval().orElse(Schedule.INTERVAL),
                 partOf(settings.spread())),
-            new Logs(context.instrumentation(), settings.console(), reporting, context.swallowed())
-                .of(head, server.captured().loader()),
+            log(head, server, reporting),
             ticker,
             listeners(known, reporting, head),
             context.swallowed());
@@ -124,6 +131,31 @@ public final class Telemetry implements Runnable {
     server.setLoop(loop);
     atShutdown(server);
     return loop;
+  }
+
+  /** Uses the logging frameworks that the profile names, or all if it names none. */
+  private TelemetryLog log(Head head, Server server, Reporting reporting) {
+    // To see whether System.err still leads to standard error.
+    Modules.open(context.instrumentation(), PrintStream.class);
+    var order = new ArrayList<LogRoute>();
+    for (var declaration : head.log()) {
+      order.add(
+          declaration instanceof LogDeclaration.Framework framework
+              ? LogRoute.through(framework.name(), framework.relocatedPackage())
+              : new ProfilesLogger(reporting, ((LogDeclaration.Logger) declaration).path()));
+    }
+    var loader = server.captured().loader();
+    var serverLog =
+        new ServerLog(
+            loader == null ? ClassLoader.getSystemClassLoader() : loader,
+            order.isEmpty() ? LogRoute.all() : order,
+            new InstrumentedClasses(context.instrumentation()),
+            context.swallowed());
+    return new TelemetryLog(
+        new BriefThreadLog(serverLog),
+        new BriefThreadLog(new StandardError()),
+        context.settings().console(),
+        head.logReachesConsole());
   }
 
   /** A random part for this process. Loads no random generator unless a spread is set. */

@@ -1,0 +1,90 @@
+package dev.usagetelemetry.logging;
+
+import java.lang.reflect.Modifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the logging library behind a logger that is not the JDK's. A server that logs through the
+ * JDK never loads this class.
+ */
+final class LibraryLoggers {
+
+  private final LogInspector inspector;
+  private final String text;
+  private final boolean isNamedByProfile;
+
+  LibraryLoggers(LogInspector inspector, String text, boolean isNamedByProfile) {
+    this.inspector = inspector;
+    this.text = text;
+    this.isNamedByProfile = isNamedByProfile;
+  }
+
+  Reach of(Object logger) throws ReflectiveOperationException {
+    if (Reflected.isA(logger, "ch.qos.logback.classic.Logger")) {
+      return new LogbackInspector(logger, text).reach();
+    } else if (Reflected.isA(logger, "log4j.core.Logger")) {
+      return new Log4j2Inspector(logger, text, !isNamedByProfile).reach();
+    } else if (Reflected.isA(logger, "org.apache.log4j.Category")) {
+      return new Log4j1Inspector(logger, text).reach();
+    } else if (Reflected.isA(logger, "org.slf4j.simple.SimpleLogger")
+        || Reflected.isA(logger, "org.slf4j.impl.SimpleLogger")) {
+      return Reflected.isTrue(logger, "isInfoEnabled") ? ofSimple(logger) : Reach.NOBODY;
+    } else if (Reflected.isA(logger, "org.eclipse.jetty.logging.JettyLogger")) {
+      return Reflected.isTrue(logger, "isInfoEnabled") ? ofJetty(logger) : Reach.NOBODY;
+    }
+    return ofWrapped(logger);
+  }
+
+  /** SLF4J's simple logger has one stream, and neither filters nor a layout. */
+  private static Reach ofSimple(Object logger) throws ReflectiveOperationException {
+    var choice = Reflected.field(Reflected.field(logger, "CONFIG_PARAMS"), "outputChoice");
+    var kept = Reflected.fieldOrNull(choice, "targetPrintStream");
+    if (kept != null) {
+      return StreamInspector.of(kept);
+    }
+    return Reflected.field(choice, "outputChoiceType").toString().equals("SYS_OUT")
+        ? StreamInspector.ofSystemOut()
+        : StreamInspector.of(System.err);
+  }
+
+  /** Jetty's loggers share one appender, which writes to standard error unless it has a stream. */
+  private static Reach ofJetty(Object logger) throws ReflectiveOperationException {
+    var appender = Reflected.call(logger, "getAppender");
+    if (appender == null
+        || !Reflected.isA(appender, "org.eclipse.jetty.logging.StdErrAppender")
+        || !KnownCode.writesAsItsFramework(appender)) {
+      return Reach.UNKNOWN;
+    }
+    var stream = Reflected.fieldOrNull(appender, "stream");
+    return StreamInspector.of(stream == null ? System.err : stream);
+  }
+
+  /** A façade's logger holds the framework's. Of several, any may be the one that it uses. */
+  private Reach ofWrapped(Object logger) throws IllegalAccessException {
+    @Nullable Reach all = null;
+    for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
+      for (var field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())
+            && isLogger(field.getType())
+            && field.trySetAccessible()) {
+          var inner = field.get(logger);
+          if (inner != null && inner != logger) {
+            var reach = inspector.of(inner, isNamedByProfile);
+            all = all == null ? reach : agreed(all, reach);
+          }
+        }
+      }
+    }
+    return all == null ? Reach.UNKNOWN : all;
+  }
+
+  /** If only one of two loggers is silent, the text is still worth writing. */
+  private static Reach agreed(Reach one, Reach other) {
+    return one == other ? one : one.and(other).or(Reach.UNKNOWN);
+  }
+
+  /** By its name, which is {@code Logger} or {@code Log} in every framework and façade. */
+  private static boolean isLogger(Class<?> type) {
+    return type.getSimpleName().endsWith("Logger") || type.getSimpleName().endsWith("Log");
+  }
+}
