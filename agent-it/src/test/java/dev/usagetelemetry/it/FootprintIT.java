@@ -162,9 +162,9 @@ class FootprintIT {
             .minus(measureFootprint(tomcat, Footprint.emptyAgent()));
     System.out.printf(
         Locale.ROOT,
-        "Tomcat until 2 s after \"Server startup\": %+d classes, %+.2f MB metaspace%n",
+        "Tomcat until 2 s after \"Server startup\": %+d classes, %+.0f KB metaspace%n",
         counted.classes(),
-        counted.metaspaceKb() / 1024);
+        counted.metaspaceKb());
 
     // Newer JDKs need more classes of their own for the same work, such as reading a class file.
     var isNewer = Built.jdkFeatureRelease() > 17;

@@ -2,26 +2,17 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Head;
-import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
-import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
-import dev.usagetelemetry.report.Reporter.Inside;
 import dev.usagetelemetry.schedule.MessageSender;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import dev.usagetelemetry.transmit.Transmission;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,27 +38,10 @@ public final class Reporting implements MessageSender {
   public synchronized Reporter reporter() throws IOException {
     var ready = reporter;
     if (ready == null) {
-      ready = newReporter();
+      ready = new ServerReaders(context, server).newReporter();
       reporter = ready;
     }
     return ready;
-  }
-
-  private Reporter newReporter() throws IOException {
-    var profile = context.profiles().get(server.profile());
-    var settings = context.settings();
-    return new Reporter(
-        profile,
-        () -> readings(server, profile),
-        this::inside,
-        server::uptimeNanos,
-        Clock.systemUTC(),
-        new Detail(
-            settings.precision(),
-            settings.ids(),
-            settings.rotation().orElse(""),
-            settings.hasReceipt()),
-        context.swallowed());
   }
 
   @Override
@@ -87,38 +61,7 @@ public final class Reporting implements MessageSender {
 
   /** Fresh readings of the server. */
   Readings readings() throws IOException {
-    return readings(server, context.profiles().get(server.profile()));
-  }
-
-  private Readings readings(Server of, Profile profile) {
-    var instrumentation = context.instrumentation();
-    return new Readings(
-        profile.lets(),
-        of.captured(),
-        type -> Modules.open(instrumentation, type),
-        new InstrumentedClasses(instrumentation));
-  }
-
-  /**
-   * The other products that run in this JVM, in the same order for each message. Leaves out
-   * components that somebody has opted out of, and profiles that cannot be read any more.
-   */
-  private List<Inside> inside() {
-    var inside = new ArrayList<Inside>();
-    for (var other : new TreeMap<>(context.servers()).values()) {
-      if (other != server && other.isRunning() && !other.profile().equals(NamedServer.ID)) {
-        try {
-          var profile = context.profiles().get(other.profile());
-          if (profile.rank() != Profile.Rank.COMPONENT
-              || !context.consent().excludes(profile.head())) {
-            inside.add(new Inside(profile, readings(other, profile)));
-          }
-        } catch (IOException gone) {
-          // Somebody has replaced the jar while we run.
-        }
-      }
-    }
-    return inside;
+    return new ServerReaders(context, server).readings();
   }
 
   @Override
