@@ -133,7 +133,8 @@ final class SyntheticMessage {
   private String timeSpan() {
     var seconds = report.uptime();
     var days = seconds / DAY;
-    var fraction = Chance.below(10_000_000, report.node().seed(), report.day());
+    var process = Chance.bits(report.node().seed(), report.started());
+    var fraction = Chance.below(10_000_000, process, report.day());
     return (days > 0 ? days + "." : "")
         + "%02d:%02d:%02d.%07d"
             .formatted(seconds / 3600 % 24, seconds / 60 % 60, seconds % 60, fraction);

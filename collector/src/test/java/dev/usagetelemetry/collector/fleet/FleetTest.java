@@ -57,6 +57,25 @@ class FleetTest {
         .doesNotContainAnyElementsOf(messages(fleet(kafka, 50), LAST));
   }
 
+  /** A node that restarts can send two first messages on one day. They are no repeated attempt. */
+  @Test
+  void no_two_messages_of_a_day_are_equal() {
+    var fleet = fleet(product("tomcat"), 200);
+    var twice = 0;
+    for (var day : LAST.minusDays(20).datesUntil(LAST).toList()) {
+      var reports = fleet.reports(day).toList();
+      twice +=
+          reports.size()
+              - (int)
+                  reports.stream()
+                      .map(each -> List.of(each.node().seed(), each.uptime()))
+                      .distinct()
+                      .count();
+      assertThat(reports).extracting(Report::message).doesNotHaveDuplicates();
+    }
+    assertThat(twice).as("nodes with the same whole seconds in two messages").isPositive();
+  }
+
   @Test
   void members_of_a_cluster_agree_on_who_they_are() {
     var views = new HashMap<String, Set<Set<String>>>();
