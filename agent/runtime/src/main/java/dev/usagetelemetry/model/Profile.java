@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param lets named intermediate values, each a list of alternative expressions
  * @param pseudonymKey the cluster's own random id, empty if it has none
  * @param dataDirectory the directory whose volume is measured, empty if there is none
+ * @param facts what {@code environment} has besides the facts of every message
  * @param purposes why fields are collected, by the key of the field or of its section
  * @param message the values to read, in the order of the profile
  */
@@ -24,6 +25,7 @@ public record Profile(
     Map<String, List<Expr>> lets,
     List<Expr> pseudonymKey,
     List<Expr> dataDirectory,
+    List<Fact> facts,
     Map<String, String> purposes,
     Map<String, Entry> message) {
 
@@ -82,11 +84,12 @@ public record Profile(
 
   /** The same readings for another product. */
   public Profile with(Head other) {
-    return new Profile(other, hooks, lets, pseudonymKey, dataDirectory, purposes, message);
+    return new Profile(other, hooks, lets, pseudonymKey, dataDirectory, facts, purposes, message);
   }
 
   private Profile with(Map<String, Entry> otherMessage) {
-    return new Profile(head, hooks, lets, pseudonymKey, dataDirectory, purposes, otherMessage);
+    return new Profile(
+        head, hooks, lets, pseudonymKey, dataDirectory, facts, purposes, otherMessage);
   }
 
   /**

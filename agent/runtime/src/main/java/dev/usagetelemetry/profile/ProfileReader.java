@@ -36,6 +36,7 @@ public final class ProfileReader {
           "let",
           "pseudonymKey",
           "dataDirectory",
+          "facts",
           "why",
           "message");
 
@@ -98,6 +99,7 @@ public final class ProfileReader {
         lets,
         pseudonymKey(keys, fields),
         fields.expressions(keys.get("dataDirectory")),
+        keys.get("facts") == null ? List.of() : FactReader.read(keys.require("facts")),
         purposes(keys, message),
         message);
   }

@@ -1,0 +1,31 @@
+package dev.usagetelemetry.profile;
+
+import dev.usagetelemetry.model.Fact;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the key {@code facts} of a profile. */
+final class FactReader {
+
+  private FactReader() {}
+
+  /** Each fact once, in the order of {@link Fact}, which is that of the message. */
+  static List<Fact> read(Jsonc json) throws ProfileException {
+    var valid = new ArrayList<String>();
+    for (var fact : Fact.values()) {
+      valid.add(fact.key());
+    }
+    var asked = new ArrayList<String>();
+    for (var word : Keys.strings(json)) {
+      Keys.constant(word, valid);
+      asked.add(word.text());
+    }
+    var facts = new ArrayList<Fact>();
+    for (var fact : Fact.values()) {
+      if (asked.contains(fact.key())) {
+        facts.add(fact);
+      }
+    }
+    return List.copyOf(facts);
+  }
+}
