@@ -121,7 +121,15 @@
     </java>
 
     <!-- The plugin that writes it does nothing when Maven is offline (-o); BuiltJarIT misses it. -->
-    <copy file="${project.build.directory}/usage-telemetry-agent.cdx.json" todir="${layout}/META-INF/sbom" failonerror="false"/>
+    <copy file="${project.build.directory}/usage-telemetry-agent.cdx.json" todir="${layout}/META-INF/sbom" failonerror="false" encoding="UTF-8">
+      <!-- Without the publisher's addresses, so that everybody can build the published bytes. -->
+      <filterchain>
+        <tokenfilter>
+          <filetokenizer/>
+          <replaceregex pattern='(/usage-telemetry-agent@[^"]*"),\s*"externalReferences" : \[[^\]]*\]' replace="\1"/>
+        </tokenfilter>
+      </filterchain>
+    </copy>
     <copy file="${basedir}/../LICENSE" todir="${layout}/META-INF"/>
     <!-- Ours, then what the libraries' own licenses ask for. Apache's is LICENSE. -->
     <concat destfile="${layout}/META-INF/NOTICE" encoding="UTF-8" outputencoding="UTF-8" eol="lf" fixlastline="yes">
