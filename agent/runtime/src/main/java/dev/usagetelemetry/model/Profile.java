@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param pseudonymKey the cluster's own random id, empty if it has none
  * @param dataDirectory the directory whose volume is measured, empty if there is none
  * @param facts what {@code environment} has besides the facts of every message
+ * @param leaders how many nodes lead an installation; empty if its nodes are peers
  * @param purposes why fields are collected, by the key of the field or of its section
  * @param message the values to read, in the order of the profile
  */
@@ -26,6 +27,7 @@ public record Profile(
     List<Expr> pseudonymKey,
     List<Expr> dataDirectory,
     List<Fact> facts,
+    Optional<Leaders> leaders,
     Map<String, String> purposes,
     Map<String, Entry> message) {
 
@@ -40,6 +42,12 @@ public record Profile(
      */
     UNKNOWN,
     COMPONENT
+  }
+
+  /** Tells a receiver how to count installations whose workers do not know their cluster's size. */
+  public enum Leaders {
+    ONE,
+    SEVERAL
   }
 
   /** An entry under one key of the message. */
@@ -84,12 +92,13 @@ public record Profile(
 
   /** The same readings for another product. */
   public Profile with(Head other) {
-    return new Profile(other, hooks, lets, pseudonymKey, dataDirectory, facts, purposes, message);
+    return new Profile(
+        other, hooks, lets, pseudonymKey, dataDirectory, facts, leaders, purposes, message);
   }
 
   private Profile with(Map<String, Entry> otherMessage) {
     return new Profile(
-        head, hooks, lets, pseudonymKey, dataDirectory, facts, purposes, otherMessage);
+        head, hooks, lets, pseudonymKey, dataDirectory, facts, leaders, purposes, otherMessage);
   }
 
   /**

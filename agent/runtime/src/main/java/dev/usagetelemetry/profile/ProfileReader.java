@@ -36,6 +36,7 @@ public final class ProfileReader {
           "let",
           "pseudonymKey",
           "dataDirectory",
+          "leaders",
           "facts",
           "why",
           "message");
@@ -100,6 +101,7 @@ public final class ProfileReader {
         pseudonymKey(keys, fields),
         fields.expressions(keys.get("dataDirectory")),
         keys.get("facts") == null ? List.of() : FactReader.read(keys.require("facts")),
+        leaders(keys, message),
         purposes(keys, message),
         message);
   }
@@ -117,6 +119,19 @@ public final class ProfileReader {
       }
     }
     return expressions;
+  }
+
+  private static Optional<Profile.Leaders> leaders(Keys keys, Map<String, Profile.Entry> message)
+      throws ProfileException {
+    var word = keys.get("leaders");
+    if (word == null) {
+      return Optional.empty();
+    } else if (!(message.get("cluster") instanceof Profile.Section cluster
+        && cluster.fields().containsKey("nodeState"))) {
+      throw word.error("\"leaders\" needs the field cluster.nodeState, which tells who leads");
+    }
+    return Optional.of(
+        Profile.Leaders.valueOf(Keys.constant(Keys.string(word), List.of("one", "several"))));
   }
 
   /** The purposes of fields; a key that is not in the message is a typo. */

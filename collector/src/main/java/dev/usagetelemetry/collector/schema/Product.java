@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.schema;
 import com.networknt.schema.Schema;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,13 +27,13 @@ public record Product(
    * earlier version of the agent.
    */
   public boolean idsOutliveProcess() {
-    return !document.path("$comment").asString("").equals("ids=process");
+    return !Comment.of(document).has("ids", "process");
   }
 
   /** Empty if its nodes are peers, or if the schema does not say. */
   public Optional<Leaders> leaders() {
-    var comment = document.at("/properties/cluster/properties/nodeState/$comment").asString("");
-    return Stream.of(Leaders.values()).filter(each -> each.comment().equals(comment)).findFirst();
+    return Comment.of(document.at("/properties/cluster/properties/nodeState"))
+        .value("leaders", Leaders.values());
   }
 
   /** The field at a path. */

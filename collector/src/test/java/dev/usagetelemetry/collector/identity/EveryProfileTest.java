@@ -48,7 +48,9 @@ class EveryProfileTest {
       cassandra      one-of-three*3
       elasticsearch  leader follower*6
       flink          job-manager job-manager:Candidate task-manager*50
+      flink          job-manager
       hadoop         name-node name-node:Candidate data-node*50
+      hadoop         name-node resource-manager data-node*3
       hazelcast      leader follower*2
       hbase          master backup-master region-server*50
       hbase          standalone
@@ -56,15 +58,18 @@ class EveryProfileTest {
       ignite         leader follower*2
       infinispan     leader follower
       kafka          alone alone:Follower*2
+      kafka-connect  leader follower*4
       keycloak       leader follower*3
       opensearch     leader follower*2
       payara-micro   leader follower
       pulsar         standalone standalone:Follower*4
       rocketmq       broker broker:Follower name-server
+      rocketmq       broker*3 name-server
       solr           leader follower*4
       spark          master worker*50 driver
       tomcat         delta*3
       trino          coordinator worker*50
+      trino          coordinator
       wildfly        leader follower
       zookeeper      leader follower*2
       """;
@@ -72,7 +77,7 @@ class EveryProfileTest {
   /**
    * Their messages never say which installation a driver, a name server or a second leader is of.
    */
-  private static final Set<String> NEVER_EXACT = Set.of("rocketmq", "spark");
+  private static final Set<String> NEVER_EXACT = Set.of("hadoop", "rocketmq", "spark");
 
   @TempDir Path folder;
 

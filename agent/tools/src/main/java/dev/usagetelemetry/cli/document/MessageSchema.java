@@ -7,6 +7,7 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.report.CommonField;
 import java.util.List;
+import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +34,7 @@ final class MessageSchema {
         .forEach(schema::add);
     schema.properties.set("components", schema(Plain.COMPONENTS));
     schema.properties.set(CommonField.RECEIPT, schema(Plain.RANDOM_ID));
+    profile.leaders().ifPresent(schema::mark);
     var document = object();
     document.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     document.put("title", "Usage telemetry of " + profile.product());
@@ -44,6 +46,12 @@ final class MessageSchema {
     }
     closed(document, schema.properties);
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
+  }
+
+  private void mark(Profile.Leaders leaders) {
+    properties
+        .withObject("/cluster/properties/nodeState")
+        .put("$comment", "leaders=" + leaders.name().toLowerCase(Locale.ROOT));
   }
 
   private void add(Entry entry) {
