@@ -8,6 +8,7 @@ import dev.usagetelemetry.model.Field.Cases;
 import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.model.Field.Source;
 import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class Readings {
     var kind = field.kind();
     var value =
         field.source() instanceof Alternatives ways
-            ? first(ways.expressions(), null, kind.canRevealText())
+            ? valueFor(kind, ways.expressions())
             : read(field.source(), null);
     if (value == null) {
       return kind instanceof Kind.Id id
@@ -181,6 +182,24 @@ public final class Readings {
   /** The first of several expressions that gives a value. */
   public @Nullable Object first(List<Expr> alternatives, @Nullable Object it) {
     return first(alternatives, it, false);
+  }
+
+  /** For a version, a text such as "Development Snapshot" counts only if nothing better follows. */
+  private @Nullable Object valueFor(Kind kind, List<Expr> alternatives) {
+    if (!(kind instanceof Kind.Version)) {
+      return first(alternatives, null, kind.canRevealText());
+    }
+    Object other = null;
+    for (var alternative : alternatives) {
+      var value = first(List.of(alternative), null, kind.canRevealText());
+      if (value != null && VersionText.find(Comparing.text(value)).isPresent()) {
+        return value;
+      } else if (value == null && dependsOnGoneObject(alternative)) {
+        break;
+      }
+      other = other == null ? value : other;
+    }
+    return other;
   }
 
   private @Nullable Object first(

@@ -31,6 +31,7 @@ class GateTest {
           { "count": "server['five']" }                                     | Count[value=5]
           { "flag": "server['yes']" }                                       | Flag[value=true]
           { "version": "server['version']" }                                | Version[text=1.2.3]
+          { "version": ["server['word']", "server['version']"] }            | Version[text=1.2.3]
           { "flag": "server['word'].length() = 2" }                         | Flag[value=true]
           { "token": "server['word']", "of": { "up": "Up" } }               | Token[name=Up]
           { "token": "server['other']", "of": ["Up"], "else": "Other" }     | Token[name=Other]
@@ -62,6 +63,7 @@ class GateTest {
           { "flag": "server['five']" }
           { "version": "server['word']" }
           { "version": "server['path']" }
+          { "version": ["server['path']", "server['word']", "server['gone']"] }
           """)
   void rejects_a_value_of_the_wrong_type_without_repeating_it(String field) {
     assertThatThrownBy(() -> part(field))
