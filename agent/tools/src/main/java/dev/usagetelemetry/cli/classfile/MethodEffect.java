@@ -1,24 +1,14 @@
 package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.cli.OwnJar;
-import dev.usagetelemetry.profile.MethodNames;
+import dev.usagetelemetry.cli.classfile.BodyEffect.Caller;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.Label;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out from its body whether a method of the server does more than read: whether it, or a
@@ -29,29 +19,6 @@ public final class MethodEffect {
 
   /** Calls within calls; a getter that goes deeper is followed only to here. */
   private static final int DEEPEST = 3;
-
-  /** JDK classes whose methods can act on more than the values that a method has made itself. */
-  private static final Pattern OUTSIDE =
-      Pattern.compile(
-          "java/(?:lang/(?:Object|Thread|Runtime|Process(?:Builder)?|System)"
-              + "|io/(?!ByteArray|String)(?:File|RandomAccess|.*(?:Stream|Writer)$).*"
-              + "|net/(?!URI$).*|nio/(?:channels|file)/.*"
-              + "|util/concurrent/(?!TimeUnit|Concurrent.*Map).*)");
-
-  private static final Pattern OPENED_BY_CONSTRUCTOR =
-      Pattern.compile("java/(?:io/(?:File(?:In|Out|Re|Wr).*|RandomAccessFile)|net/.*Socket)");
-
-  /** What holds a server's state in {@code java.util}: not its values, views and functions. */
-  private static final Pattern COLLECTION =
-      Pattern.compile(
-          "java/util/(?!(?:List)?Iterator|Enumeration|Optional|Comparator|UUID|regex/|stream/|function/).*");
-
-  /** Calls that getters make to compute a value once, or to read it at one moment. */
-  private static final Set<String> ALLOWED =
-      Set.of("<init>", "computeIfAbsent", "lock", "tryLock", "unlock");
-
-  /** Scala's {@code lazy val}. */
-  private static final String COMPUTED_ONCE = "$lzycompute";
 
   /** As {@code CLASS#METHOD}; the file says why each is harmless. */
   private static final Set<String> HOUSEKEEPING =
@@ -64,16 +31,6 @@ public final class MethodEffect {
 
   /** By class, name and descriptor: getters call each other, and expressions repeat each other. */
   private final Map<String, Optional<String>> known = new HashMap<>();
-
-  /**
-   * What a method inherits from those that have led to it.
-   *
-   * @param depth how many they are
-   * @param made the classes of which they have made objects, which nobody else has
-   */
-  private record Caller(int depth, Set<String> made) {
-    static final Caller NONE = new Caller(0, Set.of());
-  }
 
   public MethodEffect(ClassFiles classes) {
     this.classes = classes;
@@ -165,175 +122,7 @@ public final class MethodEffect {
     if (HOUSEKEEPING.contains(shape.name() + "#" + method)) {
       return Optional.empty();
     }
-    var body = new Body(shape.name(), method, descriptor, caller);
-    classes
-        .classFile(shape.name())
-        .ifPresent(file -> new ClassReader(file).accept(body, ClassReader.SKIP_FRAMES));
-    return Optional.ofNullable(body.effect);
-  }
-
-  private final class Body extends ClassVisitor {
-    private final String name;
-    private final String method;
-    private final String descriptor;
-    private final Caller caller;
-    private @Nullable String source;
-    private @Nullable String effect;
-
-    Body(String name, String method, String descriptor, Caller caller) {
-      super(Opcodes.ASM9);
-      this.name = name;
-      this.method = method;
-      this.descriptor = descriptor;
-      this.caller = caller;
-    }
-
-    @Override
-    public void visitSource(@Nullable String source, @Nullable String debug) {
-      this.source = source;
-    }
-
-    @Override
-    public @Nullable MethodVisitor visitMethod(
-        int access,
-        String name,
-        String descriptor,
-        @Nullable String signature,
-        String @Nullable [] exceptions) {
-      return name.equals(method) && descriptor.equals(this.descriptor) ? new Steps() : null;
-    }
-
-    private final class Steps extends MethodVisitor {
-      private int line;
-      private final Set<String> made = new HashSet<>();
-      private boolean isConstant;
-
-      /** Whether a collection was read from a field, and not only received from the caller. */
-      private boolean hasOwnCollection;
-
-      /** The fields that were read since the last jump. */
-      private final Set<String> read = new HashSet<>();
-
-      /** The fields that were read before a jump, as a getter does that keeps a value. */
-      private final Set<String> tested = new HashSet<>();
-
-      Steps() {
-        super(Opcodes.ASM9);
-      }
-
-      private void note(String what) {
-        if (effect == null) {
-          effect = what + " (" + (source == null ? name : source) + ":" + line + ")";
-        }
-      }
-
-      /** A builder, or an object that a caller has made to collect its result in. */
-      private boolean isScratch(String owner) {
-        var type = owner.replace('/', '.');
-        return caller.depth() > 0
-            && (type.substring(type.lastIndexOf('.') + 1).contains("Builder")
-                || caller.made().stream()
-                    .anyMatch(each -> classes.isA(each.replace('/', '.'), type)));
-      }
-
-      private boolean isCollection(String type) {
-        var className = type.replace('/', '.');
-        return COLLECTION.matcher(type).matches()
-            || classes.isA(className, "java.util.Map")
-            || classes.isA(className, "java.util.Collection");
-      }
-
-      private boolean mayFillNewCollection() {
-        return made.stream().anyMatch(this::isCollection)
-            || isScratch(name)
-            || (!hasOwnCollection && caller.made().stream().anyMatch(this::isCollection));
-      }
-
-      @Override
-      public void visitLineNumber(int line, Label start) {
-        this.line = line;
-      }
-
-      @Override
-      public void visitJumpInsn(int opcode, Label label) {
-        tested.addAll(read);
-        read.clear();
-        isConstant = false;
-      }
-
-      @Override
-      public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
-        if (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC) {
-          read.add(field);
-          hasOwnCollection |= COLLECTION.matcher(descriptor.substring(1)).matches();
-        } else if (made.contains(owner) || (opcode == Opcodes.PUTFIELD && isScratch(owner))) {
-          return; // A new object, which nobody else has.
-        } else if (isConstant || read.contains(field) || !tested.contains(field)) {
-          note("writes the field " + field);
-        }
-        isConstant = false;
-      }
-
-      @Override
-      public void visitInsn(int opcode) {
-        isConstant = opcode >= Opcodes.ICONST_M1 && opcode <= Opcodes.DCONST_1;
-      }
-
-      @Override
-      public void visitIntInsn(int opcode, int operand) {
-        isConstant = true;
-      }
-
-      @Override
-      public void visitLdcInsn(Object value) {
-        isConstant = true;
-      }
-
-      @Override
-      public void visitVarInsn(int opcode, int variable) {
-        isConstant = false;
-      }
-
-      @Override
-      public void visitTypeInsn(int opcode, String type) {
-        if (opcode == Opcodes.NEW) {
-          made.add(type);
-          if (OPENED_BY_CONSTRUCTOR.matcher(type).matches()) {
-            note("opens a " + type.replace('/', '.'));
-          }
-        }
-        isConstant = false;
-      }
-
-      @Override
-      public void visitMethodInsn(
-          int opcode, String owner, String called, String descriptor, boolean isInterface) {
-        isConstant = false;
-        var result = Type.getReturnType(descriptor).getInternalName();
-        if (opcode == Opcodes.INVOKESTATIC && called.startsWith("new")) {
-          made.add(result); // such as Lists.newArrayList()
-        } else if (owner.equals("java/util/stream/Stream") && called.equals("collect")) {
-          made.add("java/util/Collection");
-        }
-        if (!classes.isJdk(owner.replace('/', '.'))) {
-          if (effect == null && !called.equals("<init>") && !called.endsWith(COMPUTED_ONCE)) {
-            var all = new TreeSet<>(caller.made());
-            all.addAll(made);
-            effect =
-                find(owner, called, descriptor, new Caller(caller.depth() + 1, all)).orElse(null);
-          }
-          return;
-        }
-        var changesCollection =
-            COLLECTION.matcher(owner).matches()
-                && opcode != Opcodes.INVOKESTATIC
-                && !mayFillNewCollection();
-        if ((changesCollection || OUTSIDE.matcher(owner).matches())
-            && !ALLOWED.contains(called)
-            && MethodNames.acts(called, Type.getArgumentTypes(descriptor).length)) {
-          note("calls " + owner.substring(owner.lastIndexOf('/') + 1) + "." + called);
-        }
-      }
-    }
+    var body = new BodyEffect(classes, shape.name(), caller, this::find);
+    return classes.classFile(shape.name()).flatMap(file -> body.in(file, method, descriptor));
   }
 }
