@@ -5,7 +5,10 @@ import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.settings.BadSetting;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -72,33 +75,88 @@ public final class DictionaryCommand extends Command {
       })
   private @Nullable File old;
 
+  @Option(
+      names = "--fail-on",
+      paramLabel = "CHANGE",
+      split = ",",
+      description =
+          "With --diff: exits with 1 if a field was added, changed or removed. Name any of the three.")
+  private List<FieldChanges.Kind> forbidden = List.of();
+
+  @Option(
+      names = "--to",
+      paramLabel = "FOLDER",
+      description = "Writes all documents and the schema into this folder, in place of one format.")
+  private @Nullable Path folder;
+
   @Override
-  public Integer call() throws BadSetting {
+  public Integer call() throws BadSetting, IOException {
+    if (old == null && !forbidden.isEmpty()) {
+      throw usageError("--fail-on needs --diff");
+    }
     var processing =
         Processing.of(
             NamedProfile.read(name.toString()),
             facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts));
-    var profile = processing.dictionary().profile();
-    var changes =
-        old == null ? "" : OldFields.changes(OldFields.in(old, profile.id()), processing.fields());
-    if (old != null && format != Format.REVIEW) {
-      out().print(changes);
-      return SUCCESS;
+    var id = processing.dictionary().profile().id();
+    var changes = old == null ? null : new FieldChanges(OldFields.in(old, id), processing.fields());
+    var changed = changes == null ? "" : changes.markdown();
+    if (folder != null) {
+      writeAll(folder, processing, changed);
+      out().print(changed);
+    } else if (changes != null && format != Format.REVIEW) {
+      out().print(changed);
+    } else {
+      out().print(document(format, processing, changed));
     }
-    out()
-        .print(
-            switch (format) {
-              case MARKDOWN -> Documents.write("dictionary.md", Dictionary.of(profile));
-              case JSON_SCHEMA -> MessageSchema.of(profile);
-              case HTML -> Documents.write("what-we-collect.html", processing);
-              case NOTICE -> Documents.write("notice.md", processing);
-              case RECORD -> Documents.write("record.md", processing);
-              case FIELDS -> processing.fields().line() + "\n";
-              case REVIEW ->
-                  Documents.write(
-                      "review.md",
-                      Map.of("processing", processing, "changes", changes.stripTrailing()));
-            });
+    if (changes != null) {
+      requireAllowed(changes);
+    }
     return SUCCESS;
+  }
+
+  private void requireAllowed(FieldChanges changes) {
+    var found =
+        changes.all().stream()
+            .filter(change -> forbidden.contains(change.kind()))
+            .map(change -> change.key() + " was " + change.kind())
+            .toList();
+    if (!found.isEmpty()) {
+      out().flush();
+      throw new Failed(String.join(", ", found));
+    }
+  }
+
+  /** The collector takes the name of a schema's file for the id of its product. */
+  private static void writeAll(Path folder, Processing processing, String changes)
+      throws IOException {
+    var files =
+        Map.of(
+            Format.MARKDOWN, "dictionary.md",
+            Format.JSON_SCHEMA, "schema/" + processing.dictionary().profile().id() + ".json",
+            Format.HTML, "what-we-collect.html",
+            Format.NOTICE, "TELEMETRY.md",
+            Format.RECORD, "record.md",
+            Format.REVIEW, "review.md");
+    Files.createDirectories(folder.resolve("schema"));
+    for (var file : files.entrySet()) {
+      Files.writeString(
+          folder.resolve(file.getValue()), document(file.getKey(), processing, changes));
+    }
+  }
+
+  private static String document(Format format, Processing processing, String changes) {
+    var profile = processing.dictionary().profile();
+    return switch (format) {
+      case MARKDOWN -> Documents.write("dictionary.md", Dictionary.of(profile));
+      case JSON_SCHEMA -> MessageSchema.of(profile);
+      case HTML -> Documents.write("what-we-collect.html", processing);
+      case NOTICE -> Documents.write("notice.md", processing);
+      case RECORD -> Documents.write("record.md", processing);
+      case FIELDS -> processing.fields().line() + "\n";
+      case REVIEW ->
+          Documents.write(
+              "review.md", Map.of("processing", processing, "changes", changes.stripTrailing()));
+    };
   }
 }

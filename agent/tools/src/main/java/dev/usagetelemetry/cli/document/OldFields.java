@@ -110,28 +110,4 @@ public final class OldFields {
     }
     throw new Command.Failed("the jar " + jar + " cannot list the fields of " + id);
   }
-
-  /** The fields that are new, changed or gone between two field sets, as a list in Markdown. */
-  static String changes(FieldSet old, FieldSet now) {
-    var lines = new StringBuilder();
-    lines.append("From `%s` to `%s`:%n%n".formatted(old.name(), now.name()));
-    now.fields()
-        .forEach(
-            (key, type) -> {
-              var before = old.fields().get(key);
-              if (before == null) {
-                lines.append("- added: %s (%s)%n".formatted(key, TypeDescriptions.of(type)));
-              } else if (!before.equals(type)) {
-                lines.append(
-                    "- changed: %s (%s, was %s)%n"
-                        .formatted(key, TypeDescriptions.of(type), TypeDescriptions.of(before)));
-              }
-            });
-    for (var key : old.fields().keySet()) {
-      if (!now.fields().containsKey(key)) {
-        lines.append("- removed: %s%n".formatted(key));
-      }
-    }
-    return old.equals(now) ? "No changes: still `%s`.%n".formatted(now.name()) : lines.toString();
-  }
 }
