@@ -98,7 +98,8 @@ class CommandLineTest {
           dictionary kafka --diff /no/such.jar | dictionary: no such jar: /no/such.jar
           ledger show /no/such/file | ledger: no such ledger: /no/such/file
           verify -- no-such-thing   | verify: cannot run "no-such-thing"
-          brand /no/such/folder/my.jar --set company=C | brand: no such folder: /no/such/folder
+          brand /dev/null/my.jar --set company=C | brand: not a folder: /dev/null
+          check kafka --classpath /no/such.jar:/nor/this | check: no such file or folder: /no/such.jar
           version                   | version: the jar's manifest cannot be read
           """)
   void a_failure_prints_one_line_and_exits_with_1(String line, String complaint) {

@@ -28,6 +28,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -213,7 +214,11 @@ public final class BrandCommand extends Command {
    */
   private void write(BrandedJar branded, @Nullable JarSigner signer)
       throws IOException, InterruptedException {
-    var folder = Files.createTempDirectory(jar.toAbsolutePath().getParent(), ".brand");
+    var parent = Objects.requireNonNull(jar.toAbsolutePath().getParent());
+    if (!Files.isDirectory(parent)) {
+      Files.createDirectories(parent);
+    }
+    var folder = Files.createTempDirectory(parent, ".brand");
     var unfinished = folder.resolve("jar");
     try {
       branded.write(OwnJar.path(), unfinished);
@@ -248,8 +253,8 @@ public final class BrandCommand extends Command {
     if (Files.isDirectory(jar) || folder == null) {
       throw usageError("JAR is a folder");
     }
-    if (!Files.isDirectory(folder)) {
-      throw new Failed("no such folder: " + folder);
+    if (Files.exists(folder) && !Files.isDirectory(folder)) {
+      throw new Failed("not a folder: " + folder);
     }
     if (Files.exists(jar) && Files.isSameFile(jar, OwnJar.path())) {
       throw usageError("JAR is the jar that this command runs from");

@@ -50,6 +50,21 @@ public final class CheckCommand extends Command {
       description = "A folder that has one folder of jars for each version.")
   private @Nullable Path folder;
 
+  @Option(
+      names = "--release",
+      paramLabel = "NAME=JARS",
+      description = "The same as --classpath, with a name for that version.")
+  private Map<String, String> releases = new LinkedHashMap<>();
+
+  @Option(
+      names = "--accept",
+      paramLabel = "FIELD[@VERSION]",
+      description = {
+        "A field or section that some versions are known to lack, or only the named version. That"
+            + " difference no longer fails the check."
+      })
+  private List<String> accepted = List.of();
+
   @Option(names = "--json", description = "Prints the findings as JSON.")
   private boolean json;
 
@@ -60,7 +75,9 @@ public final class CheckCommand extends Command {
     var versions = versions();
     Progress.show("Reading class files");
     var check = new ProfileCheck(read, versions);
-    var findings = new ArrayList<>(check.findings());
+    var known = accepted.stream().map(KnownDifference::of).toList();
+    var findings = new ArrayList<>(KnownDifference.accept(known, check.findings()));
+    findings.addAll(check.uncheckedNames());
     findings.addAll(unknownParts(read));
     Progress.done();
     if (json) {
@@ -156,9 +173,12 @@ public final class CheckCommand extends Command {
       }
     }
     for (var classPath : classPaths) {
-      var places = ClassPath.places(classPath);
+      var places = ClassPath.places(classPath, err());
       versions.put(name(places, versions.size() + 1), places);
     }
+    releases.forEach(
+        (name, classPath) ->
+            versions.put(ShownText.printable(name), ClassPath.places(classPath, err())));
     return versions;
   }
 }

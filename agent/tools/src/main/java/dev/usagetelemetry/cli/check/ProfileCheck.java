@@ -49,6 +49,7 @@ public final class ProfileCheck {
   private final CommonCauses causes = new CommonCauses();
   private final ResultTypeCheck endings;
 
+  private final UncheckedNames unchecked = new UncheckedNames();
   private final Set<String> saidOfLets = new HashSet<>();
 
   private int checked;
@@ -102,6 +103,11 @@ public final class ProfileCheck {
     return all;
   }
 
+  /** Notes on the names that only a running server can confirm; call it after the findings. */
+  List<Finding> uncheckedNames() {
+    return unchecked.notes(versions.classes());
+  }
+
   /** How many places and expressions were looked at. */
   public int checked() {
     return checked;
@@ -149,6 +155,7 @@ public final class ProfileCheck {
     for (var alternative : alternatives) {
       checked++;
       checkSteps(where, alternatives.size() > 1, notes(alternative));
+      unchecked.collect(where, alternative);
       if (alternative instanceof Expr.Unary unary
           && unary.question() == Expr.Question.EXISTS
           && !isLet(where)) {
@@ -184,7 +191,7 @@ public final class ProfileCheck {
   private void addAbsent(String where, List<String> without, Expr expression) {
     for (var version : without) {
       var what = "absent in " + version + ": " + versions.why(version, expression);
-      findings.add(Finding.differs(where, what));
+      findings.add(Finding.differs(where, what, version));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ExprText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,8 +22,10 @@ import java.util.function.Predicate;
 final class Versions {
 
   private final Map<String, Paths> byName;
+  private final List<ClassFiles> classes;
 
-  private Versions(Map<String, Paths> byName) {
+  private Versions(Map<String, Paths> byName, List<ClassFiles> classes) {
+    this.classes = classes;
     this.byName = byName;
   }
 
@@ -34,14 +37,20 @@ final class Versions {
    */
   static Versions of(Profile profile, Map<String, List<Path>> places) throws IOException {
     var byName = new LinkedHashMap<String, Paths>();
+    var all = new ArrayList<ClassFiles>();
     for (var version : places.entrySet()) {
       var classes = ClassFiles.in(version.getValue());
       if (classes.isEmpty()) {
         throw new Command.Failed("no class files in " + version.getKey());
       }
+      all.add(classes);
       byName.put(version.getKey(), new Paths(profile, classes));
     }
-    return new Versions(byName);
+    return new Versions(byName, List.copyOf(all));
+  }
+
+  List<ClassFiles> classes() {
+    return classes;
   }
 
   Map<String, Paths> byName() {

@@ -1,10 +1,12 @@
 package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.cli.Command;
+import dev.usagetelemetry.profile.ShownText;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,20 +55,29 @@ public record ClassPath(
    * The jars and folders of a class path as people write it; {@code folder/*} stands for all jars
    * of a folder.
    *
-   * @throws Command.Failed when one does not exist
+   * @param remarks is told of each one that does not exist, which is skipped as {@code java} does
+   * @throws Command.Failed when none exists
    */
-  public static List<Path> places(String classPath) {
+  public static List<Path> places(String classPath, PrintWriter remarks) {
     var places = new ArrayList<Path>();
+    var missing = new ArrayList<Path>();
     for (var place : classPath.split(File.pathSeparator, -1)) {
       if (!place.isEmpty()) {
         var path = Path.of(place.endsWith("*") ? place.substring(0, place.length() - 1) : place);
         if (!Files.exists(path)) {
-          throw new Command.Failed("no such file or folder: " + path);
-        } else if (!Files.isDirectory(path) && !Files.isRegularFile(path)) {
+          missing.add(path);
+        } else if (Files.isDirectory(path) || Files.isRegularFile(path)) {
+          places.add(path);
+        } else {
           throw new Command.Failed("not a regular file or folder: " + path);
         }
-        places.add(path);
       }
+    }
+    if (places.isEmpty() && !missing.isEmpty()) {
+      throw new Command.Failed("no such file or folder: " + missing.get(0));
+    }
+    for (var path : missing) {
+      remarks.println("Skipped, since it does not exist: " + ShownText.printable(path.toString()));
     }
     return places;
   }

@@ -29,7 +29,7 @@ public final class InitCommand extends Command {
   @Override
   public Integer call() throws IOException {
     Progress.show("Reading class files");
-    var profile = ProfileDraft.of(className, ClassPath.places(classPath));
+    var profile = ProfileDraft.of(className, ClassPath.places(classPath, err()));
     Progress.done();
     out().print(profile);
     out().flush();

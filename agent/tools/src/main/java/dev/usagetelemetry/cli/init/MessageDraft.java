@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,10 +25,6 @@ final class MessageDraft {
 
   private static final List<String> VERSIONS =
       List.of("getVersion", "version", "getProductVersion", "getServerVersion");
-
-  /** Endings of names that tell where a server is or who uses it, not a size. */
-  private static final Set<String> NO_NUMBERS =
-      Set.of("port", "id", "pid", "hash", "code", "state", "status", "timeout", "time", "hashcode");
 
   private static final String IN_MANIFEST = "Implementation-Version";
 
@@ -65,7 +60,7 @@ final class MessageDraft {
     if (!version.isEmpty()) {
       sections.put("version", version);
     }
-    var configuration = configuration();
+    var configuration = new ConfigurationDraft(classes).section(beginning.server());
     if (!configuration.isEmpty()) {
       sections.put("configuration", configuration);
     }
@@ -170,43 +165,12 @@ final class MessageDraft {
                 method.name().equals(name) && method.descriptor().equals("()Ljava/lang/String;"));
   }
 
-  /** Finds methods without arguments that return a flag or a size. */
-  private String configuration() {
-    var fields = new LinkedHashMap<String, String>();
-    for (var method : beginning.server().methods()) {
-      var flag = method.descriptor().equals("()Z") && method.name().matches("(is|has)[A-Z].*");
-      var size = method.descriptor().matches("\\(\\)[IJ]") && isSize(method.name());
-      if ((flag || size) && onlyReads(method)) {
-        fields.putIfAbsent(
-            ProfileNames.property(method.name()),
-            "{ \"%s\": \"server.%s()\", \"about\": \"%s\" }"
-                .formatted(
-                    flag ? "flag" : "number", method.name(), ProfileNames.words(method.name())));
-      }
-    }
-    var lines = new ArrayList<String>();
-    fields.forEach((key, value) -> lines.add("  \"" + key + "\": " + value));
-    return lines.isEmpty()
-        ? ""
-        : """
-            "configuration": {
-              // from the is...() and get...() methods of the class
-            %s
-            }"""
-            .formatted(String.join(",\n", lines));
-  }
-
   /** A draft must pass {@code check}. */
   private boolean onlyReads(ClassShape.Method method) {
     return !MethodNames.acts(method.name(), 0)
         && new MethodEffect(classes)
             .of(beginning.server().name(), method.name(), method.descriptor())
             .isEmpty();
-  }
-
-  private static boolean isSize(String method) {
-    return method.matches("get[A-Z].*")
-        && NO_NUMBERS.stream().noneMatch(no -> method.toLowerCase(Locale.ROOT).endsWith(no));
   }
 
   /** Sections with one count each, by key. */

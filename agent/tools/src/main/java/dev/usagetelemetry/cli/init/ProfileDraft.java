@@ -5,7 +5,9 @@ import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.LifeCycle;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +43,9 @@ public final class ProfileDraft {
 
   private static final String LATER =
       "    // it returns a future, and the server is up when that completes\n";
+
+  private static final String INNER =
+      "    // the start method calls this one, and %s calls only this one\n";
 
   private static final String MAIN =
       "    \"main\": { \"on\": \"entry of %s.main(java.lang.String[])\" },\n";
@@ -120,7 +125,16 @@ public final class ProfileDraft {
       more = "\"if\": \"return completes\", " + more;
       start = LATER + hook("server", "exit", life.starts(), more, "started");
     } else {
-      start = RETURNS + hook("server", "exit", life.starts(), more, "started");
+      var starts = new ArrayList<>(life.starts());
+      var inner =
+          beginning.isElsewhere()
+              ? Optional.<InnerStart>empty()
+              : InnerStart.of(starts.get(0), beginning.server(), classes);
+      inner.ifPresent(found -> starts.add(0, found.place()));
+      start =
+          RETURNS
+              + inner.map(found -> INNER.formatted(found.caller())).orElse("")
+              + hook("server", "exit", starts, more, "started");
     }
     if (beginning.isElsewhere()) {
       start = MAIN.formatted(beginning.main().name()) + start;

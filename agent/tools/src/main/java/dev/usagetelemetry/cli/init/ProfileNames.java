@@ -71,7 +71,7 @@ final class ProfileNames {
   }
 
   private static String withoutPrefix(String method) {
-    return method.replaceFirst("^(is|has|get|list(?=[A-Z]))", "");
+    return method.replaceFirst("^(is|has|get|list)(?![a-z])", "");
   }
 
   private static String cut(String text) {

@@ -53,7 +53,7 @@ public final class MembersCommand extends Command {
   }
 
   private List<NextSteps> reachable() throws IOException {
-    var places = ClassPath.places(classPath);
+    var places = ClassPath.places(classPath, err());
     if (profile == null) {
       return NextSteps.fromClass(what, places);
     }

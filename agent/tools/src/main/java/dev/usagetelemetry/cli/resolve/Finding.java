@@ -1,12 +1,20 @@
 package dev.usagetelemetry.cli.resolve;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A problem in a profile, or a possible one.
  *
  * @param where in the profile, such as {@code message.cluster.nodeId}
  * @param what in one line
+ * @param version of a difference: the version that lacks something
  */
-public record Finding(Severity severity, String where, String what) {
+public record Finding(
+    Severity severity,
+    String where,
+    String what,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String version) {
 
   /** How serious it is. */
   public enum Severity {
@@ -24,15 +32,15 @@ public record Finding(Severity severity, String where, String what) {
   }
 
   public static Finding error(String where, String what) {
-    return new Finding(Severity.ERROR, where, what);
+    return new Finding(Severity.ERROR, where, what, null);
   }
 
   /** For something that may be intended. */
   public static Finding note(String where, String what) {
-    return new Finding(Severity.NOTE, where, what);
+    return new Finding(Severity.NOTE, where, what, null);
   }
 
-  public static Finding differs(String where, String what) {
-    return new Finding(Severity.DIFFERS, where, what);
+  public static Finding differs(String where, String what, String version) {
+    return new Finding(Severity.DIFFERS, where, what, version);
   }
 }

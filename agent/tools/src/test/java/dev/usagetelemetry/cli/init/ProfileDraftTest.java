@@ -117,6 +117,30 @@ class ProfileDraftTest {
     assertThat(ProfileDraft.of(SHOP + "$Stall", List.of(jar))).contains("$Stall.start(..)");
   }
 
+  @Test
+  void looks_into_the_objects_that_hold_the_configuration() throws Exception {
+    var first = ProfileDraft.of(Harbor.class.getName(), List.of(CLASSES));
+
+    assertThat(first)
+        .contains("\"hashingEnabled\": { \"flag\": \"server.configService.docks().hashingEnabled()")
+        .contains("\"maxShips\": { \"number\": \"server.configService.docks().maxShips()")
+        .doesNotContain("port()", "secretNumber", "hashCode");
+    assertResolves(first, CLASSES);
+  }
+
+  @Test
+  void hooks_the_start_that_an_embedded_server_goes_through_too() throws Exception {
+    assertThat(ProfileDraft.of(Harbor.class.getName(), List.of(CLASSES)))
+        .contains("\"exit of " + Harbor.class.getName() + ".startInstance(..)\"")
+        .contains(EmbeddedHarbor.class.getName() + " calls only this one");
+  }
+
+  static final class EmbeddedHarbor {
+    void open() {
+      new Harbor().startInstance();
+    }
+  }
+
   /** Like the main class of many products. */
   static final class Program {
     public static void main(String[] arguments) {

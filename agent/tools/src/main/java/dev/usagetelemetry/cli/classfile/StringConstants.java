@@ -1,0 +1,44 @@
+package dev.usagetelemetry.cli.classfile;
+
+import java.util.HashSet;
+import java.util.Set;
+import net.bytebuddy.jar.asm.ClassReader;
+
+/** Searches the string literals of a server's classes. */
+public final class StringConstants {
+
+  /** The tag of {@code CONSTANT_String} in a constant pool. */
+  private static final int STRING = 8;
+
+  private StringConstants() {}
+
+  /** Those of the wanted texts that some class has as a literal. */
+  public static Set<String> among(Set<String> wanted, ClassFiles classes) {
+    var found = new HashSet<String>();
+    for (var file : classes.path().classes().values()) {
+      if (found.size() == wanted.size()) {
+        break;
+      }
+      try {
+        search(new ClassReader(file), wanted, found);
+      } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
+        // It is reported if the profile needs this class.
+      }
+    }
+    return found;
+  }
+
+  private static void search(ClassReader reader, Set<String> wanted, Set<String> found) {
+    var buffer = new char[reader.getMaxStringLength()];
+    for (var index = 1; index < reader.getItemCount(); index++) {
+      // The second slot of a long or a double has no offset.
+      var offset = reader.getItem(index);
+      if (offset > 0 && reader.readByte(offset - 1) == STRING) {
+        var text = reader.readUTF8(offset, buffer);
+        if (wanted.contains(text)) {
+          found.add(text);
+        }
+      }
+    }
+  }
+}

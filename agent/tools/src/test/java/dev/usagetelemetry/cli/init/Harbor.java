@@ -1,0 +1,20 @@
+package dev.usagetelemetry.cli.init;
+
+/** A server that can be embedded, and that keeps its settings behind a service. */
+@SuppressWarnings({"unused", "UnusedVariable"})
+final class Harbor {
+
+  private final ConfigurationService configService = () -> new DockSettings(true, 4, 8080, 1234);
+
+  interface ConfigurationService {
+    DockSettings docks();
+  }
+
+  record DockSettings(boolean hashingEnabled, int maxShips, int port, int secretNumber) {}
+
+  void start() {
+    startInstance();
+  }
+
+  void startInstance() {}
+}
