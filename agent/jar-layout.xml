@@ -87,6 +87,8 @@
       <include name="oshi/software/common/os/linux/LinuxCgroupInfo.class"/>
       <include name="oshi/software/os/CgroupInfo.class"/>
       <include name="oshi/util/*.class"/>
+      <include name="oshi/util/driver/linux/Sysfs.class"/>
+      <include name="oshi/util/driver/linux/proc/UpTime.class"/>
       <include name="oshi/util/linux/*Path.class"/>
       <include name="oshi/util/tuples/*.class"/>
       <exclude name="oshi/util/ExecutingCommand*.class"/>

@@ -115,6 +115,14 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   @Override
+  public @Nullable Object setting(Expr.Setting expr, @Nullable Object it) {
+    return switch (expr.origin()) {
+      case VARIABLE -> System.getenv(expr.name());
+      case PROPERTY -> System.getProperty(expr.name());
+    };
+  }
+
+  @Override
   public @Nullable Object field(Expr.Field expr, @Nullable Object it) {
     if (expr.of() instanceof Expr.Static root) {
       var type = staticClass(root, it);

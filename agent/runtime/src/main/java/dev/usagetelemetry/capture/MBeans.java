@@ -1,8 +1,15 @@
 package dev.usagetelemetry.capture;
 
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import javax.management.openmbean.CompositeData;
+import javax.management.openmbean.TabularData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +29,44 @@ final class MBeans {
       var server = ManagementFactory.getPlatformMBeanServer();
       var pattern = new ObjectName(name);
       for (var match : server.queryNames(pattern, null)) {
-        return server.getAttribute(match, attribute);
+        return plain(server.getAttribute(match, attribute));
       }
       return null;
     } catch (JMException | RuntimeException notThere) {
       return null;
     }
+  }
+
+  /** Turns JMX's own containers into maps and lists, which the language can read. */
+  private static @Nullable Object plain(@Nullable Object value) {
+    if (value instanceof CompositeData composite) {
+      var items = new HashMap<String, @Nullable Object>();
+      composite
+          .getCompositeType()
+          .keySet()
+          .forEach(key -> items.put(key, plain(composite.get(key))));
+      return items;
+    } else if (value instanceof TabularData table) {
+      return isMap(table) ? entries(table) : table.values().stream().map(MBeans::plain).toList();
+    } else if (value instanceof CompositeData[] || value instanceof TabularData[]) {
+      return Arrays.stream((Object[]) value).map(MBeans::plain).toList();
+    }
+    return value;
+  }
+
+  /** An MXBean shows a map as a table with these two columns. */
+  private static boolean isMap(TabularData table) {
+    var type = table.getTabularType();
+    return type.getRowType().keySet().equals(Set.of("key", "value"))
+        && type.getIndexNames().equals(List.of("key"));
+  }
+
+  private static Map<@Nullable Object, @Nullable Object> entries(TabularData table) {
+    var entries = new HashMap<@Nullable Object, @Nullable Object>();
+    for (var each : table.values()) {
+      var row = (CompositeData) each;
+      entries.put(row.get("key"), plain(row.get("value")));
+    }
+    return entries;
   }
 }

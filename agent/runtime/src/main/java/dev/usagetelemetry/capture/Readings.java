@@ -208,6 +208,11 @@ public final class Readings {
       var value = evaluate(alternative, it);
       if (value != null && becomesAmount && derived.isDerived(alternative)) {
         throw new ReadingFailed("was derived from text, and can only be compared").at(alternative);
+      } else if (becomesAmount
+          && value instanceof String text
+          && VersionText.beginsWithAddress(text)
+          && derived.isFromVariable(alternative)) {
+        throw new ReadingFailed("may be an address").at(alternative);
       } else if (value != null || dependsOnGoneObject(alternative)) {
         return value;
       }

@@ -38,6 +38,8 @@ public sealed interface Expr {
         return manifest(manifest, it);
       } else if (expr instanceof MBean bean) {
         return mbean(bean, it);
+      } else if (expr instanceof Setting setting) {
+        return setting(setting, it);
       } else if (expr instanceof Field field) {
         return field(field, it);
       } else if (expr instanceof Call call) {
@@ -79,6 +81,8 @@ public sealed interface Expr {
     @Nullable R manifest(Manifest expr, @Nullable I it);
 
     @Nullable R mbean(MBean expr, @Nullable I it);
+
+    @Nullable R setting(Setting expr, @Nullable I it);
 
     @Nullable R field(Field expr, @Nullable I it);
 
@@ -162,6 +166,15 @@ public sealed interface Expr {
 
   /** {@code mbean('name', 'attribute')}. */
   record MBean(String objectName, String attribute) implements Expr {}
+
+  /** {@code variable('NAME')} or {@code property('name')}: a text that the process was given. */
+  record Setting(Origin origin, String name) implements Expr {
+    /** Where a setting is. */
+    public enum Origin {
+      VARIABLE,
+      PROPERTY
+    }
+  }
 
   /** An expression that goes on from one other. */
   sealed interface Step extends Expr {

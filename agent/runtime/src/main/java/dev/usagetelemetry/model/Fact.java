@@ -5,7 +5,11 @@ public enum Fact {
   MAX_HEAP("maxHeap"),
   JAVA_VENDOR("javaVendor"),
   LINUX_DISTRIBUTION("linuxDistribution"),
+  LINUX_RELEASE("linuxRelease"),
   PROCESSOR_VENDOR("processorVendor"),
+  SOCKET_COUNT("socketCount"),
+  PHYSICAL_CORE_COUNT("physicalCoreCount"),
+  DAYS_SINCE_BOOT("daysSinceBoot"),
   CLOUD("cloud"),
   HYPERVISOR("hypervisor");
 

@@ -47,4 +47,9 @@ public final class VersionText {
   public static boolean mayBeAddress(String version) {
     return ADDRESS.matcher(version).matches();
   }
+
+  /** The same for a text that may go on, such as {@code 10.0.0.7-1}. */
+  public static boolean beginsWithAddress(String text) {
+    return ADDRESS.matcher(text).lookingAt();
+  }
 }

@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Tracks whether a value was computed from a text of the server. A hash of a name is a number too,
@@ -41,37 +42,58 @@ public final class DerivedFromText {
     calls.add(call);
   }
 
-  /** Whether one of these calls contributes to the value of an expression. */
+  /**
+   * Whether one of these calls contributes to the value of an expression, or a number or a part
+   * that was taken from a variable. The environment holds secrets that the server itself never
+   * reads, so less may be done with it than with the server's own texts.
+   */
   public boolean isDerived(Expr expr) {
-    return !calls.isEmpty() && isDerived(expr, new HashSet<>());
+    return contributes(this::derives, expr, new HashSet<>());
+  }
+
+  /** Whether a variable of the environment contributes to the value of an expression. */
+  public boolean isFromVariable(Expr expr) {
+    return contributes(DerivedFromText::isVariable, expr, new HashSet<>());
+  }
+
+  private boolean derives(Expr step) {
+    return (step instanceof Expr.Call call && calls.contains(call))
+        || ((step instanceof Expr.Call || step instanceof Expr.NumberIn) && isFromVariable(step));
+  }
+
+  private static boolean isVariable(Expr step) {
+    return step instanceof Expr.Setting setting && setting.origin() == Expr.Setting.Origin.VARIABLE;
   }
 
   /** Ignores conditions: a condition reveals one bit, and a flag may do that too. */
-  private boolean isDerived(Expr expr, Set<String> seen) {
+  private boolean contributes(Predicate<Expr> source, Expr expr, Set<String> seen) {
     if (expr instanceof Expr.Name name) {
-      return seen.add(name.name()) && isAnyDerived(lets.getOrDefault(name.name(), List.of()), seen);
-    } else if (expr instanceof Expr.Call call && calls.contains(call)) {
+      return seen.add(name.name())
+          && contributes(source, lets.getOrDefault(name.name(), List.of()), seen);
+    } else if (source.test(expr)) {
       return true;
     } else if (expr instanceof Expr.Quantified quantified) {
-      return quantified.quantifier() == Quantifier.WHERE && isDerived(quantified.of(), seen);
+      return quantified.quantifier() == Quantifier.WHERE
+          && contributes(source, quantified.of(), seen);
     } else if (expr instanceof Expr.Choice choice) {
       var otherwise = choice.otherwise();
-      return isDerived(choice.value(), seen) || (otherwise != null && isDerived(otherwise, seen));
+      return contributes(source, choice.value(), seen)
+          || (otherwise != null && contributes(source, otherwise, seen));
     } else if (expr instanceof Expr.Binary binary) {
       var isSum = binary.operator() == Operator.PLUS || binary.operator() == Operator.MINUS;
-      return isSum && isAnyDerived(expr.operands(), seen);
+      return isSum && contributes(source, expr.operands(), seen);
     }
     // The operand of the first two only says where to look, and the others reveal one bit.
     return !(expr instanceof Expr.Static
             || expr instanceof Expr.Manifest
             || expr instanceof Expr.Unary
             || expr instanceof Expr.Is)
-        && isAnyDerived(expr.operands(), seen);
+        && contributes(source, expr.operands(), seen);
   }
 
-  private boolean isAnyDerived(List<Expr> expressions, Set<String> seen) {
+  private boolean contributes(Predicate<Expr> source, List<Expr> expressions, Set<String> seen) {
     for (var expression : expressions) {
-      if (isDerived(expression, seen)) {
+      if (contributes(source, expression, seen)) {
         return true;
       }
     }

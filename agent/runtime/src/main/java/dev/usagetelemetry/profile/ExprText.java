@@ -100,6 +100,11 @@ public final class ExprText implements Expr.Visitor<ExprText.Level, String> {
   }
 
   @Override
+  public String setting(Expr.Setting expr, @Nullable Level place) {
+    return expr.origin().name().toLowerCase(Locale.ROOT) + "('" + expr.name() + "')";
+  }
+
+  @Override
   public String mbean(Expr.MBean expr, @Nullable Level place) {
     return "mbean('" + expr.objectName() + "', '" + expr.attribute() + "')";
   }

@@ -17,6 +17,8 @@ final class FunctionReader {
           "resource",
           "mbean",
           "manifest",
+          "variable",
+          "property",
           "any",
           "all",
           "none",
@@ -54,6 +56,8 @@ final class FunctionReader {
           case "resource" -> resource();
           case "mbean" -> new Expr.MBean(string(), second());
           case "manifest" -> manifest();
+          case "variable" -> setting(Expr.Setting.Origin.VARIABLE);
+          case "property" -> setting(Expr.Setting.Origin.PROPERTY);
           case "any", "all", "none" -> quantified(name);
           case "count", "sum", "min", "max", "first", "union", "distinct", "simpleName" ->
               aggregate(name);
@@ -65,6 +69,14 @@ final class FunctionReader {
         };
     tokens.expect(")");
     return read;
+  }
+
+  private Expr setting(Expr.Setting.Origin origin) throws ProfileException {
+    var name = string();
+    if (name.isEmpty()) {
+      throw tokens.refused("a variable or a property needs a name");
+    }
+    return new Expr.Setting(origin, name);
   }
 
   private Expr manifest() throws ProfileException {

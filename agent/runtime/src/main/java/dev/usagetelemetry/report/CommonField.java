@@ -1,14 +1,20 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Fact;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.model.Precision;
+import dev.usagetelemetry.model.Profile;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A field that any message may have, whatever its profile. The documents say what it means.
+ * A field that the agent reads itself: for every message, or if a profile asks for it. The
+ * documents say what it means.
  *
  * @param key with its section, such as {@code environment.coreCount}
  * @param upTo the least exact precision that still has it. A field that makes too many servers
@@ -30,7 +36,7 @@ public record CommonField(String key, FieldType type, Precision upTo) {
   static final Set<String> ADDED =
       Set.of(ENVIRONMENT + "javaVersion", ENVIRONMENT + "operatingSystem");
 
-  /** In the order in which people see them. */
+  /** Those of every profile, in the order in which people see them. */
   public static final List<CommonField> ALL =
       List.of(
           new CommonField("uptime", Plain.TIME_SPAN),
@@ -48,11 +54,38 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField("components", Plain.COMPONENTS),
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
+  /** Those of every profile, and the facts that this one asks for. */
+  public static List<CommonField> of(Profile profile) {
+    var fields = new ArrayList<>(ALL);
+    var last = ALL.stream().filter(field -> field.key.startsWith(ENVIRONMENT)).reduce((a, b) -> b);
+    fields.addAll(
+        ALL.indexOf(last.orElseThrow()) + 1,
+        profile.facts().stream().map(CommonField::of).toList());
+    return fields;
+  }
+
+  /** Only exact messages have them: coarse ones have no room left for a further difference. */
+  private static CommonField of(Fact fact) {
+    FieldType type =
+        switch (fact) {
+          case MAX_HEAP, LINUX_RELEASE, SOCKET_COUNT, PHYSICAL_CORE_COUNT, DAYS_SINCE_BOOT ->
+              Plain.COUNT;
+          case JAVA_VENDOR -> new FieldType.Token(JavaVendor.TOKENS);
+          case LINUX_DISTRIBUTION -> new FieldType.Token(Distribution.TOKENS);
+          case PROCESSOR_VENDOR -> new FieldType.Token(Processors.TOKENS);
+          case CLOUD -> new FieldType.Token(Hosting.CLOUD_TOKENS);
+          case HYPERVISOR -> new FieldType.Token(Hosting.HYPERVISOR_TOKENS);
+        };
+    return new CommonField(ENVIRONMENT + fact.key(), type, Precision.EXACT);
+  }
+
   /** The keys that messages of a precision do not have. */
   static Set<String> leftOut(Precision precision) {
-    return ALL.stream()
-        .filter(field -> field.upTo.compareTo(precision) < 0)
-        .map(CommonField::key)
-        .collect(Collectors.toUnmodifiableSet());
+    return precision == Precision.EXACT
+        ? Set.of()
+        : Stream.concat(ALL.stream(), Arrays.stream(Fact.values()).map(CommonField::of))
+            .filter(field -> field.upTo.compareTo(precision) < 0)
+            .map(CommonField::key)
+            .collect(Collectors.toUnmodifiableSet());
   }
 }

@@ -49,7 +49,7 @@ public record FieldSet(Map<String, SentType> fields) {
           .additionsTo(profile)
           .forEach((key, entry) -> add(key, entry, precision, ids, fields));
     }
-    for (var common : CommonField.ALL) {
+    for (var common : CommonField.of(profile)) {
       fields.put(common.key(), withPrecision(common.type(), precision));
     }
     fields.keySet().removeAll(CommonField.leftOut(precision));

@@ -1,13 +1,17 @@
 package dev.usagetelemetry.report;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.usagetelemetry.model.Fact;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import oshi.util.PlatformEnum;
 
@@ -24,7 +28,7 @@ final class MachineFacts {
   private MachineFacts() {}
 
   /** A fact that may be unknown. */
-  private interface Fact {
+  private interface Source {
     @Nullable Value read() throws IOException;
   }
 
@@ -33,9 +37,10 @@ final class MachineFacts {
    *
    * @param dataDirectory where the server keeps its data; if null, the directory in which the
    *     process was started is used
+   * @param asked what the profile wants besides the facts of every message
    */
-  static MessagePart.Section near(@Nullable String dataDirectory) {
-    return near(dataDirectory, System.getenv(), Path.of("/"));
+  static MessagePart.Section near(@Nullable String dataDirectory, List<Fact> asked) {
+    return near(dataDirectory, asked, System.getenv(), Path.of("/"));
   }
 
   /**
@@ -44,7 +49,10 @@ final class MachineFacts {
    * @param root of the file system
    */
   static MessagePart.Section near(
-      @Nullable String dataDirectory, Map<String, String> environment, Path root) {
+      @Nullable String dataDirectory,
+      List<Fact> asked,
+      Map<String, String> environment,
+      Path root) {
     var groups = new ControlGroups(root);
     var clues = new ContainerClues(environment, root, Oshi::isContainerized);
     var data = new File(dataDirectory == null ? "" : dataDirectory).getAbsoluteFile();
@@ -57,11 +65,44 @@ final class MachineFacts {
     facts.add("totalMemory", () -> count(memory(groups)));
     facts.add("javaVersion", () -> count(Runtime.version().feature()));
     facts.add("operatingSystem", () -> operatingSystem(Oshi.platform()));
+    for (var fact : asked) {
+      facts.add(fact.key(), () -> read(fact, environment, root));
+    }
     return new MessagePart.Section(facts.fields);
   }
 
+  private static @Nullable Value read(Fact fact, Map<String, String> environment, Path root) {
+    var isLinux = Oshi.platform() == PlatformEnum.LINUX;
+    return switch (fact) {
+      case MAX_HEAP -> heap(Runtime.getRuntime().maxMemory());
+      case JAVA_VENDOR -> token(JavaVendor.of(System.getProperty("java.vendor", "")));
+      case LINUX_DISTRIBUTION -> isLinux ? token(new Distribution(root).name()) : null;
+      case LINUX_RELEASE -> isLinux ? count(new Distribution(root).release()) : null;
+      case PROCESSOR_VENDOR ->
+          token(Processors.vendor(environment, System.getProperty("os.arch", "")));
+      case SOCKET_COUNT -> count(Processors.sockets());
+      case PHYSICAL_CORE_COUNT -> count(Processors.physicalCores());
+      case DAYS_SINCE_BOOT -> days(Oshi.secondsSinceBoot());
+      case CLOUD -> token(Hosting.cloud());
+      case HYPERVISOR -> token(Hosting.hypervisor());
+    };
+  }
+
+  private static @Nullable Value heap(long limit) {
+    return limit == Long.MAX_VALUE ? null : count(limit);
+  }
+
+  /** Not seconds: the moment of a boot would link all servers of one machine. */
+  private static @Nullable Value days(double seconds) {
+    return seconds > 0 ? new Value.Count(Duration.ofSeconds((long) seconds).toDays()) : null;
+  }
+
+  private static @Nullable Value token(Optional<String> name) {
+    return name.map(Value.Token::new).orElse(null);
+  }
+
   /** If a fact fails, only this fact is missing. */
-  private void add(String key, Fact fact) {
+  private void add(String key, Source fact) {
     try {
       var value = fact.read();
       if (value != null) {

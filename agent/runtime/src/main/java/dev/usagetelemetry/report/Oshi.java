@@ -1,10 +1,24 @@
 package dev.usagetelemetry.report;
 
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import oshi.hardware.common.platform.linux.LinuxGlobalMemory;
 import oshi.software.common.os.linux.LinuxCgroupInfo;
+import oshi.util.FileUtil;
 import oshi.util.GlobalConfig;
 import oshi.util.PlatformEnum;
+import oshi.util.driver.linux.Sysfs;
+import oshi.util.driver.linux.proc.UpTime;
+import oshi.util.linux.ProcPath;
+import oshi.util.linux.SysPath;
 
 /**
  * Asks OSHI about the machine. It uses only the classes that read files: OSHI's {@code SystemInfo}
@@ -18,6 +32,9 @@ final class Oshi {
 
   /** OSHI needs it for the swap space only, which is not read. */
   private static final long PAGE_SIZE = 4096;
+
+  /** The first processor's entries end before this line; the whole file grows with each one. */
+  private static final int LINES_OF_A_PROCESSOR = 40;
 
   static {
     try {
@@ -52,6 +69,71 @@ final class Oshi {
   /** Whether there is a marker file of Docker or Podman, or a group named after a runtime. */
   static boolean isContainerized() {
     return platform() == PlatformEnum.LINUX && new LinuxCgroupInfo().isContainerized();
+  }
+
+  /** Since the machine has booted; 0 if it is unknown. */
+  static double secondsSinceBoot() {
+    return platform() == PlatformEnum.LINUX ? UpTime.getSystemUptimeSeconds() : 0;
+  }
+
+  /**
+   * The maker, model, firmware version and asset tag of the machine, in one text; blank if they are
+   * unknown. It is only for comparing: a company may put its own name into the tag.
+   */
+  static String firmware() {
+    if (platform() != PlatformEnum.LINUX) {
+      return "";
+    }
+    return Stream.of(
+            Sysfs.querySystemVendor(),
+            Sysfs.queryProductModel(),
+            FileUtil.getStringFromFile(SysPath.DMI_ID + "bios_version"),
+            FileUtil.getStringFromFile(SysPath.DMI_ID + "chassis_asset_tag"))
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** The entries of the first processor in {@code /proc/cpuinfo}. */
+  static Map<String, String> processor() {
+    var entries = new HashMap<String, String>();
+    if (platform() == PlatformEnum.LINUX) {
+      for (var line : FileUtil.readLines(ProcPath.CPUINFO, LINES_OF_A_PROCESSOR, false)) {
+        var colon = line.indexOf(':');
+        if (colon > 0) {
+          entries.putIfAbsent(line.substring(0, colon).strip(), line.substring(colon + 1).strip());
+        }
+      }
+    }
+    return entries;
+  }
+
+  /**
+   * A core of the machine.
+   *
+   * @param threads the logical processors that share it. Ids of cores repeat within a socket
+   */
+  record Core(String socket, String threads) {}
+
+  /** The core of each logical processor that is online. */
+  static List<Core> cores() {
+    var names = platform() == PlatformEnum.LINUX ? new File(SysPath.CPU).list() : null;
+    var cores = new ArrayList<Core>();
+    for (var name : names == null ? new String[0] : names) {
+      if (name.matches("cpu[0-9]+")) {
+        var topology = SysPath.CPU + name + "/topology/";
+        var socket = FileUtil.getStringFromFile(topology + "physical_package_id");
+        var threads = FileUtil.getStringFromFile(topology + "thread_siblings_list");
+        if (socket.matches("[0-9]+") && !threads.isEmpty()) {
+          cores.add(new Core(socket, threads));
+        }
+      }
+    }
+    return cores;
+  }
+
+  /** The lines of one of the system's files; none if it cannot be read. */
+  static List<String> lines(Path file) {
+    return FileUtil.readFile(file.toString(), false);
   }
 
   private static long limit(LongSupplier question) {

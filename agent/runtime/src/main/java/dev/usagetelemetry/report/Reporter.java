@@ -169,7 +169,8 @@ public final class Reporter {
       all.put("components", () -> new Part(versions(others, pseudonyms)));
     }
     all.put(
-        "environment", () -> new Part(MachineFacts.near(readings.text(profile.dataDirectory()))));
+        "environment",
+        () -> new Part(MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts())));
     return all;
   }
 

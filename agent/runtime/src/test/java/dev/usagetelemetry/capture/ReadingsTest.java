@@ -220,6 +220,12 @@ class ReadingsTest {
           resource('no-such-file', 'version')                           | absent
           mbean('java.lang:type=Runtime', 'SpecVersion') exists         | true
           mbean('java.lang:type=*', 'NoSuch')                           | absent
+          mbean('java.lang:type=Memory', 'HeapMemoryUsage')['used'] > 0 | true
+          mbean('java.lang:type=Memory', 'HeapMemoryUsage')['other']    | absent
+          mbean('java.lang:type=Runtime', 'SystemProperties')['java.home'] = property('java.home') | true
+          property('no.such')                                           | absent
+          variable('PATH') exists                                       | true
+          variable('NO_SUCH_VARIABLE') exists                           | false
           mbean('no.such:type=X', 'Y')                                  | absent
           server.mode ends 'WN' and server.mode contains 'OW'           | true
           'a' in server.queues[*].name()                                 | true

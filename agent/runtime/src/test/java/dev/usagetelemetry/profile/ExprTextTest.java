@@ -87,7 +87,9 @@ class ExprTextTest {
   }
 
   private Expr root() {
-    return switch (random.nextInt(8)) {
+    return switch (random.nextInt(10)) {
+      case 7 -> new Expr.Setting(Expr.Setting.Origin.VARIABLE, "IMAGE");
+      case 8 -> new Expr.Setting(Expr.Setting.Origin.PROPERTY, "a.b");
       case 0 -> new Expr.It();
       case 1 -> new Expr.ClassOf("a.b.C");
       case 2 -> new Expr.Resource("a/b.properties", "key");

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,8 @@ class CanaryTest {
 
   /** No vowels, so that no word of the agent has six letters in common with a canary. */
   private static final String LETTERS = "bcdfghjkqvwxzBCDFGHJKQVWXZ";
+
+  private static final String PROPERTY = "canary.test";
 
   private final Random random = new Random(14);
   private final List<String> canaries = new ArrayList<>();
@@ -88,11 +91,17 @@ class CanaryTest {
     read(10_000);
   }
 
+  @AfterEach
+  void clearTheProperty() {
+    System.clearProperty(PROPERTY);
+  }
+
   private void read(int servers) throws Exception {
     var values = 0;
     for (var run = 0; run < servers; run++) {
       canaries.clear();
       var server = new Node(this, 3);
+      System.setProperty(PROPERTY, canary());
       var profile = profile();
       var reporter = reporter(profile, server);
       var report = reporter.report(run % 10 == 0);
@@ -143,7 +152,7 @@ class CanaryTest {
         "\"top\": %s, \"section\": { \"a\": %s, \"b\": %s }"
             .formatted(field(true), field(false), field(false));
     return OneServer.profile(
-        "\"let\": { \"other\": \"%s\" }, \"pseudonymKey\": \"%s\", \"message\": { %s }"
+        "\"facts\": [\"javaVendor\", \"cloud\"], \"let\": { \"other\": \"%s\" }, \"pseudonymKey\": \"%s\", \"message\": { %s }"
             .formatted(path(3), path(3), message));
   }
 
@@ -184,6 +193,7 @@ class CanaryTest {
       case 0 -> "count(" + path + ")";
       case 1 -> "union(" + path + ", server.array)";
       case 2 -> "first(" + path + ")";
+      case 3 -> random.nextBoolean() ? "property('" + PROPERTY + "')" : path.toString();
       default -> path.toString();
     };
   }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,7 @@ class MachineFactsTest {
 
   @Test
   void this_machine_has_all_facts_in_the_order_of_the_reference() {
-    var fields = MachineFacts.near(directory.toString()).fields();
+    var fields = MachineFacts.near(directory.toString(), List.of()).fields();
     assertThat(fields.keySet())
         .containsExactly(
             "coreCount",
@@ -41,7 +42,7 @@ class MachineFactsTest {
 
   @Test
   void uses_the_working_directory_if_there_is_no_data_directory() {
-    assertThat(MachineFacts.near(null).fields())
+    assertThat(MachineFacts.near(null, List.of()).fields())
         .containsEntry(
             "totalDiskSpace", new Value.Count(new File("").getAbsoluteFile().getTotalSpace()));
   }
@@ -49,7 +50,7 @@ class MachineFactsTest {
   @Test
   void omits_the_disk_space_of_a_missing_data_directory() {
     var missing = new File(directory, "missing");
-    assertThat(MachineFacts.near(missing.toString()).fields())
+    assertThat(MachineFacts.near(missing.toString(), List.of()).fields())
         .doesNotContainKey("totalDiskSpace")
         .containsKey("totalMemory");
   }

@@ -3,9 +3,11 @@ package dev.usagetelemetry.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.model.Fact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +33,12 @@ class OshiTest {
       Class.forName(Oshi.class.getName());
       GlobalConfig.set(GlobalConfig.OSHI_UTIL_PROC_PATH, arguments[0] + "/proc");
       GlobalConfig.set(GlobalConfig.OSHI_UTIL_SYS_PATH, arguments[0] + "/sys");
-      var facts = MachineFacts.near(null, Map.of(), Path.of(arguments[0], "nothing"));
+      var facts =
+          MachineFacts.near(
+              null,
+              List.of(Fact.values()),
+              Map.of("PROCESSOR_IDENTIFIER", "Intel64 Family 6 Model 85 Stepping 7, GenuineIntel"),
+              Path.of(arguments[0], "nothing"));
       System.out.print(MessageJson.compact(new Message(Map.of("environment", facts))));
     }
   }
@@ -65,6 +72,56 @@ class OshiTest {
   void the_operating_system_comes_from_oshi(String osName, String token) throws Exception {
     assertThat(facts(osName))
         .contains("\"operatingSystem\":\"" + token, "\"isContainer\":false", "\"totalMemory\":");
+  }
+
+  @Test
+  void threads_of_a_core_count_once_and_a_processor_that_is_offline_not_at_all() throws Exception {
+    write("proc/uptime", "259300.52 1000.00\n");
+    write("proc/cpuinfo", "processor\t: 0\nvendor_id\t: AuthenticAMD\nflags\t\t: fpu sse\n");
+    for (var cpu = 0; cpu < 8; cpu++) {
+      var topology = "sys/devices/system/cpu/cpu" + cpu + "/topology/";
+      write(topology + "physical_package_id", cpu % 2 + "\n");
+      write(topology + "thread_siblings_list", cpu % 4 + "," + (cpu % 4 + 4) + "\n");
+    }
+    write("sys/devices/system/cpu/cpu8/online", "0\n");
+
+    assertThat(facts("Linux"))
+        .contains("\"processorVendor\":\"Amd\",\"socketCount\":2,\"physicalCoreCount\":4,")
+        .contains("\"daysSinceBoot\":3,", "\"hypervisor\":\"None\"")
+        .doesNotContain("cloud");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Amazon EC2, m7g.large, i-0123456789abcdef0, CPU implementer : 0x41, Aws, Nitro",
+    "Amazon EC2, c7g.metal, i-0123456789abcdef0, CPU implementer : 0x41, Aws, ",
+    "Microsoft Corporation, Virtual Machine, 7783-7084-3265-9085-8269-3286-77, flags : hypervisor, Azure, HyperV",
+    "Microsoft Corporation, Virtual Machine, 1234-5678, flags : hypervisor, None, HyperV",
+    "Google, Google Compute Engine, '', flags : fpu hypervisor sse, Google, Kvm",
+    "Example Bank, Rack 7, Ledger, flags : hypervisor, None, Other",
+  })
+  void the_cloud_and_the_hypervisor_come_from_the_firmware(
+      String vendor, String model, String tag, String processor, String cloud, String hypervisor)
+      throws Exception {
+    write("proc/cpuinfo", processor + "\n");
+    write("sys/devices/virtual/dmi/id/sys_vendor", vendor + "\n");
+    write("sys/devices/virtual/dmi/id/product_name", model + "\n");
+    write("sys/devices/virtual/dmi/id/chassis_asset_tag", tag + "\n");
+
+    assertThat(facts("Linux"))
+        .endsWith(
+            "\"cloud\":\"%s\"%s}}"
+                .formatted(
+                    cloud, hypervisor == null ? "" : ",\"hypervisor\":\"" + hypervisor + '"'));
+  }
+
+  @Test
+  void windows_tells_the_maker_of_its_processor_and_nothing_of_linux() throws Exception {
+    write("nothing/etc/os-release", "ID=debian\n");
+
+    assertThat(facts("Windows 11"))
+        .endsWith("\"processorVendor\":\"Intel\"}}")
+        .doesNotContain("linux");
   }
 
   private void machine(String group) throws IOException {

@@ -51,7 +51,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   public static Dictionary of(Profile profile) {
     var entries = entries(profile, profile.message());
     var texts = JsonMapper.shared().readTree(Documents.read("common-fields.json"));
-    for (var common : CommonField.ALL) {
+    for (var common : CommonField.of(profile)) {
       var text = texts.get(common.key());
       entries.add(
           new Entry(

@@ -186,6 +186,11 @@ public final class Paths extends ConditionCheck {
   }
 
   @Override
+  public ResolvedType setting(Expr.Setting expr, @Nullable ResolvedType it) {
+    return Types.of(JavaType.STRING);
+  }
+
+  @Override
   public ResolvedType mbean(Expr.MBean expr, @Nullable ResolvedType it) {
     return Types.of(JavaType.UNKNOWN);
   }

@@ -120,6 +120,8 @@ class OneMeaningTest {
           "class(" + KINDS + ")",
           "resource('a', 'b')",
           "resource('/a', 'b')",
+          "variable('NO_SUCH')",
+          "property('no.such')",
           "mbean('a:type=b', 'c')");
 
   private final Kinds server = new Kinds();

@@ -1,0 +1,70 @@
+package dev.usagetelemetry.report;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells the cloud and the hypervisor from what the firmware says about the machine. It never asks a
+ * cloud's metadata service. OSHI's detector would list the network interfaces and start programs.
+ */
+final class Hosting {
+
+  /** The firmware names no listed cloud, or the processor says that there is no hypervisor. */
+  private static final String NONE = "None";
+
+  /** Azure looks like any Hyper-V but for this asset tag, which all its machines have. */
+  private static final String AZURE_TAG = "7783-7084-3265-9085-8269-3286-77";
+
+  /** OpenStack comes last, since some of the others are built on it. */
+  private static final TokenTable CLOUDS =
+      new TokenTable()
+          .with("Alibaba", "Alibaba Cloud")
+          .with("Aws", "Amazon")
+          .with("Azure", AZURE_TAG)
+          .with("DigitalOcean", "DigitalOcean")
+          .with("Google", "Google Compute Engine")
+          .with("Hetzner", "Hetzner")
+          .with("Huawei", "HUAWEICLOUD")
+          .with("Linode", "Linode", "Akamai")
+          .with("Oracle", "OracleCloud.com")
+          .with("Scaleway", "Scaleway")
+          .with("Tencent", "Tencent Cloud")
+          .with("Vultr", "Vultr")
+          .with("OpenStack", "OpenStack");
+
+  private static final TokenTable HYPERVISORS =
+      new TokenTable()
+          .with("Xen", "Xen")
+          .with("Vmware", "VMware")
+          .with("VirtualBox", "VirtualBox")
+          .with("Parallels", "Parallels")
+          .with("Kvm", "KVM", "QEMU", "Google Compute Engine")
+          .with("HyperV", "Microsoft Corporation Virtual Machine")
+          .with("Nitro", "Amazon EC2");
+
+  static final List<String> CLOUD_TOKENS = CLOUDS.tokensAnd(NONE);
+  static final List<String> HYPERVISOR_TOKENS = HYPERVISORS.tokensAnd(TokenTable.OTHER, NONE);
+
+  private Hosting() {}
+
+  /** Empty without a firmware that describes the machine, as in a micro VM or a sandbox. */
+  static Optional<String> cloud() {
+    var firmware = Oshi.firmware();
+    return firmware.isBlank()
+        ? Optional.empty()
+        : CLOUDS.find(firmware).or(() -> Optional.of(NONE));
+  }
+
+  /** Only an x86 processor says whether there is one. On others, the firmware has to name it. */
+  static Optional<String> hypervisor() {
+    var flags = Oshi.processor().get("flags");
+    var firmware = Oshi.firmware();
+    if (flags != null) {
+      return List.of(flags.split(" ", -1)).contains("hypervisor")
+          ? HYPERVISORS.find(firmware).or(() -> Optional.of(TokenTable.OTHER))
+          : Optional.of(NONE);
+    }
+    // Clouds rent out whole machines too, with the same firmware: c7g.metal.
+    return firmware.contains("metal") ? Optional.empty() : HYPERVISORS.find(firmware);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.usagetelemetry.report;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Tells who has built the JVM. A company's own build, which would name it, is {@code Other}. */
+final class JavaVendor {
+
+  private static final TokenTable VENDORS =
+      new TokenTable()
+          .with("Adoptium", "Adoptium", "Temurin", "AdoptOpenJDK", "Eclipse Foundation")
+          .with("Alibaba", "Alibaba")
+          .with("Alpine", "Alpine")
+          .with("Amazon", "Amazon")
+          .with("Azul", "Azul")
+          .with("BellSoft", "BellSoft")
+          .with("Debian", "Debian")
+          .with("GraalVm", "GraalVM")
+          .with("Homebrew", "Homebrew")
+          .with("Ibm", "IBM", "International Business Machines")
+          .with("JetBrains", "JetBrains")
+          .with("Microsoft", "Microsoft")
+          .with("Oracle", "Oracle")
+          .with("RedHat", "Red Hat")
+          .with("Sap", "SAP")
+          .with("Tencent", "Tencent")
+          .with("Ubuntu", "Ubuntu");
+
+  static final List<String> TOKENS = VENDORS.tokensAnd(TokenTable.OTHER);
+
+  private JavaVendor() {}
+
+  /** The token for a value of the system property {@code java.vendor}. */
+  static Optional<String> of(String vendor) {
+    return VENDORS.findOrOther(vendor);
+  }
+}
