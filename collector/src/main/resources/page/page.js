@@ -28,61 +28,89 @@
     };
   }
 
-  function overTime(chart) {
-    var isStack = chart.kind === 'STACK';
+  function labels(chart) {
+    return chart.labels || chart.rows.map(function (row) { return row[0]; });
+  }
+
+  // A version has the same color in every chart, and the newest comes first.
+  function color(name, place, versions) {
+    return name === 'other' || name === 'absent' ? GRAY : COLORS[(versions.includes(name) ? versions.indexOf(name) : place) % COLORS.length];
+  }
+
+  function seriesNames(chart, versions) {
     var names = chart.columns.slice(1);
+    return versions.filter(function (name) { return names.includes(name); })
+      .concat(names.filter(function (name) { return !versions.includes(name); }));
+  }
+
+  function overTime(chart, versions) {
+    var isStack = chart.kind === 'STACK';
+    var names = seriesNames(chart, versions);
     var hasNames = names.length > 1;
     return {
-      color: names.map(function (name, i) { return name === 'other' ? GRAY : COLORS[i % COLORS.length]; }),
+      color: names.map(function (name, i) { return color(name, i, versions); }),
       legend: hasNames ? { type: 'scroll', top: 0, textStyle: { color: css('--ink') }, pageTextStyle: { color: css('--ink') } } : undefined,
       grid: { left: 8, right: 16, top: hasNames ? 40 : 16, bottom: 8, containLabel: true },
       xAxis: Object.assign(axes(), { type: 'category', data: chart.rows.map(function (row) { return row[0]; }) }),
       yAxis: Object.assign(axes(), { type: 'value', minInterval: 1 }),
-      series: names.map(function (name, i) {
+      series: names.map(function (name) {
+        var column = chart.columns.lastIndexOf(name);
         return {
           name: name, type: 'line', stack: isStack ? 'all' : undefined,
           showSymbol: chart.rows.length < 3, areaStyle: isStack ? { opacity: 0.75 } : undefined,
-          data: chart.rows.map(function (row) { return isStack && row[i + 1] === null ? 0 : row[i + 1]; })
+          data: chart.rows.map(function (row) { return isStack && row[column] === null ? 0 : row[column]; })
         };
       })
     };
   }
 
-  function bars(chart) {
+  // What stands beside a bar: its share, and for a feature or a version how much there is of it.
+  function amount(chart, row) {
+    if (row[2] === null) { return 'fewer than ' + figures.minGroup + ' ' + chart.columns[1]; }
+    if (chart.kind !== 'SHARES' || row[3] === null) { return row[2] + '%'; }
+    var short = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 3 });
+    return row[2] + '%, ' + short.format(row[3]) + (row[4] === null ? '' : ' to ' + short.format(row[4])) +
+      (chart.columns[3] === 'sum' ? ' in all' : ' a day');
+  }
+
+  function bars(chart, versions, width) {
     return {
-      grid: { left: 8, right: 56, top: 4, bottom: 4, containLabel: true },
+      grid: { left: 8, right: chart.kind === 'SHARES' ? 120 : 56, top: 4, bottom: 4, containLabel: true },
       xAxis: Object.assign(axes(), { type: 'value', max: 100, show: false }),
       yAxis: Object.assign(axes(), {
-        type: 'category', inverse: true, data: chart.rows.map(function (row) { return row[0]; }),
-        axisLabel: { color: css('--ink'), width: 130, overflow: 'truncate' }
+        type: 'category', inverse: true, data: labels(chart),
+        axisLabel: { color: css('--ink'), width: Math.max(140, width / 3), overflow: 'truncate' }
       }),
       series: [{
         type: 'bar', name: 'percent', barMaxWidth: 22,
-        label: { show: true, position: 'right', color: css('--ink'), formatter: '{c}%' },
+        label: {
+          show: true, position: 'right', color: css('--ink'),
+          formatter: function (bar) { return amount(chart, chart.rows[bar.dataIndex]); }
+        },
         data: chart.rows.map(function (row) {
-          var isGray = row[0] === 'other' || row[0] === 'absent';
-          return { value: row[2], itemStyle: { color: isGray ? GRAY : COLORS[0] } };
+          return { value: row[2] || 0, itemStyle: { color: color(row[0], 0, versions) } };
         })
       }]
     };
   }
 
   // One bar for each value, divided by the other field.
-  function crossed(chart) {
-    var names = chart.columns.slice(1);
+  function crossed(chart, versions) {
+    var names = seriesNames(chart, versions);
     var sums = chart.rows.map(function (row) {
       return row.slice(1).reduce(function (sum, nodes) { return sum + nodes; }, 0) || 1;
     });
     return {
-      color: names.map(function (name, i) { return name === 'other' ? GRAY : COLORS[i % COLORS.length]; }),
+      color: names.map(function (name, i) { return color(name, i, versions); }),
       legend: { type: 'scroll', top: 0, textStyle: { color: css('--ink') }, pageTextStyle: { color: css('--ink') } },
       grid: { left: 8, right: 16, top: 40, bottom: 8, containLabel: true },
       xAxis: Object.assign(axes(), { type: 'value', max: 100 }),
-      yAxis: Object.assign(axes(), { type: 'category', inverse: true, data: chart.rows.map(function (row) { return row[0]; }) }),
-      series: names.map(function (name, i) {
+      yAxis: Object.assign(axes(), { type: 'category', inverse: true, data: labels(chart) }),
+      series: names.map(function (name) {
+        var column = chart.columns.lastIndexOf(name);
         return {
           name: name, type: 'bar', stack: 'all',
-          data: chart.rows.map(function (row, at) { return Math.round(1000 * row[i + 1] / sums[at]) / 10; })
+          data: chart.rows.map(function (row, at) { return Math.round(1000 * row[column] / sums[at]) / 10; })
         };
       })
     };
@@ -101,9 +129,11 @@
 
   function table(chart) {
     var more = chart.installations || [];
-    return more.length === 0 ? [chart.columns, chart.rows] : [
+    var names = labels(chart);
+    var rows = chart.rows.map(function (row, i) { return [names[i]].concat(row.slice(1)); });
+    return more.length === 0 ? [chart.columns, rows] : [
       chart.columns.concat('installations'),
-      chart.rows.map(function (row, i) { return row.concat(more[i]); })
+      rows.map(function (row, i) { return row.concat(more[i]); })
     ];
   }
 
@@ -137,12 +167,13 @@
     return new XMLSerializer().serializeToString(picture);
   }
 
-  function draw(element, chart) {
-    var isBars = chart.kind === 'BARS' || chart.kind === 'TABLE';
-    element.style.height = isBars ? (chart.kind === 'BARS' ? 16 : 60) + 30 * chart.rows.length + 'px' : '20rem';
+  function draw(element, chart, product) {
+    var isBars = chart.kind === 'BARS' || chart.kind === 'SHARES';
+    var versions = /^versions?$|^versions\.spread$| by version$/.test(chart.id) ? product.versions : [];
+    element.style.height = isBars || chart.kind === 'TABLE' ? (isBars ? 16 : 60) + 30 * chart.rows.length + 'px' : '20rem';
     var drawing = echarts.init(element, null, { renderer: 'svg' });
     drawing.setOption(Object.assign({ animation: false, tooltip: tooltip(), aria: { enabled: true } },
-      chart.kind === 'BARS' ? bars(chart) : chart.kind === 'TABLE' ? crossed(chart) : overTime(chart)));
+      (isBars ? bars : chart.kind === 'TABLE' ? crossed : overTime)(chart, versions, element.offsetWidth)));
     drawn.push(drawing);
     offer(element, chart, drawing);
   }
@@ -152,7 +183,7 @@
     var product = figures.products.find(function (each) { return each.id === section.dataset.product; });
     product.charts.forEach(function (chart) {
       var element = section.querySelector('[data-chart="' + CSS.escape(chart.id) + '"]');
-      if (element && element.offsetWidth > 0 && !element.firstChild) { draw(element, chart); }
+      if (element && element.offsetWidth > 0 && !element.firstChild) { draw(element, chart, product); }
     });
     var chooser = section.querySelector('.crosses select');
     if (chooser && chooser.offsetWidth > 0) { cross(chooser, product); }
@@ -167,9 +198,9 @@
     var figure = chooser.closest('figure');
     var element = figure.querySelector('.drawing');
     drawn = drawn.filter(function (drawing) { return drawing.getDom() !== element || drawing.dispose(); });
-    draw(element, chart);
+    draw(element, chart, product);
     element.nextElementSibling.textContent = chart.words;
-    var rows = [chart.columns].concat(chart.rows).map(function (row) {
+    var rows = [chart.columns].concat(table(chart)[1]).map(function (row) {
       var line = document.createElement('tr');
       row.forEach(function (cell) { line.insertCell().textContent = typeof cell === 'number' ? numbers(cell) : cell; });
       return line;

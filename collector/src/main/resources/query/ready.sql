@@ -32,6 +32,12 @@ ORDER BY product, field, nodes DESC
 SELECT product, field, nodes, installations
 FROM groups WHERE value = 'yes' ORDER BY product, nodes DESC
 
+-- uses: Which features are used, by how many, and how often a day?
+SELECT * FROM uses ORDER BY product, percent DESC, field
+
+-- totals: What does each count add up to?
+SELECT * FROM totals ORDER BY ALL
+
 -- dips: On which days did a tenth fewer nodes report than a week before?
 SELECT now.product, now.since AS day, before.number::BIGINT AS week_before, now.number::BIGINT AS nodes
 FROM trends now JOIN trends before

@@ -34,6 +34,11 @@ import picocli.CommandLine.Option;
     description = "Sends messages from a synthetic fleet to a collector on this machine.")
 final class FleetCommand implements Callable<Integer> {
 
+  private static final List<String> USUAL = List.of("kafka", "tomcat", "cassandra");
+
+  /** How many days are stored between two lines of progress. */
+  private static final int PROGRESS = 10;
+
   @Option(
       names = "--nodes",
       paramLabel = "N",
@@ -65,9 +70,10 @@ final class FleetCommand implements Callable<Integer> {
       names = "--products",
       split = ",",
       paramLabel = "ID",
-      defaultValue = "kafka,tomcat,cassandra",
-      description = "IDs of the products (${DEFAULT-VALUE}).")
-  private List<String> ids;
+      description = "IDs of the products (those of --schema, or else kafka,tomcat,cassandra).")
+  private List<String> ids = List.of();
+
+  @Mixin private ProductOptions known;
 
   @Option(
       names = "--seed",
@@ -91,8 +97,9 @@ final class FleetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var products = Products.with(List.of());
-    var chosen = ids.stream().map(products::named).toList();
+    var products = known.products();
+    var named = !ids.isEmpty() ? ids : known.ids().isEmpty() ? USUAL : known.ids();
+    var chosen = named.stream().map(products::named).toList();
     var today = LocalDate.now(Clock.systemUTC());
     var first = today.minusDays(days);
     var fleet = Fleet.of(chosen, nodes, seed, first, today);
@@ -107,11 +114,18 @@ final class FleetCommand implements Callable<Integer> {
     } else {
       var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
       try (var store = store(products)) {
-        new PastDays(reader, store).store(fleet, first, today);
+        new PastDays(reader, store)
+            .store(fleet, first, today, day -> printProgress(first.datesUntil(day).count() + 1));
       }
       System.out.printf("Stored %,d nodes for %d days%n", nodes, days);
     }
     return 0;
+  }
+
+  private void printProgress(long stored) {
+    if (stored % PROGRESS == 0 && stored < days) {
+      System.err.printf("Stored %d of %d days%n", stored, days);
+    }
   }
 
   private static void writeVersions(Fleet fleet, List<Product> products, Path to)

@@ -22,4 +22,9 @@ final class ProductOptions {
   Products products() throws IOException {
     return Products.with(schemas);
   }
+
+  /** The products with a schema. */
+  List<String> ids() {
+    return schemas.stream().map(Products::idOf).distinct().toList();
+  }
 }

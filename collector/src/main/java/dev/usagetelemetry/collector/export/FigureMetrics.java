@@ -4,13 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
-import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Figures.Total;
+import dev.usagetelemetry.collector.figures.Figures.Use;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The figures in Prometheus's text format: every number that the page shows for the last day. What
@@ -23,6 +27,11 @@ public final class FigureMetrics {
 
   private static final String PREFIX = "usage_telemetry_";
 
+  /** Prometheus has no past right after its setup, so a dashboard takes these from the labels. */
+  private static final Set<String> WITH_HISTORY = Set.of("nodes", "installations", "versions");
+
+  private static final int HISTORY_DAYS = 60;
+
   /** The lines of each metric have to be together. */
   private final Map<String, StringBuilder> metrics = new LinkedHashMap<>();
 
@@ -33,6 +42,13 @@ public final class FigureMetrics {
     declare("trend", "The last number of each line of a chart over time");
     declare("group_nodes", "Nodes with a value in a field");
     declare("group_installations", "Installations with a value in a field");
+    declare(
+        "history",
+        "The numbers of the last 60 days in the charts of nodes, installations and versions");
+    declare("feature_users", "Installations, or nodes, that use a feature at all");
+    declare("feature_users_percent", "The same as a share of those that count the feature");
+    declare("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
+    declare("summed", "The sum of a count over the nodes or installations of that day");
   }
 
   /** All products. */
@@ -61,12 +77,49 @@ public final class FigureMetrics {
       }
     }
     for (var chart : product.charts()) {
-      if (chart.kind() == Kind.BARS) {
+      if (chart.hasGroups()) {
         groups(product, chart);
       } else {
         trend(product, chart);
       }
     }
+    product.uses().forEach(use -> use(product.id(), use));
+    product.totals().forEach(total -> total(product.id(), total));
+  }
+
+  private void use(String product, Use use) {
+    var field = use.field();
+    put("feature_users", use.users(), "product", product, "field", field, "among", use.among());
+    put(
+        "feature_users_percent",
+        use.percent(),
+        "product",
+        product,
+        "field",
+        field,
+        "among",
+        use.among());
+    put("feature_uses_per_day", use.perDay(), "product", product, "field", field, "bound", "lower");
+    put(
+        "feature_uses_per_day",
+        use.perDayAtMost(),
+        "product",
+        product,
+        "field",
+        field,
+        "bound",
+        "upper");
+  }
+
+  private void total(String product, Total total) {
+    var of = List.of("product", product, "field", total.field(), "version", total.version());
+    put("summed", total.overNodes(), and(of, "over", "nodes", "bound", "lower"));
+    put("summed", total.atMost(), and(of, "over", "nodes", "bound", "upper"));
+    put("summed", total.overInstallations(), and(of, "over", "installations", "bound", "lower"));
+  }
+
+  private static List<String> and(List<String> labels, String... more) {
+    return Stream.concat(labels.stream(), Stream.of(more)).toList();
   }
 
   private void groups(ProductFigures product, Chart chart) {
@@ -89,25 +142,30 @@ public final class FigureMetrics {
     var points = Point.of(chart);
     var last = points.stream().map(Point::since).max(LocalDate::compareTo);
     for (var point : points) {
+      var labels = List.of("product", product.id(), "chart", chart.id(), "series", point.series());
       if (last.filter(point.since()::equals).isPresent()) {
-        put(
-            "trend",
-            point.number(),
-            List.of("product", product.id(), "chart", chart.id(), "series", point.series()));
+        put("trend", point.number(), labels);
+      }
+      if (WITH_HISTORY.contains(chart.id())
+          && point.since().isAfter(product.day().minusDays(HISTORY_DAYS))) {
+        put("history", point.number(), and(labels, "day", point.since().toString()));
       }
     }
   }
 
-  private void put(String name, Number value, String... labels) {
+  private void put(String name, @Nullable Number value, String... labels) {
     put(name, value, List.of(labels));
   }
 
   /**
-   * Adds a line.
+   * Adds a line, unless its value is hidden.
    *
    * @param labels names and values in turns
    */
-  private void put(String name, Number value, List<String> labels) {
+  private void put(String name, @Nullable Number value, List<String> labels) {
+    if (value == null) {
+      return;
+    }
     var line = new StringBuilder(PREFIX).append(name).append('{');
     for (var at = 0; at < labels.size(); at += 2) {
       line.append(at == 0 ? "" : ",").append(labels.get(at));

@@ -78,8 +78,7 @@ final class Changes {
     }
     var words =
         "%s %s: %d%% of the nodes, %s from %d%%"
-            .formatted(
-                division.title(), group.cell().label(), to, growth > 0 ? "up" : "down", from);
+            .formatted(division.title(), group.label(), to, growth > 0 ? "up" : "down", from);
     return Optional.of(new Change(words, size));
   }
 

@@ -75,13 +75,14 @@ final class Crosses {
       rows.add(row);
     }
     return new Chart(
-        division.id() + " by " + by.id(),
-        division.title() + " by " + BY.get(by.id()),
-        policy.minGroup() > 1
-            ? "Nodes, rounded down to a multiple of %d.".formatted(policy.minGroup())
-            : "Nodes.",
-        Kind.TABLE,
-        header,
-        rows);
+            division.id() + " by " + by.id(),
+            division.title() + " by " + BY.get(by.id()),
+            policy.minGroup() > 1
+                ? "Nodes, rounded down to a multiple of %d.".formatted(policy.minGroup())
+                : "Nodes.",
+            Kind.TABLE,
+            header,
+            rows)
+        .withLabels(division.groups().stream().map(Division.Group::label).toList());
   }
 }

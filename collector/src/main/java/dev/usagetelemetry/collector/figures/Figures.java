@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,10 @@ public record Figures(
    * @param headlines what matters most
    * @param changes since a month before, in words
    * @param crosses of the fields that the vendor has named
+   * @param uses of each feature that is counted
+   * @param totals of the counts that have a chart
+   * @param versions that are shown, the newest first: the order and the colors of all charts
+   * @param sections the heading of each section of a message, by its key
    */
   public record ProductFigures(
       String id,
@@ -36,7 +41,43 @@ public record Figures(
       List<Headline> headlines,
       List<String> changes,
       List<Chart> charts,
-      List<Chart> crosses) {}
+      List<Chart> crosses,
+      List<Use> uses,
+      List<Total> totals,
+      List<String> versions,
+      Map<String, String> sections) {}
+
+  /**
+   * How much a feature is used. A number is null if it is hidden or unknown.
+   *
+   * @param among what {@code users} and {@code percent} count: "installations", or "nodes" if
+   *     messages do not tell which belong together
+   * @param users how many use it at all
+   * @param perDay uses on the last day, over the whole fleet
+   * @param perDayAtMost if coarse messages have rounded their counts down
+   */
+  public record Use(
+      String field,
+      String among,
+      @Nullable Long users,
+      @Nullable Double percent,
+      @Nullable Long perDay,
+      @Nullable Long perDayAtMost) {}
+
+  /**
+   * The sum of a count over the nodes of the last day.
+   *
+   * @param version of a tally by version; empty for a plain count
+   * @param atMost if coarse messages have rounded their counts down
+   * @param overInstallations the sum of each installation's mean: the total of things that every
+   *     node of a cluster reports. Null if it is the same, hidden or unknown
+   */
+  public record Total(
+      String field,
+      String version,
+      long overNodes,
+      @Nullable Long atMost,
+      @Nullable Long overInstallations) {}
 
   /**
    * A number that stands for itself.
@@ -74,6 +115,8 @@ public record Figures(
     STACK,
     /** A bar for each row. */
     BARS,
+    /** A bar for each row, of nodes or installations that may be in several rows. */
+    SHARES,
     /** A table alone. */
     TABLE
   }
@@ -87,6 +130,7 @@ public record Figures(
    * @param rows of the table; the first cell names the row
    * @param installations of each row that counts nodes; a number is missing if it is too small to
    *     be shown, and the list if none can be
+   * @param labels of the rows for people, if they differ from the first cells
    */
   public record Chart(
       String id,
@@ -95,7 +139,8 @@ public record Figures(
       Kind kind,
       List<String> columns,
       List<List<@Nullable Object>> rows,
-      List<@Nullable Long> installations) {
+      List<@Nullable Long> installations,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> labels) {
 
     public Chart(
         String id,
@@ -104,12 +149,27 @@ public record Figures(
         Kind kind,
         List<String> columns,
         List<List<@Nullable Object>> rows) {
-      this(id, title, words, kind, columns, rows, List.of());
+      this(id, title, words, kind, columns, rows, List.of(), List.of());
+    }
+
+    Chart withInstallations(List<@Nullable Long> numbers) {
+      return new Chart(id, title, words, kind, columns, rows, numbers, labels);
+    }
+
+    Chart withLabels(List<String> ofRows) {
+      var isSame = ofRows.equals(rows.stream().map(row -> String.valueOf(row.get(0))).toList());
+      return new Chart(
+          id, title, words, kind, columns, rows, installations, isSame ? List.of() : ofRows);
     }
 
     /** For a product whose installations cannot be counted. */
     Chart withoutInstallations() {
-      return new Chart(id, title, words, kind, columns, rows);
+      return withInstallations(List.of());
+    }
+
+    /** Whether each row has a value of the chart's field, and its nodes. */
+    public boolean hasGroups() {
+      return kind == Kind.BARS || (kind == Kind.SHARES && !id.equals(UseCharts.FEATURES));
     }
 
     /** The columns that people see. */
@@ -119,12 +179,13 @@ public record Figures(
 
     /** The rows that people see. */
     public List<List<@Nullable Object>> table() {
-      if (installations.isEmpty()) {
-        return rows;
-      }
       var table = new ArrayList<List<@Nullable Object>>();
       for (var at = 0; at < rows.size(); at++) {
-        table.add(with(rows.get(at), installations.get(at)));
+        var row = new ArrayList<>(rows.get(at));
+        if (!labels.isEmpty()) {
+          row.set(0, labels.get(at));
+        }
+        table.add(installations.isEmpty() ? row : with(row, installations.get(at)));
       }
       return table;
     }

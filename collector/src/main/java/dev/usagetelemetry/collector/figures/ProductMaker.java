@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
@@ -16,7 +17,10 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +73,10 @@ final class ProductMaker {
       return Optional.empty();
     }
     var identity = NodeIdentity.of(connection, product, "days");
-    var installations = new InstallationCharts(connection, identity, days, policy);
+    var installations = new InstallationCounts(connection, identity, days, policy);
     var part = identity.part(connection, installations.onLastDay().atMost());
-    var headlines = new ArrayList<>(installations.headlines());
+    var lately = new InstallationHeadlines(installations, policy);
+    var headlines = new ArrayList<>(lately.headlines());
     var charts = new ArrayList<Chart>();
     charts.add(new TrendCharts(connection, product, policy).nodes());
     var versions = new VersionCounts(connection, product, policy);
@@ -88,11 +93,18 @@ final class ProductMaker {
       var withoutTests = VersionsInUse.of(connection, "in_use", versions, day, part);
       headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
     }
-    charts.addAll(installations.charts());
+    charts.addAll(new InstallationCharts(installations, policy).charts());
+    var headings = new Headings(product);
+    var fields = new DayFields(connection, product, policy, headings);
+    var uses = new UseCharts(connection, fields.all(), headings, identity, installations, policy);
+    charts.addAll(uses.charts());
+    var totals = new Totals(connection, fields.all(), identity, policy.threshold());
     var ofDay =
-        new DayCharts(connection, product, policy, day, versions.division(versionsInUse.groups()));
-    charts.addAll(ofDay.charts(part));
-    installations.change().ifPresent(changes::add);
+        new DayCharts(connection, fields, policy, day, versions.division(versionsInUse.groups()));
+    charts.addAll(ofDay.charts(part, totals));
+    var tallies = new VersionTallies(connection, identity.rounding(), policy.threshold());
+    charts.addAll(tallies.charts(fields.all(), headings, day));
+    lately.change().ifPresent(changes::add);
     changes.addAll(changes(ofDay, inUse, part));
     return Optional.of(
         new ProductFigures(
@@ -106,7 +118,21 @@ final class ProductMaker {
             installations.onLastDay().isRange()
                 ? charts.stream().map(Chart::withoutInstallations).toList()
                 : List.copyOf(charts),
-            ofDay.crosses()));
+            ofDay.crosses(),
+            uses.uses(),
+            Stream.concat(totals.of(charts).stream(), tallies.totals().stream()).toList(),
+            versions.inOrder(),
+            sections(headings)));
+  }
+
+  private Map<String, String> sections(Headings headings) {
+    var sections = new TreeMap<String, String>();
+    for (var field : product.fields()) {
+      if (field.path().size() > 1) {
+        sections.computeIfAbsent(field.path().get(0), headings::ofSection);
+      }
+    }
+    return sections;
   }
 
   private List<String> changes(DayCharts ofDay, NodesInUse inUse, String part) throws SQLException {

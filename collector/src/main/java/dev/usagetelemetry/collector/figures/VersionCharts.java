@@ -62,13 +62,13 @@ final class VersionCharts {
       }
     }
     return new Chart(
-        "version",
-        "Versions",
-        "The newest first. %,d nodes on %s.".formatted(nodes, day),
-        Kind.BARS,
-        List.of("value", "nodes", "percent", "released", "support ends"),
-        rows,
-        Grouping.withoutSmall(policy.minGroup(), numbers));
+            "version",
+            "Versions",
+            "The newest first. %s on %s.".formatted(Words.nodes(nodes), day),
+            Kind.BARS,
+            List.of("value", "nodes", "percent", "released", "support ends"),
+            rows)
+        .withInstallations(Grouping.withoutSmall(policy.minGroup(), numbers));
   }
 
   private List<@Nullable Object> row(Release release, long shown) {

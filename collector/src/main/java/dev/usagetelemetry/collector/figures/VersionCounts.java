@@ -125,9 +125,7 @@ final class VersionCounts {
 
   /** The newest first. */
   List<Release> releases() {
-    var shown =
-        names.stream().filter(VersionCounts::isVersion).sorted(new VersionOrder().reversed());
-    return policy.releases(product.id(), shown.toList());
+    return policy.releases(product.id(), inOrder());
   }
 
   /** The groups of each day. */
@@ -184,5 +182,13 @@ final class VersionCounts {
         .reduce((one, other) -> one + ", " + other)
         .map(list -> "version IN (" + list + ")")
         .orElse("version IS NULL");
+  }
+
+  /** The versions that any chart shows, the newest first. */
+  List<String> inOrder() {
+    return names.stream()
+        .filter(VersionCounts::isVersion)
+        .sorted(new VersionOrder().reversed())
+        .toList();
   }
 }

@@ -57,7 +57,10 @@ final class VersionHeadlines {
             days ->
                 headlines.add(
                     new Headline(
-                        "versions.age", days, " days", "is the age of the median version")));
+                        "versions.age",
+                        days,
+                        days == 1 ? " day" : " days",
+                        "is the age of the median version")));
     var ended = percent(unsupported(day));
     var soon = percent(unsupported(day.plusDays(SOON)));
     if (soon > 0) {

@@ -1,9 +1,11 @@
 package dev.usagetelemetry.collector.figures;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Joins words as people do. */
-final class Words {
+/** Puts words together as people do. */
+public final class Words {
 
   private Words() {}
 
@@ -13,5 +15,19 @@ final class Words {
     return last < 1
         ? String.join("", words)
         : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
+  }
+
+  /** {@code 1 node}, {@code 1,200 nodes}. */
+  public static String nodes(long nodes) {
+    return "%,d node%s".formatted(nodes, nodes == 1 ? "" : "s");
+  }
+
+  /** Sentences in a row. An empty one is left out, and each gets its period. */
+  static String sentences(String... sentences) {
+    return Stream.of(sentences)
+        .map(String::strip)
+        .filter(each -> !each.isEmpty())
+        .map(each -> each.endsWith(".") ? each : each + ".")
+        .collect(Collectors.joining(" "));
   }
 }

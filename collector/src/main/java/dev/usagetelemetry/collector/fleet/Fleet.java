@@ -41,10 +41,14 @@ public final class Fleet {
 
   /** What its nodes report on a day. */
   public Stream<Report> reports(LocalDate day) {
+    return running(day).flatMap(node -> node.reports(day.toEpochDay()).stream());
+  }
+
+  /** The nodes of a day, whether they report or not. */
+  Stream<SyntheticNode> running(LocalDate day) {
     return installations.stream()
         .filter(installation -> installation.exists(day))
-        .flatMap(Fleet::nodes)
-        .flatMap(node -> node.reports(day.toEpochDay()).stream());
+        .flatMap(Fleet::nodes);
   }
 
   private static Stream<SyntheticNode> nodes(Installation installation) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.function.Consumer;
 
 /**
  * Stores past days of a fleet, since messages over HTTP always count for today. It reads each
@@ -35,9 +36,16 @@ public final class PastDays {
    */
   public void store(Fleet fleet, LocalDate first, LocalDate today)
       throws SQLException, IOException, InterruptedException {
+    store(fleet, first, today, day -> {});
+  }
+
+  /** The same, and tells of each day when it is stored. */
+  public void store(Fleet fleet, LocalDate first, LocalDate today, Consumer<LocalDate> progress)
+      throws SQLException, IOException, InterruptedException {
     try {
       for (var day = first; day.isBefore(today); day = day.plusDays(1)) {
         store(fleet, day);
+        progress.accept(day);
       }
       store.begin(today);
     } catch (RefusedRequest | NotStored unstored) {

@@ -16,6 +16,11 @@ public record Report(SyntheticNode node, long day, long started, long uptime) {
     return node.of().product();
   }
 
+  /** The seconds that its uses cover: since the start, or since the report of the day before. */
+  long countedFor() {
+    return Math.min(uptime, 24 * 60 * 60);
+  }
+
   /** The message, as the agent would send it. */
   public String message() {
     return new SyntheticMessage(this).text();

@@ -12,14 +12,16 @@ import tools.jackson.databind.json.JsonMapper;
 final class SyntheticMessage {
 
   /**
-   * The entries that a component adds to the message of the server that it runs in; few servers
-   * have one.
+   * The entries that a component adds to the message of the server that it runs in. The schema does
+   * not say which servers can have one, so no synthetic one has.
    */
   private static final Set<String> OF_COMPONENTS =
       Set.of("agroalPools", "embeddedCaches", "hikariPools", "jgroupsChannels", "tomcatJdbcPools");
 
   /** States of a healthy node that does not lead, the likeliest first. */
   private static final List<String> HEALTHY = List.of("Alive", "Follower");
+
+  private static final int VERSIONS_IN_A_TALLY = 5;
 
   private static final int DAY = 24 * 60 * 60;
 
@@ -36,6 +38,10 @@ final class SyntheticMessage {
   String text() {
     Map<String, Object> message = new LinkedHashMap<>();
     for (var field : installation.product().fields()) {
+      if (field.isListed()) {
+        // An empty tally or list is sent too.
+        message.putIfAbsent(field.path().get(0), new LinkedHashMap<>());
+      }
       var value = value(field);
       if (value != null) {
         put(message, field.path(), value);
@@ -54,21 +60,46 @@ final class SyntheticMessage {
   }
 
   private @Nullable Object value(SchemaField field) {
-    var hasComponents = Math.floorMod(installation.seed(), 20) == 0;
-    if (OF_COMPONENTS.contains(field.path().get(0)) && !hasComponents) {
+    if (OF_COMPONENTS.contains(field.path().get(0))) {
+      return null;
+    } else if (field.isListed() && !new SyntheticUse(report.node(), field.column()).isUsed()) {
       return null;
     }
     return switch (field.kind()) {
-      case SIZE -> new SyntheticSizes(report).of(field.column());
+      case SIZE -> number(field, field.column());
+      case VERSION_TALLY -> versions(field);
       case FLAG -> flag(field.column());
       case WORD -> word(field);
-      case TIME_SPAN -> timeSpan();
+      case TIME_SPAN ->
+          timeSpan(
+              field.column().equals(SchemaField.COUNTED_FOR)
+                  ? report.countedFor()
+                  : report.uptime());
       case ID -> installation.hasIds() ? id(field) : null;
       case MAP ->
           installation.hasIds() && field.column().equals("gossip")
               ? ids.members(member -> state(field.words(), member))
               : null;
     };
+  }
+
+  private long number(SchemaField field, String name) {
+    return field.meaning() == SchemaField.Meaning.USES
+        ? new SyntheticUse(report.node(), name).count(report)
+        : new SyntheticSizes(report).of(name, field.unit());
+  }
+
+  /** Some of the product's own releases stand in for those of its clients. */
+  private Map<String, Long> versions(SchemaField field) {
+    var counts = new LinkedHashMap<String, Long>();
+    for (var release : installation.releases().subList(0, VERSIONS_IN_A_TALLY)) {
+      var name = field.column() + "." + release.version();
+      var count = new SyntheticUse(report.node(), name).isUsed() ? number(field, name) : 0;
+      if (count > 0) {
+        counts.put(release.version(), count);
+      }
+    }
+    return counts;
   }
 
   private @Nullable String id(SchemaField field) {
@@ -130,8 +161,7 @@ final class SyntheticMessage {
     return Chance.of(installation.seed(), about.hashCode());
   }
 
-  private String timeSpan() {
-    var seconds = report.uptime();
+  private String timeSpan(long seconds) {
     var days = seconds / DAY;
     var process = Chance.bits(report.node().seed(), report.started());
     var fraction = Chance.below(10_000_000, process, report.day());

@@ -1,5 +1,8 @@
 package dev.usagetelemetry.collector.fleet;
 
+import dev.usagetelemetry.collector.schema.Unit;
+import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -8,6 +11,8 @@ import java.util.SplittableRandom;
  */
 final class SyntheticSizes {
 
+  private static final List<String> OF_MEMBERS = List.of("nodecount", "membercount", "brokercount");
+
   private final Report report;
 
   SyntheticSizes(Report report) {
@@ -15,7 +20,7 @@ final class SyntheticSizes {
   }
 
   /** The number in a field. */
-  long of(String column) {
+  long of(String column, Unit unit) {
     var scale = Math.exp(gaussian(installation().seed(), 0));
     var node = Chance.bits(report.node().seed(), column.hashCode());
     return switch (column) {
@@ -27,9 +32,18 @@ final class SyntheticSizes {
       case "environment.javaVersion" -> javaVersion();
       case "configuration.clusterSize" -> voters();
       default ->
-          column.matches(".*(?:[nN]ode|[mM]ember|[bB]roker)Count")
+          OF_MEMBERS.stream().anyMatch(column.toLowerCase(Locale.ROOT)::endsWith)
               ? installation().size()
-              : Math.round(scale * 20 * Math.exp(gaussian(node, 0)) * (1 + age() / 400.0));
+              : Math.round(scale * usual(unit) * Math.exp(gaussian(node, 0)) * (1 + age() / 400.0));
+    };
+  }
+
+  private static double usual(Unit unit) {
+    return switch (unit) {
+      case NONE, DAYS -> 20;
+      case BYTES -> 2e9;
+      case SECONDS -> 600;
+      case MILLISECONDS -> 5_000;
     };
   }
 

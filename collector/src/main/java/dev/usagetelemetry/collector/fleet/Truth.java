@@ -80,6 +80,27 @@ public final class Truth {
     return versions;
   }
 
+  /** The uses of a feature on a day, by all nodes but tests, even those that did not report. */
+  public double usesADay(String feature, LocalDate day) {
+    return uses(feature, day).mapToDouble(SyntheticUse::rate).sum();
+  }
+
+  /** The percentage of installations, tests apart, that use a feature. */
+  public double percentUsing(String feature, LocalDate day) {
+    return uses(feature, day)
+        .filter(use -> use.node().number() == 0)
+        .mapToInt(use -> use.isUsed() ? 100 : 0)
+        .average()
+        .orElse(0);
+  }
+
+  private Stream<SyntheticUse> uses(String feature, LocalDate day) {
+    return fleet
+        .running(day)
+        .filter(node -> node.of().product().id().equals(product.id()) && !node.of().isTest())
+        .map(node -> new SyntheticUse(node, feature));
+  }
+
   /** A node that has started again on that day is there twice. */
   private Stream<SyntheticNode> nodes(LocalDate day) {
     return fleet

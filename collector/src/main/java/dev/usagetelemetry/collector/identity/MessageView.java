@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,9 +12,9 @@ import java.util.Map;
 /** Makes the view of stored messages that the rules of this package expect. */
 public final class MessageView {
 
-  /** Every agent sends these two, but a schema from elsewhere may lack them. */
+  /** A schema from elsewhere may lack the first two, and a day without counters the third. */
   private static final Map<String, String> NEEDED =
-      Map.of("version", "VARCHAR", "uptime", "BIGINT");
+      Map.of("version", "VARCHAR", "uptime", "BIGINT", SchemaField.COUNTED_FOR, "BIGINT");
 
   private MessageView() {}
 

@@ -16,7 +16,8 @@ import java.sql.SQLException;
  * @param installation that id
  * @param size how many nodes the installation has; NULL if the node does not know
  */
-public record NodeIdentity(String isNamed, String installation, String size, Share share) {
+public record NodeIdentity(
+    String isNamed, String installation, String size, Share share, Rounding rounding) {
 
   /** {@link NodeKey} names a message without an id with a UUID of version 3. */
   public static final String HAS_ID = "uuid_extract_version(node) <> 3";
@@ -52,7 +53,8 @@ public record NodeIdentity(String isNamed, String installation, String size, Sha
         // All members list each other, so the least of their ids is an id of the cluster.
         "coalesce(%s, %s, node)".formatted(fields.id(), fields.firstMember()),
         "(CASE WHEN %s THEN %s END)".formatted(knowsSize, fields.knownSize()),
-        share);
+        share,
+        new Rounding(fields.isCoarse()));
   }
 
   /** For a schema that does not say so: whether most followers do not know their cluster's size. */

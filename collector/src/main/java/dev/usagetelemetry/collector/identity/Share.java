@@ -8,15 +8,6 @@ import dev.usagetelemetry.collector.schema.Leaders;
  */
 public record Share(String least, String most) {
 
-  /**
-   * The highest number that a coarse message rounds down to this one: 1, 2, 5, 10, 20 and so on.
-   */
-  private static final String HIGHEST =
-      """
-      CASE rtrim(%1$s::VARCHAR, '0') WHEN '1' THEN 2.0::DOUBLE * %1$s - 1
-        WHEN '2' THEN 2.5::DOUBLE * %1$s - 1 WHEN '5' THEN 2.0::DOUBLE * %1$s - 1 ELSE %1$s END
-      """;
-
   /** Peers share their installation equally. The size counts neither clients nor observers. */
   static Share ofPeers(ClusterFields fields) {
     var isOutside =
@@ -31,7 +22,7 @@ public record Share(String least, String most) {
     var isRounded = "%s AND %s IS NULL".formatted(fields.isCoarse(), fields.members());
     return new Share(
         "(CASE WHEN %s THEN 0 WHEN %s THEN 1.0 / (%s) ELSE 1.0 / %s END)"
-            .formatted(isOutside, isRounded, HIGHEST.formatted(size), size),
+            .formatted(isOutside, isRounded, Rounding.stepEnd(size), size),
         "(CASE WHEN %s THEN 0 ELSE 1.0 / %s END)".formatted(isOutside, size));
   }
 

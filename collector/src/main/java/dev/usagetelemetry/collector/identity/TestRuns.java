@@ -18,4 +18,13 @@ public final class TestRuns {
           .formatted(IS_YOUNG, AROUND);
 
   private TestRuns() {}
+
+  /** Whether a row of a view is no test. Cheaper than {@link #IS_TEST}, and blind to other days. */
+  public static String isInUse(String view) {
+    return """
+      (NOT %1$s OR node IN (SELECT node FROM %2$s
+        WHERE node IN (SELECT node FROM %2$s WHERE %1$s) GROUP BY 1 HAVING count(*) > 1))
+      """
+        .formatted(IS_YOUNG, view);
+  }
 }

@@ -41,7 +41,10 @@ public enum Preparation {
     var rules = (ArrayNode) template.at("/template/mappings/dynamic_templates");
     products.all().stream()
         .flatMap(product -> product.fields().stream())
-        .filter(field -> field.kind() == SchemaField.Kind.MAP)
+        .filter(
+            field ->
+                field.kind() == SchemaField.Kind.MAP
+                    || field.kind() == SchemaField.Kind.VERSION_TALLY)
         .map(SchemaField::column)
         .distinct()
         .forEach(

@@ -2,6 +2,8 @@ package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.Unit;
+import java.util.Locale;
 
 /** Writes the dictionary of a product as a page: every field that is stored, and its meaning. */
 public final class DictionaryPage {
@@ -22,21 +24,33 @@ public final class DictionaryPage {
     for (var field : product.fields()) {
       body.append(
           "<tr><td><code>%s</code></td><td>%s</td><td>%s</td></tr>\n"
-              .formatted(
-                  Html.escape(field.column()), kind(field.kind()), Html.escape(field.about())));
+              .formatted(Html.escape(field.column()), kind(field), Html.escape(field.about())));
     }
     body.append("</table></div>\n");
     return Html.page(title, body.toString());
   }
 
-  private static String kind(SchemaField.Kind kind) {
-    return switch (kind) {
-      case SIZE -> "whole number";
+  private static String kind(SchemaField field) {
+    return switch (field.kind()) {
+      case SIZE -> number(field);
+      case VERSION_TALLY -> number(field) + ", for each version";
       case FLAG -> "true or false";
       case WORD -> "word or version";
       case ID -> "pseudonym";
       case TIME_SPAN -> "time span";
       case MAP -> "a word for each name";
     };
+  }
+
+  private static String number(SchemaField field) {
+    var what =
+        switch (field.meaning()) {
+          case VALUE, COUNT -> "whole number";
+          case USES -> "count since the previous message";
+          case PEAK -> "highest count since the previous message";
+        };
+    return field.unit() == Unit.NONE
+        ? what
+        : what + ", in " + field.unit().name().toLowerCase(Locale.ROOT);
   }
 }

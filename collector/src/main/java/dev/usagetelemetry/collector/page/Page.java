@@ -5,6 +5,8 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.UseCharts;
+import dev.usagetelemetry.collector.figures.Words;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -16,6 +18,9 @@ public final class Page {
   private static final String NOTHING =
       "<p>There is no data yet. A product appears when %d of its nodes have reported on the same"
           + " day.</p>\n";
+
+  private static final String NOBODY =
+      "<p>There is no data yet. A product appears with its first message.</p>\n";
 
   /** The reader chooses two fields, and a script fills in their table. */
   private static final String CROSSES =
@@ -47,7 +52,7 @@ public final class Page {
               .formatted(Html.escape(fleet.words()), Html.table(fleet)));
     }
     if (figures.products().isEmpty()) {
-      body.append(NOTHING.formatted(figures.minGroup()));
+      body.append(figures.minGroup() > 1 ? NOTHING.formatted(figures.minGroup()) : NOBODY);
     }
     body.append("<nav aria-label=\"Products\">");
     for (var product : figures.products()) {
@@ -87,7 +92,7 @@ public final class Page {
       product.changes().forEach(each -> html.append("<li>%s</li>".formatted(Html.escape(each))));
       html.append("</ul>\n");
     }
-    for (var topic : Topic.of(product.charts())) {
+    for (var topic : Topic.of(product)) {
       html.append(topic(topic));
     }
     if (!product.crosses().isEmpty()) {
@@ -100,7 +105,7 @@ public final class Page {
   }
 
   private static String reported(ProductFigures product) {
-    var nodes = "%,d nodes reported on %s.".formatted(product.nodes(), product.day());
+    var nodes = "%s reported on %s.".formatted(Words.nodes(product.nodes()), product.day());
     return product.tests() == 0
         ? nodes
         : nodes
@@ -129,6 +134,14 @@ public final class Page {
             .formatted(Html.escape(topic.name()), charts);
   }
 
+  private static String width(Chart chart) {
+    if (chart.id().equals(UseCharts.FEATURES)) {
+      return " style=\"grid-column: 1 / -1\"";
+    }
+    var isBars = chart.kind() == Kind.BARS || chart.kind() == Kind.SHARES;
+    return isBars || chart.rows().size() < FEW ? "" : " class=\"wide\"";
+  }
+
   private static String figure(Chart chart) {
     return """
         <figure%s><figcaption><h3>%s</h3></figcaption>
@@ -137,7 +150,7 @@ public final class Page {
         <details><summary>Table</summary><div class="scroll" data-table="%s">%s</div></details></figure>
         """
         .formatted(
-            chart.kind() == Kind.BARS || chart.rows().size() < FEW ? "" : " class=\"wide\"",
+            width(chart),
             Html.escape(chart.title()),
             Html.escape(chart.id()),
             Html.escape(chart.words()),

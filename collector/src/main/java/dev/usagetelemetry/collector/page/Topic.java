@@ -1,10 +1,11 @@
 package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
+import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.UseCharts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,20 +17,21 @@ import java.util.Set;
  */
 record Topic(String name, List<Chart> charts) {
 
-  private static final Set<String> FIRST = Set.of("installations", "version");
+  private static final Set<String> FIRST = Set.of("installations", "version", UseCharts.FEATURES);
   private static final Set<String> OVER_TIME =
       Set.of("nodes", "installations.weeks", "installations.months", "versions", "versions.spread");
 
+  private static final String USE = "Use";
   private static final String MORE = "More";
 
   /** Those of a product, in the order of its charts. */
-  static List<Topic> of(List<Chart> charts) {
+  static List<Topic> of(ProductFigures product) {
     Map<String, List<Chart>> topics = new LinkedHashMap<>();
-    for (var name : List.of("", "Over time")) {
+    for (var name : List.of("", "Over time", USE)) {
       topics.put(name, new ArrayList<>());
     }
-    for (var chart : charts) {
-      topics.computeIfAbsent(name(chart), none -> new ArrayList<>()).add(chart);
+    for (var chart : product.charts()) {
+      topics.computeIfAbsent(name(chart, product), none -> new ArrayList<>()).add(chart);
     }
     topics.put(MORE, Optional.ofNullable(topics.remove(MORE)).orElse(List.of()));
     return topics.entrySet().stream()
@@ -38,20 +40,17 @@ record Topic(String name, List<Chart> charts) {
         .toList();
   }
 
-  /** A title such as "Environment: core count" begins with the section of the message. */
-  private static String name(Chart chart) {
+  private static String name(Chart chart, ProductFigures product) {
     if (FIRST.contains(chart.id())) {
       return "";
-    } else if (OVER_TIME.contains(chart.id())) {
+    } else if (OVER_TIME.contains(chart.id()) || chart.id().startsWith(UseCharts.SUM)) {
       return "Over time";
+    } else if (chart.id().startsWith(UseCharts.USES)
+        || (product.uses().stream().anyMatch(use -> use.field().equals(chart.id()))
+            && !chart.id().contains("."))) {
+      return USE;
     }
     var section = chart.id().split("\\.", 2);
-    return section.length == 1 ? MORE : words(section[0]);
-  }
-
-  /** {@code persistentSubscriptions} as people read it. */
-  private static String words(String section) {
-    var words = section.replaceAll("([a-z0-9])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
-    return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    return section.length == 1 ? MORE : product.sections().getOrDefault(section[0], MORE);
   }
 }

@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.query;
 import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
-import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,11 +42,32 @@ final class FigureTables {
     for (var change : product.changes()) {
       insert("changes", product.id(), change);
     }
+    for (var use : product.uses()) {
+      insert(
+          "uses",
+          product.id(),
+          use.field(),
+          use.among(),
+          use.users(),
+          use.percent(),
+          use.perDay(),
+          use.perDayAtMost());
+    }
+    for (var total : product.totals()) {
+      insert(
+          "totals",
+          product.id(),
+          total.field(),
+          total.version().isEmpty() ? null : total.version(),
+          total.overNodes(),
+          total.atMost(),
+          total.overInstallations());
+    }
     for (var cross : product.crosses()) {
       cross(product, cross);
     }
     for (var chart : product.charts()) {
-      if (chart.kind() == Kind.BARS) {
+      if (chart.hasGroups()) {
         groups(product, chart);
       }
       for (var point : Point.of(chart)) {

@@ -45,6 +45,36 @@ record Table(String name, String about, List<Column> columns) {
                   new Column(
                       "installations", "BIGINT", "the same for clusters and single servers"))),
           new Table(
+              "uses",
+              "How much each counted feature is used",
+              List.of(
+                  PRODUCT,
+                  new Column("field", "VARCHAR", "the count of its uses"),
+                  new Column(
+                      "among",
+                      "VARCHAR",
+                      "'installations', or 'nodes' if messages do not tell which belong together"),
+                  new Column("users", "BIGINT", "those that use it at all"),
+                  new Column("percent", "DOUBLE", "the same as a share"),
+                  new Column("per_day", "BIGINT", "uses on the last day, over the whole fleet"),
+                  new Column(
+                      "per_day_at_most",
+                      "BIGINT",
+                      "if coarse messages have rounded their counts"))),
+          new Table(
+              "totals",
+              "The sum of each count on the last day",
+              List.of(
+                  PRODUCT,
+                  new Column("field", "VARCHAR", "such as topics.count"),
+                  new Column("version", "VARCHAR", "in a tally by version"),
+                  new Column("over_nodes", "BIGINT", "the plain sum"),
+                  new Column("at_most", "BIGINT", "if coarse messages have rounded their counts"),
+                  new Column(
+                      "over_installations",
+                      "BIGINT",
+                      "with one mean for each cluster, if that differs"))),
+          new Table(
               "crosses",
               "The fields that --cross names, by version, size, environment and Java",
               List.of(

@@ -26,4 +26,8 @@ record Comment(List<String> pairs) {
         .filter(each -> has(key, each.name().toLowerCase(Locale.ROOT)))
         .findFirst();
   }
+
+  Comment and(Comment other) {
+    return new Comment(Stream.concat(pairs.stream(), other.pairs.stream()).toList());
+  }
 }

@@ -43,6 +43,11 @@ public final class Products {
     return new Products(new LinkedHashMap<>(products));
   }
 
+  /** The product that a schema's file names. */
+  public static String idOf(Path file) {
+    return NamedSchema.of(file).id();
+  }
+
   private static Product read(NamedSchema schema) throws IOException {
     try {
       return SchemaReader.read(schema.id(), TextFile.read(schema.file()));

@@ -9,8 +9,36 @@ import java.util.stream.Stream;
  * @param path its keys from the top of the message
  * @param about what it means, empty if the schema does not say
  * @param words its allowed values; empty if there is no list
+ * @param meaning of a number, or of the numbers in a map
+ * @param isListed whether it is a token of a tally or a name in a list. If the tally or the list is
+ *     there, a missing one means "none", not "unknown"
  */
-public record SchemaField(List<String> path, Kind kind, String about, List<String> words) {
+public record SchemaField(
+    List<String> path,
+    Kind kind,
+    String about,
+    List<String> words,
+    Meaning meaning,
+    Unit unit,
+    boolean isListed) {
+
+  /** The key of the time span that a message's uses and peaks cover. */
+  public static final String COUNTED_FOR = "countedFor";
+
+  /** The version of a listed name that a node does not have. */
+  public static final String NONE = "none";
+
+  /** What a number tells. */
+  public enum Meaning {
+    /** A setting, an epoch, or no number at all: a sum means nothing. */
+    VALUE,
+    /** How many there are now. */
+    COUNT,
+    /** How often something happened since the previous message. */
+    USES,
+    /** The highest count since the previous message. */
+    PEAK
+  }
 
   /** The type of its values. */
   public enum Kind {
@@ -25,7 +53,9 @@ public record SchemaField(List<String> path, Kind kind, String about, List<Strin
     /** {@code [d.]hh:mm:ss[.fffffff]}; kept in seconds. */
     TIME_SPAN("VARCHAR"),
     /** Names that are not in the schema, each with a word. */
-    MAP("MAP(VARCHAR, VARCHAR)");
+    MAP("MAP(VARCHAR, VARCHAR)"),
+    /** Versions, each with a count. */
+    VERSION_TALLY("MAP(VARCHAR, BIGINT)");
 
     private final String type;
 
@@ -44,10 +74,13 @@ public record SchemaField(List<String> path, Kind kind, String about, List<Strin
     return kind == Kind.ID && path.equals(List.of("cluster", "nodeId"));
   }
 
-  /** Whether it counts bytes, which the end of its key says. */
-  public boolean isBytes() {
-    return kind == Kind.SIZE
-        && Stream.of("Bytes", "DiskSpace", "DataSize").anyMatch(column()::endsWith);
+  /** Whether the end of its key says that it counts bytes. */
+  public boolean isNamedAsBytes() {
+    return kind == Kind.SIZE && isNamedAsBytes(column());
+  }
+
+  static boolean isNamedAsBytes(String column) {
+    return Stream.of("Bytes", "DiskSpace", "DataSize").anyMatch(column::endsWith);
   }
 
   /** Its name in a table: {@code environment.coreCount}. */

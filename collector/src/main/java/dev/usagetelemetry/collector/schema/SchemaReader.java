@@ -4,6 +4,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
+import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -47,10 +48,46 @@ final class SchemaReader {
       if (value.has("properties")) {
         collect(value, below, to);
       } else {
-        var about = value.path("description").asString("");
-        to.add(new SchemaField(List.copyOf(below), kind(value), about, words(value)));
+        to.add(field(List.copyOf(below), value, schema));
       }
     }
+  }
+
+  private static SchemaField field(List<String> path, JsonNode schema, JsonNode parent) {
+    // The keys of a section begin in lower case, and tokens in upper case.
+    var isListed = path.size() == 2 && path.get(1).matches("[A-Z].*");
+    var comment = isListed ? Comment.of(schema).and(Comment.of(parent)) : Comment.of(schema);
+    var about =
+        schema
+            .path("description")
+            .asString(isListed ? parent.path("description").asString("") : "");
+    var kind = kind(schema);
+    var isNumber = kind == Kind.SIZE || kind == Kind.VERSION_TALLY;
+    return new SchemaField(
+        path,
+        kind,
+        about,
+        words(schema),
+        isNumber ? meaning(schema, comment) : Meaning.VALUE,
+        isNumber ? unit(String.join(".", path), comment) : Unit.NONE,
+        isListed);
+  }
+
+  private static Meaning meaning(JsonNode schema, Comment comment) {
+    if (comment.has("counts", "uses")) {
+      return Meaning.USES;
+    } else if (comment.has("counts", "peak")) {
+      return Meaning.PEAK;
+    }
+    return schema.has("additionalProperties") || schema.path("minimum").asLong(-1) == 0
+        ? Meaning.COUNT
+        : Meaning.VALUE;
+  }
+
+  /** Schemas of earlier releases state no unit. */
+  private static Unit unit(String column, Comment comment) {
+    var isBytes = SchemaField.isNamedAsBytes(column) || column.equals("environment.totalMemory");
+    return comment.value("unit", Unit.values()).orElse(isBytes ? Unit.BYTES : Unit.NONE);
   }
 
   private static List<String> words(JsonNode schema) {
@@ -65,7 +102,10 @@ final class SchemaReader {
     return switch (schema.path("type").asString("")) {
       case "integer" -> Kind.SIZE;
       case "boolean" -> Kind.FLAG;
-      case "object" -> Kind.MAP;
+      case "object" ->
+          schema.at("/additionalProperties/type").asString("").equals("integer")
+              ? Kind.VERSION_TALLY
+              : Kind.MAP;
       default -> text(schema.path("pattern").asString(""));
     };
   }

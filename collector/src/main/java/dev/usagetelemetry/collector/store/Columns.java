@@ -62,6 +62,15 @@ final class Columns {
   private static String value(SchemaField field) {
     var value = new StringBuilder("m");
     field.path().forEach(key -> value.append('[').append(DuckDb.quoteLiteral(key)).append(']'));
+    if (field.isListed()) {
+      // An empty tally or list says "none of these", which a missing one does not.
+      var none =
+          field.kind() == Kind.SIZE
+              ? "0"
+              : field.kind() == Kind.WORD ? DuckDb.quoteLiteral(SchemaField.NONE) : "NULL";
+      return "CASE WHEN m[%s] IS NOT NULL THEN coalesce(%s, %s) END"
+          .formatted(DuckDb.quoteLiteral(field.path().get(0)), value, none);
+    }
     return field.kind() == Kind.TIME_SPAN ? SECONDS.formatted(value) : value.toString();
   }
 }

@@ -25,8 +25,14 @@ public record Division(String id, String title, String about, List<Group> groups
    * A group of nodes.
    *
    * @param condition in SQL, which its nodes meet; empty for the rest
+   * @param label for people. That of the cell is for programs, and stays as it was released
    */
-  public record Group(Cell cell, String condition) {}
+  public record Group(Cell cell, String condition, String label) {
+
+    public Group(Cell cell, String condition) {
+      this(cell, condition, cell.label());
+    }
+  }
 
   /** Whether it shows a group for a value, and not only "absent" and "other". */
   public boolean isInformative() {

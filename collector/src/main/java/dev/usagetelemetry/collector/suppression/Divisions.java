@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.Unit;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.Division.Group;
@@ -9,7 +11,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -29,8 +30,10 @@ public final class Divisions {
 
   private final Connection connection;
   private final int least;
+  private final Headings headings;
 
-  public Divisions(Connection connection, int least) {
+  public Divisions(Connection connection, int least, Headings headings) {
+    this.headings = headings;
     this.connection = connection;
     this.least = least;
   }
@@ -46,7 +49,7 @@ public final class Divisions {
   /** Divides by a flag or a word, which may be shown as another. */
   public Division words(SchemaField field, UnaryOperator<String> told) throws SQLException {
     var value = "CAST(" + DuckDb.quoteIdentifier(field.column()) + " AS VARCHAR)";
-    return new Division(field.column(), title(field), field.about(), words(value, told));
+    return new Division(field.column(), headings.of(field), field.about(), words(value, told));
   }
 
   private List<Group> words(String value, UnaryOperator<String> told) throws SQLException {
@@ -78,7 +81,9 @@ public final class Divisions {
   }
 
   /** Divides by a number, in steps. */
-  public Division sizes(SchemaField field, String value, String unit) throws SQLException {
+  public Division sizes(SchemaField field, String value, Unit unit) throws SQLException {
+    var suffix =
+        field.kind() == SchemaField.Kind.TIME_SPAN ? " days" : field.isNamedAsBytes() ? "B" : "";
     var counts = new LinkedHashMap<Long, Long>();
     var absent = 0L;
     for (var row : Rows.of(connection, Steps.SQL.formatted(value))) {
@@ -89,8 +94,12 @@ public final class Divisions {
       }
     }
     var told = new ArrayList<Group>();
-    for (var range : Steps.of(least, counts, unit)) {
-      told.add(new Group(range.cell(), range.condition(value)));
+    for (var range : Steps.of(least, counts, suffix)) {
+      told.add(
+          new Group(
+              range.cell(),
+              range.condition(value),
+              Quantity.range(range.from(), range.to(), unit)));
     }
     var inSteps = counts.values().stream().mapToLong(Long::longValue).sum();
     if ((absent > 0 && absent < least) || (inSteps > 0 && told.isEmpty())) {
@@ -99,7 +108,7 @@ public final class Divisions {
     } else if (absent > 0) {
       told.add(new Group(new Cell(Division.ABSENT, absent), "(" + value + ") IS NULL"));
     }
-    return new Division(field.column(), title(field), field.about(), List.copyOf(told));
+    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(told));
   }
 
   /** Compares each component with all nodes that lack it, since a node may have several. */
@@ -116,14 +125,6 @@ public final class Divisions {
         told.add(new Group(new Cell(String.valueOf(row.get(0)), with), ""));
       }
     }
-    return new Division(field.column(), title(field), field.about(), List.copyOf(told));
-  }
-
-  /** {@code environment.coreCount} as people read it: "Environment: core count". */
-  private static String title(SchemaField field) {
-    var words = field.column().replaceAll("([a-z0-9])([A-Z])", "$1 $2");
-    var parts = words.split("\\.", 2);
-    var first = Character.toUpperCase(parts[0].charAt(0)) + parts[0].substring(1);
-    return parts.length == 1 ? first : first + ": " + parts[1].toLowerCase(Locale.ROOT);
+    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(told));
   }
 }

@@ -39,4 +39,15 @@ public record Threshold(int least) {
     var step = Math.max(1, least);
     return nodes < step ? null : Long.valueOf(nodes / step * step);
   }
+
+  /**
+   * A part of all, for a chart that no guard compares with the others: rounded, and null if it is
+   * small. Nobody and everybody are exact, since they set no group apart.
+   */
+  public @Nullable Long part(long part, long all) {
+    if (all < Math.max(1, least) || (part > 0 && part < least)) {
+      return null;
+    }
+    return part >= all ? all : Math.min(all, rounded(part));
+  }
 }

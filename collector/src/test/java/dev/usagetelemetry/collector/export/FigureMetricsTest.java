@@ -26,7 +26,9 @@ class FigureMetricsTest {
         .contains("usage_telemetry_day_timestamp_seconds{product=\"kafka\"} 1797897600\n")
         .contains(
             "usage_telemetry_trend{product=\"kafka\",chart=\"versions\",series=\"4.4.0\"} 90\n")
-        .doesNotContain("4.3.1");
+        .doesNotContain("series=\"4.3.1\"}")
+        .contains("series=\"4.3.1\",day=\"2026-12-21\"} 70\n")
+        .doesNotContain("series=\"4.3.1\",day=\"2026-12-22\"");
   }
 
   @Test
@@ -39,7 +41,8 @@ class FigureMetricsTest {
             Kind.BARS,
             List.of("value", "nodes", "percent"),
             List.of(List.of("a\"} 1\nb\\", 90L, 100.0)),
-            List.of(40L));
+            List.of(40L),
+            List.of());
     assertThat(text(words))
         .contains(
             "usage_telemetry_group_nodes{product=\"kafka\",field=\"mode\",value=\"a\\\"} 1\\nb\\\\\"} 90\n")

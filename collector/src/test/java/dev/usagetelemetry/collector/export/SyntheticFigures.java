@@ -5,6 +5,7 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 
 /** Figures of Apache Kafka for tests, with a single chart. */
 public final class SyntheticFigures {
@@ -22,7 +23,11 @@ public final class SyntheticFigures {
             List.of(),
             List.of(),
             List.of(chart),
-            List.of());
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of());
     return new Figures(made, 20, null, List.of(kafka));
   }
 }

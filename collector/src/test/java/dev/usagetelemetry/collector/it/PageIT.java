@@ -2,11 +2,13 @@ package dev.usagetelemetry.collector.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.UseCharts;
 import dev.usagetelemetry.collector.page.Page;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,20 +54,40 @@ class PageIT {
   private static final String MEASURE =
       "<script>document.title = document.documentElement.scrollWidth + ' in ' + document.documentElement.clientWidth</script>";
 
+  /** Opens everything, and writes the colors of two charts into the title. */
+  private static final String COLORS =
+"""
+<script>
+location.hash = '#kafka/all';
+dispatchEvent(new Event('hashchange'));
+var of = id => echarts.getInstanceByDom(document.querySelector('[data-chart=' + id + ']')).getOption();
+document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle.color)
+  + '; lines ' + of('versions').series.map(line => line.name + '=' + line.data) + ' ' + of('versions').color;
+</script>
+""";
+
   @TempDir Path temporary;
 
   @Test
   void drawsEveryChartAndShowsItsFiguresInATable() throws Exception {
     var data = temporary.resolve("data");
-    RunningCollector.command("fleet", "--nodes", "800", "--days", "5", "--to", data.toString());
+    var schema = "--schema=" + JobMq.SCHEMA;
+    RunningCollector.command(
+        "fleet",
+        "--nodes=1200",
+        "--days=5",
+        "--products=kafka,job-mq,tomcat,cassandra",
+        schema,
+        "--to=" + data);
     var published = temporary.resolve("published");
-    RunningCollector.command("publish", "--data", data.toString(), "--to", published.toString());
-    try (var collector = RunningCollector.start(data)) {
+    RunningCollector.command(
+        "publish", "--data", data.toString(), "--to", published.toString(), schema);
+    try (var collector = RunningCollector.start(data, schema)) {
       var figures = JsonMapper.shared().readTree(collector.get("/figures.json"));
       assertThat(figures)
           .as("what is published is what is served")
           .isEqualTo(JsonMapper.shared().readTree(published.resolve("figures.json").toFile()));
-      assertThat(figures.path("products")).hasSize(3);
+      assertThat(figures.path("products")).hasSize(4);
       requireNoSmallCell(figures);
       var browser = new Browser(temporary);
       for (var product : figures.path("products")) {
@@ -98,7 +121,9 @@ class PageIT {
   @Test
   void a_chart_can_be_saved_as_a_table_without_formulas_and_as_a_picture() throws Exception {
     var rows = List.<List<Object>>of(List.of("=1+1", 30L, 60.0), List.of("a, \"b\"", 20L, 40.0));
-    var chart = new Chart("version", "Versions", "", Kind.BARS, COLUMNS, rows, List.of(25L, 20L));
+    var chart =
+        new Chart(
+            "version", "Versions", "", Kind.BARS, COLUMNS, rows, List.of(25L, 20L), List.of());
 
     var dom = dom(product("Kafka", List.of(), List.of(), chart), FOLLOW);
 
@@ -108,6 +133,44 @@ class PageIT {
         .contains("'=1+1,30,60,25")
         .contains("\"a, \"\"b\"\"\",20,40,20")
         .contains("kafka-version.svg: data:image/svg+xml;charset=utf-8,&lt;svg");
+  }
+
+  @Test
+  void a_version_has_one_color_and_one_place_in_all_charts() throws Exception {
+    var bars =
+        new Chart(
+            "version",
+            "Versions",
+            "",
+            Kind.BARS,
+            COLUMNS,
+            List.of(List.of("2.0", 20L, 40.0), List.of("1.0", 30L, 60.0)));
+    var stack =
+        new Chart(
+            "versions",
+            "Over time",
+            "",
+            Kind.STACK,
+            List.of("day", "1.0", "2.0"),
+            List.of(List.of("2026-11-27", 30L, 20L)));
+    var product =
+        new ProductFigures(
+            "kafka",
+            "Kafka",
+            DAY,
+            50,
+            0,
+            List.of(),
+            List.of(),
+            List.of(bars, stack),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of("2.0", "1.0"),
+            Map.of());
+
+    assertThat(dom(product, COLORS))
+        .contains("<title>bars #0072B2,#E69F00; lines 2.0=20,1.0=30 #0072B2,#E69F00</title>");
   }
 
   @Test
@@ -122,7 +185,19 @@ class PageIT {
   private static ProductFigures product(
       String name, List<Headline> headlines, List<String> changes, Chart chart) {
     return new ProductFigures(
-        "kafka", name, DAY, 50, 0, headlines, changes, List.of(chart), List.of());
+        "kafka",
+        name,
+        DAY,
+        50,
+        0,
+        headlines,
+        changes,
+        List.of(chart),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of());
   }
 
   /** The page of one product, after a script at its end has run. */
@@ -142,7 +217,17 @@ class PageIT {
       for (var chart : product.path("charts")) {
         var sum = 0L;
         for (var row : chart.path("rows")) {
-          for (var cell : row.valueStream().skip(1).filter(JsonNode::isIntegralNumber).toList()) {
+          // The other columns of these charts, and the lines of uses, are no numbers of nodes.
+          var ofNodes =
+              chart.path("id").stringValue().startsWith(UseCharts.USES)
+                  ? 0
+                  : chart.path("kind").stringValue().equals("SHARES") ? 1 : row.size();
+          for (var cell :
+              row.valueStream()
+                  .skip(1)
+                  .limit(ofNodes)
+                  .filter(JsonNode::isIntegralNumber)
+                  .toList()) {
             assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(LEAST);
             sum += cell.longValue();
           }
@@ -177,6 +262,10 @@ class PageIT {
       var expected = new ArrayList<List<String>>();
       expected.add(texts(chart.path("columns")));
       chart.path("rows").forEach(row -> expected.add(texts(row)));
+      var labels = texts(chart.path("labels"));
+      for (var row = 0; row < labels.size(); row++) {
+        expected.get(row + 1).set(0, number(labels.get(row)));
+      }
       var installations = texts(chart.path("installations"));
       if (!installations.isEmpty()) {
         expected.get(0).add("installations");

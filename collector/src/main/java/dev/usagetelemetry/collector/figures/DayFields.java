@@ -1,0 +1,138 @@
+package dev.usagetelemetry.collector.figures;
+
+import dev.usagetelemetry.collector.schema.Headings;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import dev.usagetelemetry.collector.schema.Unit;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Divisions;
+import dev.usagetelemetry.collector.suppression.Grouping;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which fields of a product the page shows, and how each divides the nodes of the view {@code day}.
+ */
+final class DayFields {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DayFields.class);
+
+  /** Each chart is compared with each other one, so the cost grows with the square of this. */
+  private static final int MOST_FIELDS = 300;
+
+  /** Fields that products share. In a wide schema, they may come after the limit. */
+  private static final Set<String> COMMON =
+      Set.of("version", "uptime", "environment", "gossip", "components");
+
+  private static final Set<String> SURROUNDINGS =
+      Set.of("environment.isContainer", "environment.isKubernetes");
+
+  private final Product product;
+  private final PublicationPolicy policy;
+  private final Divisions divisions;
+  private final Set<String> present;
+  private final List<SchemaField> shown;
+  private final long nodes;
+
+  DayFields(Connection connection, Product product, PublicationPolicy policy, Headings headings)
+      throws SQLException {
+    this.product = product;
+    this.policy = policy;
+    this.divisions = new Divisions(connection, policy.minGroup(), headings);
+    this.present = DuckDb.columns(connection, "everybody").keySet();
+    this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
+    this.nodes = Rows.number(Rows.of(connection, "SELECT count(*) FROM day").get(0).get(0));
+  }
+
+  /** Those that are stored and within the limit, in the order of the schema. */
+  List<SchemaField> all() {
+    return shown;
+  }
+
+  long nodes() {
+    return nodes;
+  }
+
+  /** Those that tell something. */
+  List<Division> divisions() throws SQLException {
+    var all = new ArrayList<Division>();
+    if (present.containsAll(SURROUNDINGS)) {
+      all.add(divisions.surroundings());
+    }
+    for (var field : shown) {
+      division(field).filter(Division::isInformative).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  /** The first fields of the schema, the common ones, and those that the vendor has named. */
+  private List<SchemaField> fields() {
+    var all = product.fields();
+    if (all.size() > MOST_FIELDS) {
+      LOG.warn(
+          "{} has {} fields. The page shows the first {}, the common ones, and those that --cross names.",
+          product.id(),
+          all.size(),
+          MOST_FIELDS);
+    }
+    var others =
+        all.stream()
+            .skip(MOST_FIELDS)
+            .filter(
+                field -> COMMON.contains(field.path().get(0)) || policy.isCrossed(field.column()));
+    return Stream.concat(all.stream().limit(MOST_FIELDS), others).toList();
+  }
+
+  private Optional<Division> division(SchemaField field) throws SQLException {
+    var column = DuckDb.quoteIdentifier(field.column());
+    return switch (field.kind()) {
+      case ID, VERSION_TALLY -> Optional.empty();
+      case FLAG, WORD -> words(field);
+      case SIZE -> Optional.of(number(field, column));
+      case TIME_SPAN ->
+          field.column().equals(SchemaField.COUNTED_FOR)
+              ? Optional.empty()
+              : Optional.of(divisions.sizes(field, column + " // 86400", Unit.DAYS));
+      case MAP ->
+          field.path().get(0).equals("components")
+              ? Optional.of(divisions.components(field, nodes))
+              : Optional.of(divisions.sizes(field, "cardinality(" + column + ")", Unit.NONE));
+    };
+  }
+
+  private static String plausible(String version) {
+    return version.matches("[0-9]{1,3}") ? version : Grouping.OTHER;
+  }
+
+  private Optional<Division> words(SchemaField field) throws SQLException {
+    return switch (field.column()) {
+      case "version", "environment.isContainer", "environment.isKubernetes" -> Optional.empty();
+      // A tag identifies a version, even one that the list of versions hides.
+      case "tag" ->
+          policy.versions() == null
+              ? Optional.of(divisions.words(field, UnaryOperator.identity()))
+              : Optional.empty();
+      default -> Optional.of(divisions.words(field, UnaryOperator.identity()));
+    };
+  }
+
+  private Division number(SchemaField field, String column) throws SQLException {
+    // A version is a name, although Java's is a number.
+    if (field.column().endsWith("Version") && !field.isListed()) {
+      return divisions.words(field, DayFields::plausible);
+    }
+    var value = field.meaning() == Meaning.USES ? UseRate.whole(column) : column;
+    return divisions.sizes(field, value, field.unit());
+  }
+}

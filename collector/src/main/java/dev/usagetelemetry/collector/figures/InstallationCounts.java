@@ -1,0 +1,88 @@
+package dev.usagetelemetry.collector.figures;
+
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Estimate;
+import dev.usagetelemetry.collector.estimate.Installations;
+import dev.usagetelemetry.collector.estimate.Population;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The installations of a product, counted once for all spans of days that the page shows. */
+final class InstallationCounts {
+
+  static final int MONTH = 30;
+  static final int WEEK = 7;
+
+  private final Population counted;
+
+  private final DaySpan data;
+  private final List<DaySpan> weeks;
+  private final List<DaySpan> months;
+  private final Installations installations;
+
+  /**
+   * Counts.
+   *
+   * @param data the days that count
+   */
+  InstallationCounts(
+      Connection connection, NodeIdentity identity, DaySpan data, PublicationPolicy policy)
+      throws SQLException {
+
+    this.data = data;
+    this.weeks = whole(day -> day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
+    this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
+    var lately = Stream.of(lately(WEEK), lately(MONTH));
+    var spans = Stream.of(weeks.stream(), months.stream(), lately).flatMap(each -> each).toList();
+    this.installations = new Installations(connection, identity, data, spans);
+    // Without ids, a server that restarts daily looks like a test, and only the vendor can know.
+    this.counted =
+        policy.withTests() && !installations.areNamed() ? Population.EVERYBODY : Population.IN_USE;
+  }
+
+  /** Weeks or months; only whole ones, since the others would look like a dip. */
+  private List<DaySpan> whole(UnaryOperator<LocalDate> next) {
+    return data.split(next).stream()
+        .filter(span -> next.apply(span.from().minusDays(1)).equals(span.from()))
+        .filter(span -> next.apply(span.from()).minusDays(1).equals(span.to()))
+        .toList();
+  }
+
+  /** The last days, or all if there are fewer. */
+  DaySpan lately(int days) {
+    return data.days() < days ? data : DaySpan.until(data.to(), days);
+  }
+
+  /** How many installations reported on the last day. */
+  Estimate onLastDay() {
+    return installations.in(DaySpan.day(data.to()), Population.EVERYBODY);
+  }
+
+  Installations estimates() {
+    return installations;
+  }
+
+  /** Whom the headlines count. */
+  Population counted() {
+    return counted;
+  }
+
+  DaySpan data() {
+    return data;
+  }
+
+  List<DaySpan> weeks() {
+    return weeks;
+  }
+
+  List<DaySpan> months() {
+    return months;
+  }
+}

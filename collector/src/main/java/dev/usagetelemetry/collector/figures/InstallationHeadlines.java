@@ -1,0 +1,92 @@
+package dev.usagetelemetry.collector.figures;
+
+import static dev.usagetelemetry.collector.figures.InstallationCounts.MONTH;
+import static dev.usagetelemetry.collector.figures.InstallationCounts.WEEK;
+
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Installations;
+import dev.usagetelemetry.collector.estimate.Population;
+import dev.usagetelemetry.collector.figures.Figures.Headline;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** How many installations there were lately, and whether that has changed. */
+final class InstallationHeadlines {
+
+  /** In standard deviations. */
+  private static final double CHANCE = 4;
+
+  private final InstallationCounts counts;
+  private final Installations installations;
+  private final Population counted;
+  private final DaySpan data;
+  private final Threshold threshold;
+  private final int least;
+
+  InstallationHeadlines(InstallationCounts counts, PublicationPolicy policy) {
+    this.counts = counts;
+    this.installations = counts.estimates();
+    this.counted = counts.counted();
+    this.data = counts.data();
+    this.threshold = policy.threshold();
+    this.least = policy.minGroup();
+  }
+
+  List<Headline> headlines() {
+    var span = installations.areNamed() ? counts.lately(MONTH) : DaySpan.day(data.to());
+    var inUse = installations.in(span, counted);
+    var tests = installations.in(span, Population.EVERYBODY).atLeast() - inUse.atLeast();
+    if (inUse.atMost() < Math.max(1, least)) {
+      return List.of();
+    }
+    var when = span.days() == 1 ? "on " + span.to() : "in the last %d days".formatted(span.days());
+    var headlines = new ArrayList<Headline>();
+    var what = inUse.atMost() == 1 ? "installation " : "installations ";
+    // A lower end that is too small to be shown gives way to one that says nothing.
+    var from = inUse.atLeast() < least ? 1 : inUse.atLeast();
+    var to =
+        inUse.isRange() ? Long.valueOf(threshold.upperEnd(inUse.atLeast(), inUse.atMost())) : null;
+    headlines.add(new Headline("installations", from, to, "", what + when));
+    if (tests >= Math.max(1, least)) {
+      headlines.add(
+          new Headline(
+              "tests",
+              tests,
+              "",
+              tests == 1
+                  ? "more was a test, which ran for some hours"
+                  : "more were tests, which ran for some hours"));
+    }
+    return headlines;
+  }
+
+  /** Whether there are more or fewer than a month before, in words; nothing if it may be chance. */
+  Optional<String> change() {
+    if (data.days() < MONTH + WEEK || counts.onLastDay().isRange()) {
+      return Optional.empty();
+    }
+    var now = onAnyDay(DaySpan.until(data.to(), WEEK));
+    var before = onAnyDay(DaySpan.until(data.to().minusDays(MONTH), WEEK));
+    // Those that came or left in this month, as far as ids tell. Without any, all may be others.
+    var others =
+        installations.areNamed()
+            ? Math.max(1, installations.in(counts.lately(MONTH), Population.IN_USE).atLeast() - now)
+            : now + before;
+    var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50);
+    if (isChance || Math.min(now, before) < least) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%,d installations on an average day, %s from %,d"
+            .formatted(Math.round(now), now > before ? "up" : "down", Math.round(before)));
+  }
+
+  private double onAnyDay(DaySpan days) {
+    return days.eachDay().stream()
+        .mapToLong(day -> installations.in(day, counted).atLeast())
+        .average()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,167 @@
+package dev.usagetelemetry.collector.figures;
+
+import dev.usagetelemetry.collector.figures.Figures.Chart;
+import dev.usagetelemetry.collector.figures.Figures.Kind;
+import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.schema.Headings;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Who uses which feature, and sums over time: of all uses, and of the counts that are crossed. */
+public final class UseCharts {
+
+  /** The id of the chart of all features. No field has a colon. */
+  public static final String FEATURES = "uses:all";
+
+  /** Begin the ids of the charts over time. */
+  public static final String USES = "daily:";
+
+  public static final String SUM = "sum:";
+
+  private final Headings headings;
+  private final Threshold threshold;
+  private final List<Use> uses = new ArrayList<>();
+  private final List<Chart> charts = new ArrayList<>();
+
+  /** Reads no message if the product counts no use. */
+  UseCharts(
+      Connection connection,
+      List<SchemaField> fields,
+      Headings headings,
+      NodeIdentity identity,
+      InstallationCounts counts,
+      PublicationPolicy policy)
+      throws SQLException {
+    this.headings = headings;
+    this.threshold = policy.threshold();
+    var features =
+        fields.stream()
+            .filter(
+                field -> field.kind() == SchemaField.Kind.SIZE && field.meaning() == Meaning.USES)
+            .toList();
+    var crossed =
+        fields.stream()
+            .filter(field -> Totals.addsUp(field) && policy.isCrossed(field.column()))
+            .toList();
+    if (features.isEmpty() && crossed.isEmpty()) {
+      return;
+    }
+    var sums =
+        new DailySums(
+            connection,
+            Stream.concat(features.stream(), crossed.stream()).toList(),
+            identity,
+            counts,
+            policy);
+    if (!features.isEmpty()) {
+      var users =
+          new FeatureUsers(connection, features, identity, counts.lately(InstallationCounts.WEEK));
+      addFeatures(features, users, sums, counts.data().to());
+      addUses(features, sums);
+    }
+    for (var field : crossed) {
+      addLines(
+          SUM + field.column(),
+          headings.of(field) + ", summed",
+          Words.sentences(field.about(), "The sum over nodes, without tests"),
+          List.of(field),
+          sums);
+    }
+  }
+
+  List<Use> uses() {
+    return uses;
+  }
+
+  List<Chart> charts() {
+    return charts;
+  }
+
+  private void addFeatures(
+      List<SchemaField> features, FeatureUsers users, DailySums sums, LocalDate day) {
+    var rows = new ArrayList<List<@Nullable Object>>();
+    var labels = new ArrayList<String>();
+    for (var at = 0; at < features.size(); at++) {
+      var field = features.get(at);
+      var counted = users.users().get(at);
+      if (counted.all() >= Math.max(1, threshold.least())) {
+        var shown = counted.shown(threshold);
+        var percent =
+            shown == null
+                ? null
+                : Double.valueOf(Math.round(1000.0 * shown / counted.all()) / 10.0);
+        // A sum over a few installations would tell what the share hides.
+        var sum = sums.on(day, field).filter(any -> shown != null);
+        var use =
+            new Use(
+                field.column(),
+                users.among(),
+                shown,
+                percent,
+                sum.map(each -> each.atLeast(threshold)).orElse(null),
+                sum.map(each -> each.atMost(threshold)).orElse(null));
+        uses.add(use);
+        rows.add(Arrays.asList(use.field(), shown, percent, use.perDay(), use.perDayAtMost()));
+        labels.add(headings.of(field));
+      }
+    }
+    if (!rows.isEmpty()) {
+      var days = users.days();
+      var when =
+          days.days() == 1 ? "on " + days.to() : "from %s to %s".formatted(days.from(), days.to());
+      var words =
+          "Share of the %s that used a feature at least once %s, and the uses of the whole fleet on %s."
+              .formatted(users.among(), when, day);
+      var columns = List.of("feature", users.among(), "percent", "uses a day", "at most");
+      charts.add(
+          new Chart(FEATURES, "Features in use", words, Kind.SHARES, columns, rows)
+              .withLabels(labels));
+    }
+  }
+
+  /** The tokens of a tally share a chart. */
+  private void addUses(List<SchemaField> features, DailySums sums) {
+    var shown = uses.stream().filter(use -> use.users() != null).map(Use::field).toList();
+    var byChart = new LinkedHashMap<String, List<SchemaField>>();
+    for (var field : features) {
+      if (shown.contains(field.column())) {
+        byChart
+            .computeIfAbsent(
+                field.isListed() ? field.path().get(0) : field.column(), none -> new ArrayList<>())
+            .add(field);
+      }
+    }
+    byChart.forEach(
+        (key, fields) -> {
+          var first = fields.get(0);
+          var title = first.isListed() ? headings.ofSection(key) : headings.of(first);
+          addLines(
+              USES + key,
+              title + ", uses a day",
+              Words.sentences(first.about(), "Over the whole fleet, without tests"),
+              fields,
+              sums);
+        });
+  }
+
+  private void addLines(
+      String id, String title, String words, List<SchemaField> fields, DailySums sums) {
+    var rows = sums.rows(fields, threshold);
+    var columns = new ArrayList<>(List.of("day"));
+    fields.forEach(field -> columns.add(field.path().get(field.path().size() - 1)));
+    if (!rows.isEmpty()) {
+      charts.add(new Chart(id, title, words, Kind.LINE, columns, rows));
+    }
+  }
+}

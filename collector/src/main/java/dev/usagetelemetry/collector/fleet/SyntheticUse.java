@@ -1,0 +1,33 @@
+package dev.usagetelemetry.collector.fleet;
+
+import java.util.List;
+
+/**
+ * What a synthetic installation does with a feature. Some features are popular, and some are used
+ * only a few times a day, so that the first hour after a start often has no use.
+ */
+record SyntheticUse(SyntheticNode node, String feature) {
+
+  private static final List<Integer> USES_A_DAY = List.of(3, 40, 2_000, 100_000);
+
+  private static final int DAY = 24 * 60 * 60;
+
+  /** Whether the installation has the feature in use; the same for all its nodes. */
+  boolean isUsed() {
+    return Chance.of(node.of().seed(), feature.hashCode())
+        < 0.1 + 0.7 * Chance.of(feature.hashCode(), 0);
+  }
+
+  /** The node's uses a day. */
+  double rate() {
+    var usual = USES_A_DAY.get(Chance.below(USES_A_DAY.size(), feature.hashCode(), 1));
+    return isUsed() ? usual * (0.5 + Chance.wait(1, node.seed(), feature.hashCode())) : 0;
+  }
+
+  /** The uses that a report has counted. */
+  long count(Report report) {
+    var chance =
+        Chance.of(Chance.bits(node.seed(), feature.hashCode()), report.day() + report.uptime());
+    return (long) (rate() * report.countedFor() / DAY + chance);
+  }
+}

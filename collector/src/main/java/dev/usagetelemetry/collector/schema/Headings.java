@@ -1,0 +1,104 @@
+package dev.usagetelemetry.collector.schema;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Turns keys into headings: {@code environment.coreCount} is "Environment: core count". A key has
+ * lost the spelling of names such as JGroups or TLS, so it is taken from the product's
+ * descriptions.
+ */
+public final class Headings {
+
+  private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9]*");
+
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
+
+  /** A capital that no start of a sentence explains. */
+  private static final Pattern NAME = Pattern.compile("(?<=[a-z,] )[A-Z][a-z0-9]+\\b");
+
+  /** The longest run of a key's words that may be one name, as in {@code zooKeeper}. */
+  private static final int JOINED = 3;
+
+  /** Abbreviations that a description often spells out. */
+  private static final List<String> COMMON =
+      List.of(
+          "API", "CDI", "CORS", "CPU", "EJB", "HTTP", "HTTPS", "ID", "IO", "Java", "JDBC",
+          "JGroups", "JMX", "JPA", "JSF", "JVM", "JWT", "LDAP", "MQTT", "OIDC", "RPC", "SASL",
+          "SQL", "SSL", "TLS", "WAL", "XA");
+
+  private final Map<String, String> spellings = new HashMap<>();
+
+  private final Set<String> ordinary = new HashSet<>();
+
+  public Headings(Product product) {
+    var texts =
+        Stream.concat(Stream.of(product.name()), product.fields().stream().map(SchemaField::about));
+    for (var word :
+        texts.flatMap(text -> WORD.matcher(text).results()).map(MatchResult::group).toList()) {
+      if (word.equals(lower(word))) {
+        ordinary.add(word);
+      } else if (!word.substring(1).equals(lower(word.substring(1)))) {
+        spellings.putIfAbsent(lower(word), word);
+      }
+    }
+    spellings.keySet().removeAll(ordinary);
+    COMMON.forEach(word -> spellings.put(lower(word), word));
+  }
+
+  /** The heading of a field, with that of its section. */
+  public String of(SchemaField field) {
+    var path = field.path();
+    if (path.size() == 1) {
+      return capitalized(words(path.get(0), field.about()));
+    }
+    var key = String.join(".", path.subList(1, path.size()));
+    // The vendor has spelled its tokens.
+    return ofSection(path.get(0)) + ": " + (field.isListed() ? key : words(key, field.about()));
+  }
+
+  /** The heading of a key at the top of a message. */
+  public String ofSection(String key) {
+    return capitalized(words(key, ""));
+  }
+
+  private String words(String key, String about) {
+    var known = new HashMap<>(spellings);
+    NAME.matcher(about)
+        .results()
+        .map(MatchResult::group)
+        .filter(name -> !ordinary.contains(lower(name)))
+        .forEach(name -> known.putIfAbsent(lower(name), name));
+    var parts = BETWEEN_WORDS.splitAsStream(key).map(Headings::lower).toList();
+    var words = new ArrayList<String>();
+    for (var from = 0; from < parts.size(); ) {
+      var to = Math.min(parts.size(), from + JOINED);
+      while (to > from + 1 && !known.containsKey(String.join("", parts.subList(from, to)))) {
+        to--;
+      }
+      var word = String.join("", parts.subList(from, to));
+      words.add(known.getOrDefault(word, word));
+      from = to;
+    }
+    return String.join(" ", words);
+  }
+
+  /** A name such as gRPC keeps its first letter. */
+  private static String capitalized(String words) {
+    return words.isEmpty() || words.matches("[a-z]+[A-Z].*")
+        ? words
+        : Character.toUpperCase(words.charAt(0)) + words.substring(1);
+  }
+
+  private static String lower(String word) {
+    return word.toLowerCase(Locale.ROOT);
+  }
+}

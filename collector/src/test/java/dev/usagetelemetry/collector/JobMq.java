@@ -1,0 +1,75 @@
+package dev.usagetelemetry.collector;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.fleet.Fleet;
+import dev.usagetelemetry.collector.fleet.PastDays;
+import dev.usagetelemetry.collector.fleet.Truth;
+import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.UnknownFields;
+import dev.usagetelemetry.collector.query.Query;
+import dev.usagetelemetry.collector.query.ResultTable;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.DayFiles;
+import dev.usagetelemetry.collector.store.StoredMessage;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A vendor's product with every kind of count, and a folder of its messages. */
+public final class JobMq {
+
+  public static final Path SCHEMA = Path.of("src/test/resources/job-mq.json");
+
+  public static final LocalDate TODAY = LocalDate.of(2026, 11, 27);
+
+  private final Products products;
+  private final DataFolder data;
+  private final MessageReader reader;
+
+  public JobMq(Path folder, Path schema) throws IOException {
+    this.products = Products.with(List.of(schema)).only(List.of("job-mq"));
+    this.data = DataFolder.in(folder);
+    this.reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
+  }
+
+  /** Stores a synthetic fleet for the days before today. */
+  public Truth storeFleet(int nodes, LocalDate first, LocalDate today) throws Exception {
+    var product = products.named("job-mq");
+    var fleet = Fleet.of(List.of(product), nodes, 7, first, today);
+    try (var store = DayFiles.withoutExpiry(data, products)) {
+      new PastDays(reader, store).store(fleet, first, today);
+    }
+    return fleet.truth(product);
+  }
+
+  /** Stores messages as if they had arrived over HTTP. */
+  public void store(LocalDate day, List<String> messages) throws Exception {
+    var stored = new ArrayList<StoredMessage>();
+    for (var message : messages) {
+      stored.add(reader.read("job-mq", message.getBytes(UTF_8)));
+    }
+    try (var store = DayFiles.withoutExpiry(data, products)) {
+      store.store(day, stored);
+    }
+  }
+
+  public Figures figures(PublicationPolicy policy, LocalDate today) throws Exception {
+    var maker = new FiguresMaker(data, products, policy);
+    return new Archive(data, products).read(today, null, files -> maker.make(files, today));
+  }
+
+  public ResultTable ask(String sql, int minGroup) throws Exception {
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(minGroup, null));
+    var query = new Query(data.scratch(), products, maker, TODAY, minGroup == 1);
+    return new Archive(data, products).read(TODAY, null, files -> query.answer(sql, files));
+  }
+}

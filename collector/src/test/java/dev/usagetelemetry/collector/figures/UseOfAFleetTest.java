@@ -1,0 +1,56 @@
+package dev.usagetelemetry.collector.figures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.data.Percentage.withPercentage;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.figures.Figures.Use;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Compares uses with a synthetic fleet that restarts, has tests, and changes its ids. */
+@Tag("full")
+class UseOfAFleetTest {
+
+  /** Three days after all ids have changed. */
+  private static final LocalDate TODAY = LocalDate.of(2026, 12, 6);
+
+  private static final LocalDate LAST = TODAY.minusDays(1);
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void uses_a_day_and_the_share_of_users_are_close_to_the_truth(boolean hasIds) throws Exception {
+    var schema = JsonMapper.shared().readTree(JobMq.SCHEMA);
+    if (!hasIds) {
+      schema.withObject("/properties").remove(List.of("cluster", "gossip"));
+    }
+    var product =
+        new JobMq(
+            folder.resolve("data"),
+            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    var truth = product.storeFleet(3_000, TODAY.minusDays(10), TODAY);
+
+    var uses = product.figures(new PublicationPolicy(1, null), TODAY).products().get(0).uses();
+
+    assertThat(uses)
+        .extracting(Use::field)
+        .containsExactly("deliveries", "backups", "logins.Mqtt", "logins.Amqp", "logins.Stomp");
+    for (var use : uses) {
+      var perDay = Math.round(truth.usesADay(use.field(), LAST));
+      var percent = truth.percentUsing(use.field(), LAST);
+      System.out.printf("%s; the truth is %d a day and %.1f%%%n", use, perDay, percent);
+      assertThat(use.among()).isEqualTo(hasIds ? "installations" : "nodes");
+      assertThat(use.perDay()).as("%s", use).isCloseTo(perDay, withPercentage(5));
+      assertThat(use.percent()).as("%s", use).isBetween(percent - 2, percent + 2);
+    }
+  }
+}

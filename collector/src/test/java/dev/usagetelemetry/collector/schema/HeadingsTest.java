@@ -1,0 +1,27 @@
+package dev.usagetelemetry.collector.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HeadingsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "kafka, jgroupsChannels.count, JGroups channels: count",
+    "kafka, tomcatJdbcPools.connectionCount, Tomcat JDBC pools: connection count",
+    "kafka, environment.javaVersion, Environment: Java version",
+    "kafka, configuration.brokerRole, Configuration: broker role",
+    "hive, configuration.tls, Configuration: TLS"
+  })
+  void a_heading_is_spelled_as_its_product_is(String id, String field, String heading)
+      throws IOException {
+    var product = Products.with(List.of()).named(id);
+
+    assertThat(new Headings(product).of(product.field(field.split("\\.", -1)).orElseThrow()))
+        .isEqualTo(heading);
+  }
+}
