@@ -14,13 +14,17 @@ import java.util.function.Consumer;
  * <p>That this class exists is also the mark that an agent is attached.
  */
 public final class UsageTelemetryDispatcher
-    implements BiConsumer<BiConsumer<Integer, Object[]>, Consumer<String>> {
+    implements BiConsumer<BiConsumer<Integer, Object[]>, Consumer<String>>,
+        Consumer<BiConsumer<Object, Object>[]> {
 
   /** Takes the number of a hook, and its signal. Of the agent that defined this class. */
   private static volatile BiConsumer<Integer, Object[]> receiver;
 
   /** Takes a question. Of the same agent. */
   private static volatile Consumer<String> answerer;
+
+  /** By the number of the hook. Replaced as a whole when a hook that counts is woven. */
+  private static volatile BiConsumer<Object, Object>[] counters;
 
   private UsageTelemetryDispatcher() {}
 
@@ -32,6 +36,29 @@ public final class UsageTelemetryDispatcher
   public void accept(BiConsumer<Integer, Object[]> receive, Consumer<String> answer) {
     receiver = receive;
     answerer = answer;
+  }
+
+  /** Sets the counters. */
+  @Override
+  public void accept(BiConsumer<Object, Object>[] all) {
+    counters = all;
+  }
+
+  /**
+   * Called by woven code, for a hook that counts. Unlike a signal, it allocates nothing.
+   *
+   * @param taken null unless the hook counts by its text
+   * @param tested null unless the hook has a condition
+   */
+  public static void count(Object taken, Object tested, int hook) {
+    try {
+      BiConsumer<Object, Object> counter = counters[hook];
+      if (counter != null) {
+        counter.accept(taken, tested);
+      }
+    } catch (Throwable ours) {
+      // The host always wins.
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.usagetelemetry.attach;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageJson;
+import dev.usagetelemetry.report.Reporter.Occasion;
 import dev.usagetelemetry.wiring.AgentContext;
 import dev.usagetelemetry.wiring.InstrumentedClasses;
 import dev.usagetelemetry.wiring.Reporting;
@@ -94,7 +95,7 @@ public final class Answers {
     var reporter = reporting.reporter();
     collectGarbage();
     var begin = System.nanoTime();
-    var report = reporter.report(true).sending(reporting.consent()::covers);
+    var report = reporter.report(Occasion.PREVIEW).sending(reporting.consent()::covers);
     answer.writeName("message").writeRawValue(MessageJson.indented(report.message()));
     if (!report.withheld().isEmpty()) {
       answer.writeName("keptBack").writeRawValue(MessageJson.indented(report.withheld()));

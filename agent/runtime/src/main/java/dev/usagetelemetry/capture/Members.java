@@ -103,7 +103,7 @@ final class Members {
     return get(field.orElse(null), target);
   }
 
-  private static @Nullable Object get(@Nullable Field field, @Nullable Object target) {
+  static @Nullable Object get(@Nullable Field field, @Nullable Object target) {
     try {
       return field == null ? null : field.get(target);
     } catch (IllegalAccessException sealed) {
@@ -111,7 +111,7 @@ final class Members {
     }
   }
 
-  private @Nullable Field find(Class<?> start, boolean isStatic, String name) {
+  @Nullable Field find(Class<?> start, boolean isStatic, String name) {
     for (var type : Types.of(start)) {
       if (PureCalls.isJdk(type)) {
         // If the host was started with --add-opens, a profile could read the hash of a text.

@@ -2,6 +2,7 @@ package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.model.Field.Vocabulary;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What was read from a server for one field of a profile. Its texts are still the server's own, and
@@ -30,8 +31,17 @@ public sealed interface Reading {
   /** A text for which the vocabulary may have a token. */
   record Token(String text, Vocabulary vocabulary) implements Reading {}
 
-  /** Such a text for each element of a container. */
-  record Tally(List<String> texts, Vocabulary vocabulary) implements Reading {}
+  /** How often each such text occurs. */
+  record Tally(Counted texts, Vocabulary vocabulary) implements Reading {}
+
+  /** How often each text occurs that should begin with a version. */
+  record VersionTally(Map<String, Long> texts) implements Reading {}
+
+  /** The versions of things, with the vocabulary of their names. */
+  record Versions(List<Named> versions, Vocabulary vocabulary) implements Reading {}
+
+  /** One of these things. */
+  record Named(String name, String version) {}
 
   /** The members of a cluster, with the vocabulary of their states. */
   record Members(List<Member> members, Vocabulary vocabulary) implements Reading {}

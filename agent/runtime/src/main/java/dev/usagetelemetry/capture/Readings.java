@@ -1,5 +1,8 @@
 package dev.usagetelemetry.capture;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.usagetelemetry.capture.Reading.Member;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
@@ -11,6 +14,7 @@ import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +39,22 @@ public final class Readings {
 
   private final Map<String, List<Expr>> lets;
   private final CapturedObjects captured;
+  private final Counts counts;
   private final Members members;
   private final Elements elements;
   private final Evaluation evaluation;
   private final Set<String> perElementLets;
   private final DerivedFromText derived;
   private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
+
+  /** For a profile without counters. */
+  public Readings(
+      Map<String, List<Expr>> lets,
+      CapturedObjects captured,
+      Consumer<Class<?>> opener,
+      JvmClasses jvm) {
+    this(lets, captured, Counts.NONE, opener, jvm);
+  }
 
   /**
    * @param lets of the profile, in its order
@@ -49,8 +64,10 @@ public final class Readings {
   public Readings(
       Map<String, List<Expr>> lets,
       CapturedObjects captured,
+      Counts counts,
       Consumer<Class<?>> opener,
       JvmClasses jvm) {
+    this.counts = counts;
     this.lets = lets;
     this.captured = captured;
     this.members = new Members(opener);
@@ -77,6 +94,13 @@ public final class Readings {
    */
   public @Nullable Reading read(Field field) {
     var kind = field.kind();
+    if (kind instanceof Kind.Tally tally && field.span() == Field.Span.USES) {
+      return field.captureNames().stream()
+          .flatMap(name -> Stream.ofNullable(counts.of(name)))
+          .findFirst()
+          .map(counted -> new Reading.Tally(counted, tally.vocabulary()))
+          .orElse(null);
+    }
     var value =
         field.source() instanceof Alternatives ways
             ? valueFor(kind, ways.expressions())
@@ -103,8 +127,11 @@ public final class Readings {
     } else if (kind instanceof Kind.Token token) {
       return new Reading.Token(Comparing.text(value), token.vocabulary());
     } else if (kind instanceof Kind.Tally tally) {
-      return new Reading.Tally(
-          elements(value).stream().map(Comparing::text).toList(), tally.vocabulary());
+      return new Reading.Tally(new Counted(byText(value), 0), tally.vocabulary());
+    } else if (kind instanceof Kind.VersionTally) {
+      return new Reading.VersionTally(byText(value));
+    } else if (kind instanceof Kind.Versions versions) {
+      return new Reading.Versions(versions(elements(value), versions), versions.vocabulary());
     }
     var cluster = (Kind.Members) kind;
     return new Reading.Members(members(elements(value), cluster), cluster.vocabulary());
@@ -139,6 +166,30 @@ public final class Readings {
     return all;
   }
 
+  private Map<String, Long> byText(Object value) {
+    return elements(value).stream().collect(groupingBy(Comparing::text, counting()));
+  }
+
+  private List<Reading.Named> versions(List<Object> all, Kind.Versions as) {
+    var versions = new ArrayList<Reading.Named>();
+    for (var each : all) {
+      var name = first(as.name(), each);
+      var version = first(as.version(), each, true);
+      if (name != null && version != null) {
+        versions.add(new Reading.Named(Comparing.text(name), Comparing.text(version)));
+      }
+    }
+    if (versions.isEmpty() && !all.isEmpty()) {
+      throw new ReadingFailed("had no element with a name and a version");
+    }
+    return versions;
+  }
+
+  /** The time that the counts cover; empty if there are none. */
+  public Optional<Duration> countedFor() {
+    return Optional.ofNullable(counts.period());
+  }
+
   private List<Member> members(List<Object> all, Kind.Members as) {
     var members = new ArrayList<Member>();
     for (var each : all) {
@@ -149,6 +200,21 @@ public final class Readings {
       }
     }
     return members;
+  }
+
+  /**
+   * Whether a condition holds.
+   *
+   * @throws ReadingFailed if that is unknown
+   */
+  public boolean holds(List<Expr> alternatives) {
+    var value = first(alternatives, null);
+    if (value instanceof Boolean holds) {
+      return holds;
+    }
+    throw value == null
+        ? new ReadingFailed("has no value")
+        : ReadingFailed.wrongType(value, "true or false");
   }
 
   /** The text of the first of several expressions that gives a value. */
@@ -256,7 +322,9 @@ public final class Readings {
 
   /** Why a capture gives nothing. */
   String whyAbsent(String capture) {
-    if (captured.isFull(capture)) {
+    if (counts.has(capture)) {
+      return "this version does not have what " + capture + " counts";
+    } else if (captured.isFull(capture)) {
       return capture + " had more than " + WeakIdentitySet.MOST + " objects";
     }
     var gone = captured.findGoneObject(capture);
@@ -299,7 +367,10 @@ public final class Readings {
    */
   @Nullable Object named(String name, @Nullable Object it) {
     var let = lets.get(name);
-    if (let == null) {
+    if (counts.has(name)) {
+      var counted = counts.of(name);
+      return counted == null ? null : counted.total();
+    } else if (let == null) {
       return captured.get(name);
     } else if (perElementLets.contains(name)) {
       return first(let, it);

@@ -113,9 +113,10 @@ public sealed interface Consent {
       unclearOptOuts = List.copyOf(unclearOptOuts);
     }
 
-    /** Whether somebody has really opted out; false if the environment cannot be read. */
+    /** Whether somebody has really opted out; false if a source only cannot be read. */
     public boolean isCertain() {
-      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT;
+      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
+          && by.origin().kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.Head;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.LateStatements;
+import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
@@ -120,6 +121,11 @@ public final class ConsentState {
   /** What a setting names cannot be read. It may have said no, so it counts as one. */
   public synchronized void recordUnreadable(Statement setting) {
     add(List.of(setting.unreadable()));
+  }
+
+  /** A product's own switch has said no, or cannot be read. */
+  public synchronized void recordOptOut(Origin setting) {
+    add(List.of(new Statement(Key.OPTOUT, "true", setting, Authority.OPT_OUT_ONLY)));
   }
 
   private Consent decide(

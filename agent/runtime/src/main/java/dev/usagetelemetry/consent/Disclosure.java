@@ -104,7 +104,14 @@ public final class Disclosure {
   }
 
   private static String optOut(Identity identity) {
-    return "To opt out, set the environment variable " + identity.optOutVariable() + " to true.";
+    var also =
+        identity.hasOptOutSetting()
+            ? " You can also use the setting " + identity.optOutSetting() + "."
+            : "";
+    return "To opt out, set the environment variable "
+        + identity.optOutVariable()
+        + " to true."
+        + also;
   }
 
   /** Asks for an opt-in, and says that it can be limited to today's fields. */

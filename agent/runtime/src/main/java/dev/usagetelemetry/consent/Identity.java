@@ -18,6 +18,7 @@ import java.util.ArrayList;
  * @param moreInformation the URL with more information; empty if nobody has given one
  * @param command the command of the jar that shows what is collected
  * @param optOutVariable the environment variable that an operator sets to opt out
+ * @param optOutSetting the product's own setting that opts out too; empty if it has none
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
  *     can be linked to the next
  * @param promise more about the messages, in whole sentences; may be empty
@@ -29,6 +30,7 @@ public record Identity(
     String moreInformation,
     String command,
     String optOutVariable,
+    String optOutSetting,
     boolean isAnonymous,
     String promise) {
 
@@ -50,6 +52,7 @@ public record Identity(
             : head.moreInformation().orElse(""),
         command(head, settings),
         optOutVariable(head, settings),
+        head.optOutSetting().orElse(""),
         settings.precision() == Precision.STRICT,
         promise(settings));
   }
@@ -77,6 +80,11 @@ public record Identity(
     return settings.until().isPresent()
         ? (promise + " This ends on " + settings.until().get() + ".").strip()
         : promise;
+  }
+
+  /** Whether the product has a setting of its own that opts out. */
+  public boolean hasOptOutSetting() {
+    return !optOutSetting.isEmpty();
   }
 
   /** The variable with which an operator opts in, if an opt-in is required. */

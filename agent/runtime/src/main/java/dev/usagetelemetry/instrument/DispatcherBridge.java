@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.Hook;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -34,7 +35,14 @@ public final class DispatcherBridge
 
   private final SignalReceiver receiver;
 
-  private DispatcherBridge(SignalReceiver receiver) {
+  /** Takes the counters. */
+  private final Consumer<BiConsumer<?, ?>[]> dispatcher;
+
+  /** By the hook's number; null for hooks that do not count. */
+  private BiConsumer<?, ?>[] counters = new BiConsumer<?, ?>[0];
+
+  private DispatcherBridge(SignalReceiver receiver, Consumer<BiConsumer<?, ?>[]> dispatcher) {
+    this.dispatcher = dispatcher;
     this.receiver = receiver;
   }
 
@@ -46,17 +54,18 @@ public final class DispatcherBridge
     Modules.open(instrumentation, Object.class);
     var inJavaLang = MethodHandles.privateLookupIn(Object.class, MethodHandles.lookup());
     var dispatcher = inJavaLang.defineClass(classFile());
-    var bridge = new DispatcherBridge(receiver);
-    tell(dispatcher, bridge);
-    return bridge;
+    return connect(dispatcher, receiver);
   }
 
   @SuppressWarnings("unchecked")
-  private static void tell(Class<?> dispatcher, DispatcherBridge bridge)
+  private static DispatcherBridge connect(Class<?> type, SignalReceiver receiver)
       throws ReflectiveOperationException {
-    var constructor = dispatcher.getDeclaredConstructor();
+    var constructor = type.getDeclaredConstructor();
     constructor.setAccessible(true);
-    ((BiConsumer<Object, Object>) constructor.newInstance()).accept(bridge, bridge);
+    var dispatcher = constructor.newInstance();
+    var bridge = new DispatcherBridge(receiver, (Consumer<BiConsumer<?, ?>[]>) dispatcher);
+    ((BiConsumer<Object, Object>) dispatcher).accept(bridge, bridge);
+    return bridge;
   }
 
   private static byte[] classFile() throws IOException {
@@ -87,6 +96,11 @@ public final class DispatcherBridge
       }
     }
     signals.add(new Signal(hook, receiver));
+    if (hook.counts()) {
+      counters = Arrays.copyOf(counters, signals.size());
+      counters[signals.size() - 1] = receiver.counterOf(hook);
+      dispatcher.accept(counters);
+    }
     return signals.size() - 1;
   }
 

@@ -32,7 +32,7 @@ final class Frame {
   /** Whether this method has all values that the hook needs, at the point where it needs them. */
   boolean hasValuesFor(Hook hook) {
     var condition = hook.condition();
-    return hasValuesFor(hook.valueToCapture(), hook.point())
+    return (!hook.takesValue() || hasValuesFor(hook.valueToCapture(), hook.point()))
         && (condition == null || hasValuesFor(condition.tested(), hook.point()));
   }
 

@@ -7,8 +7,10 @@ import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
 import dev.usagetelemetry.model.Hook.Point;
 import dev.usagetelemetry.model.Hook.Taken;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,20 +28,21 @@ public final class HookLine {
   public static String write(Hook hook) {
     var condition = hook.condition();
     return String.join(
-        TAB,
-        hook.className().replace('.', '/'),
-        hook.profile(),
-        hook.point().name(),
-        hook.method(),
-        hook.parameters(),
-        write(hook.valueToCapture()),
-        condition == null ? "" : write(condition.tested()),
-        condition == null ? "" : condition.kind().name(),
-        condition == null ? "" : condition.operand(),
-        hook.requiredSlot(),
-        hook.slot(),
-        hook.effect().name(),
-        hook.meaning().name());
+            TAB,
+            hook.className().replace('.', '/'),
+            hook.profile(),
+            hook.point().name(),
+            hook.method(),
+            hook.parameters(),
+            write(hook.valueToCapture()),
+            condition == null ? "" : write(condition.tested()),
+            condition == null ? "" : condition.kind().name(),
+            condition == null ? "" : condition.operand(),
+            hook.requiredSlot(),
+            hook.slot(),
+            hook.effect().name(),
+            hook.meaning().name())
+        + (hook.texts().isEmpty() ? "" : TAB + String.join(TAB, hook.texts()));
   }
 
   private static String write(Taken taken) {
@@ -78,7 +81,8 @@ public final class HookLine {
         fields[9],
         fields[10],
         Effect.valueOf(fields[11]),
-        Meaning.valueOf(fields[12]));
+        Meaning.valueOf(fields[12]),
+        List.of(Arrays.copyOfRange(fields, 13, fields.length)));
   }
 
   private static Taken taken(String text) {

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Signal {
 
-  /** Set while an object of the host is asked for its text, which may run a hooked method. */
-  private static final ThreadLocal<Boolean> ASKING = new ThreadLocal<>();
-
   private final Hook hook;
   private final SignalReceiver receiver;
   private volatile @Nullable Completion awaited;
@@ -64,26 +61,8 @@ final class Signal {
 
   private boolean holds(Condition condition, @Nullable Object tested) {
     return condition.kind() == Kind.TEXT
-        ? condition.operand().equals(textOf(tested))
+        ? condition.operand().equals(HostText.of(tested))
         : receiver.isCaptured(hook.profile(), condition.operand(), tested);
-  }
-
-  /** The name of an enum constant, or the text of any other value. */
-  private static String textOf(@Nullable Object value) {
-    if (value instanceof Enum<?> constant) {
-      return constant.name();
-    } else if (value instanceof String text) {
-      return text;
-    }
-    if (ASKING.get() != null) {
-      return "";
-    }
-    ASKING.set(true);
-    try {
-      return String.valueOf(value);
-    } finally {
-      ASKING.remove();
-    }
   }
 
   private void pass(Class<?> host, @Nullable Object captured) {

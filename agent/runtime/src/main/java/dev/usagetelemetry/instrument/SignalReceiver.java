@@ -2,6 +2,7 @@ package dev.usagetelemetry.instrument;
 
 import dev.usagetelemetry.model.Hook;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,14 @@ public interface SignalReceiver {
    * @param captured the captured object; null for {@code this} in a static method
    */
   default void fired(Hook hook, Class<?> host, @Nullable Object captured) {}
+
+  /**
+   * What woven code calls for a hook that {@link Hook#counts}, with the taken and the tested value.
+   * Asked once, when its class is woven; null to count nothing.
+   */
+  default @Nullable BiConsumer<@Nullable Object, @Nullable Object> counterOf(Hook hook) {
+    return null;
+  }
 
   /**
    * Answers a question from somebody who attached to this JVM, and so is the same user.

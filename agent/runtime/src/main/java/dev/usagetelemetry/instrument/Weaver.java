@@ -46,6 +46,8 @@ final class Weaver {
   private static final String WITH_CONDITION =
       "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Class;I)V";
 
+  private static final String COUNTING = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
+
   private final String dispatcher;
   private final Function<Hook, Integer> numbers;
   private final SignalReceiver receiver;
@@ -122,7 +124,9 @@ final class Weaver {
       }
       var frame = new Frame(access, method, descriptor);
       for (var hook : hooks) {
-        if (hook.matches(method, descriptor) && frame.hasValuesFor(hook)) {
+        // A bridge method calls the real one, so each call would count twice.
+        var isTwin = hook.counts() && (access & Opcodes.ACC_BRIDGE) != 0;
+        if (hook.matches(method, descriptor) && frame.hasValuesFor(hook) && !isTwin) {
           if (!hook.isIn(placed)) {
             placed.add(hook);
           }
@@ -166,29 +170,47 @@ final class Weaver {
 
     private void signal() {
       var condition = hook.condition();
-      if (condition == null) {
-        frame.push(mv, hook.valueToCapture());
-      } else if (hook.valueToCapture().isReturn()) {
-        frame.push(mv, hook.valueToCapture());
-        if (condition.tested().isReturn()) {
-          mv.visitInsn(Opcodes.DUP);
-        } else {
-          frame.push(mv, condition.tested());
-        }
+      var tested = condition == null ? null : condition.tested();
+      if (hook.counts()) {
+        push(hook.takesValue() ? hook.valueToCapture() : null, tested);
+        call("count", COUNTING);
+        return;
+      }
+      if (tested == null) {
+        push(hook.valueToCapture());
       } else {
-        // The tested value first: a return value can only be copied while it is on top.
-        frame.push(mv, condition.tested());
-        frame.push(mv, hook.valueToCapture());
-        mv.visitInsn(Opcodes.SWAP);
+        push(hook.valueToCapture(), tested);
       }
       mv.visitLdcInsn(Type.getObjectType(host));
+      call("signal", tested == null ? WITHOUT_CONDITION : WITH_CONDITION);
+    }
+
+    /** A return value can only be copied while it is on top, so it comes first. */
+    private void push(Hook.@Nullable Taken taken, Hook.@Nullable Taken tested) {
+      if (taken == null || !taken.isReturn()) {
+        push(tested);
+        push(taken);
+        mv.visitInsn(Opcodes.SWAP);
+      } else if (tested != null && tested.isReturn()) {
+        push(taken);
+        mv.visitInsn(Opcodes.DUP);
+      } else {
+        push(taken);
+        push(tested);
+      }
+    }
+
+    private void push(Hook.@Nullable Taken value) {
+      if (value == null) {
+        mv.visitInsn(Opcodes.ACONST_NULL);
+      } else {
+        frame.push(mv, value);
+      }
+    }
+
+    private void call(String method, String descriptor) {
       mv.visitIntInsn(Opcodes.SIPUSH, number);
-      mv.visitMethodInsn(
-          Opcodes.INVOKESTATIC,
-          dispatcher,
-          "signal",
-          condition == null ? WITHOUT_CONDITION : WITH_CONDITION,
-          false);
+      mv.visitMethodInsn(Opcodes.INVOKESTATIC, dispatcher, method, descriptor, false);
     }
 
     @Override

@@ -11,8 +11,42 @@ import org.jspecify.annotations.Nullable;
  * @param kind decides which values can be sent at all
  * @param source where the value is read
  * @param about one line that tells people what it means
+ * @param span which time a number describes
+ * @param unit of a number, for people
  */
-public record Field(Kind kind, Source source, String about) implements Profile.Entry {
+public record Field(Kind kind, Source source, String about, Span span, Unit unit)
+    implements Profile.Entry {
+
+  /** A state without a unit. */
+  public Field(Kind kind, Source source, String about) {
+    this(kind, source, about, Span.NOW, Unit.NONE);
+  }
+
+  /** Which time a number describes. */
+  public enum Span {
+    /** The moment of the message. */
+    NOW,
+    /** How often something happened since the message before. */
+    USES,
+    /** The highest level since the message before. */
+    PEAK
+  }
+
+  /** What a number measures. */
+  public enum Unit {
+    NONE,
+    BYTES,
+    SECONDS,
+    MILLISECONDS
+  }
+
+  /** The names among its expressions that stand alone. */
+  public List<String> captureNames() {
+    return source.expressions().stream()
+        .filter(Expr.Name.class::isInstance)
+        .map(name -> ((Expr.Name) name).name())
+        .toList();
+  }
 
   /** How the raw value is read. */
   public sealed interface Source {
@@ -50,6 +84,14 @@ public record Field(Kind kind, Source source, String about) implements Profile.E
       return !(this instanceof Flag || this instanceof Token || this instanceof Id);
     }
 
+    /** Whether its value is an object, and its expressions give several values. */
+    default boolean isList() {
+      return this instanceof Tally
+          || this instanceof VersionTally
+          || this instanceof Versions
+          || this instanceof Members;
+    }
+
     /** A whole number with any meaning, such as an epoch or a configured size. */
     record Whole() implements Kind {}
 
@@ -70,6 +112,12 @@ public record Field(Kind kind, Source source, String about) implements Profile.E
 
     /** The number of elements for each token. */
     record Tally(Vocabulary vocabulary) implements Kind {}
+
+    /** The number of elements for each version. */
+    record VersionTally() implements Kind {}
+
+    /** The version of each element whose name is listed. */
+    record Versions(List<Expr> name, List<Expr> version, Vocabulary vocabulary) implements Kind {}
 
     /** Each member's id with its state. */
     record Members(List<Expr> id, Source state, Vocabulary vocabulary) implements Kind {}

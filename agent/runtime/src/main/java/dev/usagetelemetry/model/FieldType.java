@@ -13,6 +13,12 @@ public sealed interface FieldType {
   enum Plain implements FieldType {
     WHOLE,
     COUNT,
+    /** How often something happened since the message before. */
+    USES,
+    /** The highest level since the message before. */
+    PEAK,
+    /** A count for each version. */
+    VERSION_TALLY,
     FLAG,
     VERSION,
     PSEUDONYM,
@@ -30,6 +36,12 @@ public sealed interface FieldType {
   /** A count for each of some tokens. */
   record Tally(List<String> tokens) implements FieldType {}
 
+  /** The uses since the message before, for each of some tokens. */
+  record UseTally(List<String> tokens) implements FieldType {}
+
+  /** A version for each of some tokens. */
+  record Versions(List<String> tokens) implements FieldType {}
+
   /** One of some tokens for each pseudonym. */
   record Members(List<String> tokens) implements FieldType {}
 
@@ -40,9 +52,25 @@ public sealed interface FieldType {
    */
   record Foreign(String code) implements FieldType {}
 
+  /** Whether it comes from a counter. */
+  default boolean isCounted() {
+    return this == Plain.USES || this == Plain.PEAK || this instanceof UseTally;
+  }
+
   /** The type of a profile's field. */
-  static FieldType of(Kind kind) {
-    if (kind instanceof Kind.Whole) {
+  static FieldType of(Field field) {
+    var kind = field.kind();
+    if (field.span() == Field.Span.PEAK) {
+      return Plain.PEAK;
+    } else if (field.span() == Field.Span.USES) {
+      return kind instanceof Kind.Tally tally
+          ? new UseTally(List.copyOf(tally.vocabulary().all()))
+          : Plain.USES;
+    } else if (kind instanceof Kind.VersionTally) {
+      return Plain.VERSION_TALLY;
+    } else if (kind instanceof Kind.Versions versions) {
+      return new Versions(List.copyOf(versions.vocabulary().all()));
+    } else if (kind instanceof Kind.Whole) {
       return Plain.WHOLE;
     } else if (kind instanceof Kind.Count) {
       return Plain.COUNT;

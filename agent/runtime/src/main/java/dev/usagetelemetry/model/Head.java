@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param moreInformation URL of a page for people, if the profile has one
  * @param optOutVariable environment variable that opts out, if the one made from the id would
  *     collide with a variable that an image of the product reads
+ * @param optOutSetting the product's own setting that opts out, in words, if it has one
  * @param rank decides which profile reports if several recognize one JVM
  * @param parts ids of the profiles of the products inside this one, whatever their rank: they do
  *     not report if this one does
@@ -29,6 +30,7 @@ public record Head(
     Optional<String> company,
     Optional<String> moreInformation,
     Optional<String> optOutVariable,
+    Optional<String> optOutSetting,
     Rank rank,
     List<String> parts,
     List<String> ownCode,

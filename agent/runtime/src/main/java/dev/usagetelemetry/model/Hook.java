@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param slot name under which the object is kept
  * @param effect on the slot
  * @param meaning whether the server has started or is stopping
+ * @param texts of the captured value, which a counter counts one by one; mostly empty
  */
 public record Hook(
     String profile,
@@ -31,7 +32,8 @@ public record Hook(
     String requiredSlot,
     String slot,
     Effect effect,
-    Meaning meaning) {
+    Meaning meaning,
+    List<String> texts) {
 
   /** An exit is a normal return: a start method that throws has not started anything. */
   public enum Point {
@@ -44,7 +46,13 @@ public record Hook(
     KEEP_FIRST,
     KEEP_LATEST,
     KEEP_ALL,
-    DROP
+    DROP,
+    /** Counts one use. */
+    COUNT,
+    /** Adds one to the level whose peak is reported. */
+    RAISE,
+    /** Takes one from that level. */
+    LOWER
   }
 
   /** Whether the event means that the server has started or is stopping. */
@@ -91,6 +99,33 @@ public record Hook(
     public boolean isReturn() {
       return argument == RETURN;
     }
+  }
+
+  /** Whether it counts, and keeps no object. */
+  public boolean counts() {
+    return effect == Effect.COUNT || effect == Effect.RAISE || effect == Effect.LOWER;
+  }
+
+  /** Whether it needs {@link #valueToCapture}. */
+  public boolean takesValue() {
+    return !counts() || !texts.isEmpty();
+  }
+
+  /** The same counter, for each of these texts. */
+  public Hook counting(List<String> listed) {
+    return new Hook(
+        profile,
+        className,
+        point,
+        method,
+        parameters,
+        valueToCapture,
+        condition,
+        requiredSlot,
+        slot,
+        effect,
+        meaning,
+        listed);
   }
 
   /** Whether this very hook is in a list: the first {@code equals} of a record loads 40 classes. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Describes one server product. It is also the allow-list: the agent cannot send data of the server
@@ -17,6 +18,8 @@ import java.util.Optional;
  * @param dataDirectory the directory whose volume is measured, empty if there is none
  * @param facts what {@code environment} has besides the facts of every message
  * @param leaders how many nodes lead an installation; empty if its nodes are peers
+ * @param optOut the condition of the product's own switch, if it has one
+ * @param slow the keys of the message whose reading may ask a database
  * @param purposes why fields are collected, by the key of the field or of its section
  * @param message the values to read, in the order of the profile
  */
@@ -28,6 +31,8 @@ public record Profile(
     List<Expr> dataDirectory,
     List<Fact> facts,
     Optional<Leaders> leaders,
+    Optional<OptOut> optOut,
+    Set<String> slow,
     Map<String, String> purposes,
     Map<String, Entry> message) {
 
@@ -48,6 +53,22 @@ public record Profile(
   public enum Leaders {
     ONE,
     SEVERAL
+  }
+
+  /** The key of the time that the counts of a message cover. */
+  public static final String COUNTED_FOR = "countedFor";
+
+  /**
+   * The product's own switch for telemetry. It can only say no.
+   *
+   * @param condition holds if the operator has opted out; the first alternative with a value counts
+   * @param isForWholeJvm whether it also stops the messages of another product in this JVM
+   */
+  public record OptOut(List<Expr> condition, boolean isForWholeJvm) {}
+
+  /** Whether its messages have {@link #COUNTED_FOR}. */
+  public boolean hasCounters() {
+    return hooks.stream().anyMatch(Hook::counts);
   }
 
   /** An entry under one key of the message. */
@@ -93,12 +114,32 @@ public record Profile(
   /** The same readings for another product. */
   public Profile with(Head other) {
     return new Profile(
-        other, hooks, lets, pseudonymKey, dataDirectory, facts, leaders, purposes, message);
+        other,
+        hooks,
+        lets,
+        pseudonymKey,
+        dataDirectory,
+        facts,
+        leaders,
+        optOut,
+        slow,
+        purposes,
+        message);
   }
 
   private Profile with(Map<String, Entry> otherMessage) {
     return new Profile(
-        head, hooks, lets, pseudonymKey, dataDirectory, facts, leaders, purposes, otherMessage);
+        head,
+        hooks,
+        lets,
+        pseudonymKey,
+        dataDirectory,
+        facts,
+        leaders,
+        optOut,
+        slow,
+        purposes,
+        otherMessage);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.profile;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Condition;
 import dev.usagetelemetry.model.Hook.Effect;
@@ -9,6 +11,7 @@ import dev.usagetelemetry.model.Hook.Taken;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +20,7 @@ final class CaptureReader {
 
   static final List<String> KEYS =
       List.of("on", "take", "keep", "until", "if", "after", "means", "about");
-  static final List<String> KEEPS = List.of("first", "latest", "all");
+  static final List<String> KEEPS = List.of("first", "latest", "all", "count", "peak");
   static final List<String> MEANINGS = List.of("started", "stopping");
 
   /** As many as {@code ProfileReader} allows lets, and for the same reason. */
@@ -38,7 +41,24 @@ final class CaptureReader {
     if (!hasStartHook(hooks)) {
       throw captures.error("one capture must say \"means\": \"started\"");
     }
+    requireNoCounterIsAsked(hooks, all);
     return hooks;
+  }
+
+  /** A counter holds no object, and does not note that it has fired. */
+  private static void requireNoCounterIsAsked(List<Hook> hooks, Map<String, Jsonc> captures)
+      throws ProfileException {
+    var counters = hooks.stream().filter(Hook::counts).map(Hook::slot).toList();
+    for (var hook : hooks) {
+      var condition = hook.condition();
+      if (counters.contains(hook.requiredSlot())
+          || (condition != null
+              && condition.kind() == Condition.Kind.CAPTURED
+              && counters.contains(condition.operand()))) {
+        throw requireNonNull(captures.get(hook.slot()))
+            .error("\"after\" and \"if\" need a capture that keeps an object, not a counter");
+      }
+    }
   }
 
   private static boolean hasStartHook(List<Hook> hooks) {
@@ -56,24 +76,35 @@ final class CaptureReader {
     keys.displayText("about");
     var take = keys.get("take");
     var taken = take == null ? new Taken(Taken.THIS) : HookPhrase.taken(Keys.string(take));
+    var effect = effect(keys);
+    var test = keys.get("if");
+    var condition = test == null ? null : HookPhrase.condition(Keys.string(test), names);
+    var after = after(keys, slot, names);
+    var meaning = Meaning.valueOf(keys.constant("means", MEANINGS, "NOTHING"));
+    if ((effect == Effect.COUNT || effect == Effect.RAISE)
+        && (meaning != Meaning.NOTHING
+            || (condition != null && condition.kind() == Condition.Kind.COMPLETED))) {
+      throw json.error("a counter cannot have \"means\", and cannot wait for a future");
+    }
+    add(hooks, keys.require("on"), slot, taken, condition, after, effect, meaning);
     var until = keys.get("until");
-    var effect = Effect.valueOf("KEEP_" + keys.constant("keep", KEEPS, "LATEST"));
-    if (until != null && effect != Effect.KEEP_ALL) {
-      throw until.error("\"until\" works only with \"keep\": \"all\"");
-    }
-    var condition = keys.get("if");
-    add(
-        hooks,
-        keys.require("on"),
-        slot,
-        taken,
-        condition == null ? null : HookPhrase.condition(Keys.string(condition), names),
-        after(keys, slot, names),
-        effect,
-        Meaning.valueOf(keys.constant("means", MEANINGS, "NOTHING")));
-    if (until != null) {
+    if (effect == Effect.RAISE) {
+      // With other conditions on its way down, the level would drift.
+      add(hooks, keys.require("until"), slot, taken, condition, after, Effect.LOWER, meaning);
+    } else if (until != null && effect == Effect.KEEP_ALL) {
       add(hooks, until, slot, taken, null, "", Effect.DROP, Meaning.NOTHING);
+    } else if (until != null) {
+      throw until.error("\"until\" works only with \"keep\": \"all\" or \"peak\"");
     }
+  }
+
+  private static Effect effect(Keys keys) throws ProfileException {
+    var keep = keys.constant("keep", KEEPS, "LATEST");
+    return switch (keep) {
+      case "COUNT" -> Effect.COUNT;
+      case "PEAK" -> Effect.RAISE;
+      default -> Effect.valueOf("KEEP_" + keep);
+    };
   }
 
   private void add(
@@ -107,7 +138,8 @@ final class CaptureReader {
               after,
               slot,
               effect,
-              meaning));
+              meaning,
+              List.of()));
     }
   }
 

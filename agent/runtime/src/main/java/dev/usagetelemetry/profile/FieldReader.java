@@ -7,6 +7,7 @@ import dev.usagetelemetry.model.Field.Case;
 import dev.usagetelemetry.model.Field.Cases;
 import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.model.Field.Source;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import java.util.ArrayList;
@@ -22,11 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class FieldReader {
 
-  /** Keys that name a type. {@code members} comes first, since it contains some of the others. */
+  /** Keys that name a type. The first two contain some of the others. */
   static final List<String> KINDS =
-      List.of("members", "number", "count", "flag", "version", "token", "state", "id", "tally");
+      List.of(
+          "members",
+          "versions",
+          "number",
+          "count",
+          "flag",
+          "version",
+          "token",
+          "state",
+          "id",
+          "tally");
 
-  private static final List<String> OF_MEMBERS = List.of("state", "id");
+  /** What these types read from each element. */
+  private static final Map<String, List<String>> OF_EACH =
+      Map.of("members", List.of("state", "id"), "versions", List.of("token", "version"));
+
+  static final List<String> UNITS = List.of("bytes", "seconds", "milliseconds");
 
   /** Types whose value can depend on conditions. */
   private static final List<String> CASES = List.of("token", "state");
@@ -36,8 +51,20 @@ final class FieldReader {
 
   static final List<String> KEYS =
       List.of(
-          "members", "number", "count", "flag", "version", "token", "state", "id", "tally", "of",
-          "else", "about");
+          "members",
+          "number",
+          "count",
+          "flag",
+          "version",
+          "token",
+          "state",
+          "id",
+          "tally",
+          "versions",
+          "unit",
+          "of",
+          "else",
+          "about");
 
   private final Set<String> names;
 
@@ -48,15 +75,19 @@ final class FieldReader {
     this.names = names;
   }
 
-  Map<String, Profile.Entry> message(Jsonc json) throws ProfileException {
+  Map<String, Profile.Entry> message(Jsonc json, List<Hook> hooks, Map<String, List<Expr>> lets)
+      throws ProfileException {
+    var counters = new CounterFields(hooks, lets);
+    // Only here: a profile without counters may have used that key before there were any.
+    var hasCounters = hooks.stream().anyMatch(Hook::counts);
     var message = new LinkedHashMap<String, Profile.Entry>();
     for (var entry : Keys.object(json).entrySet()) {
       var key = key(entry.getKey(), entry.getValue());
-      if (OURS.contains(key)) {
+      if (OURS.contains(key) || (hasCounters && key.equals(Profile.COUNTED_FOR))) {
         throw entry.getValue().error("\"" + key + "\" is set by the agent itself");
       }
-      message.put(
-          key, isField(entry.getValue()) ? field(entry.getValue()) : section(entry.getValue()));
+      var value = entry.getValue();
+      message.put(key, isField(value) ? field(value, counters) : section(value, counters));
     }
     return message;
   }
@@ -92,14 +123,15 @@ final class FieldReader {
     return true;
   }
 
-  private Profile.Section section(Jsonc json) throws ProfileException {
+  private Profile.Section section(Jsonc json, CounterFields counters) throws ProfileException {
     var fields = new LinkedHashMap<String, Field>();
     for (var member : Keys.object(json).entrySet()) {
-      var field = field(member.getValue());
-      if (field.kind() instanceof Kind.Members || field.kind() instanceof Kind.Tally) {
+      var field = field(member.getValue(), counters);
+      if (field.kind().isList()) {
         throw member
             .getValue()
-            .error("members and tallies are objects themselves, so they cannot be in a section");
+            .error(
+                "members, versions and tallies are objects themselves, so they cannot be in a section");
       }
       fields.put(key(member.getKey(), member.getValue()), field);
     }
@@ -109,25 +141,29 @@ final class FieldReader {
     return new Profile.Section(fields);
   }
 
-  private Field field(Jsonc json) throws ProfileException {
+  private Field field(Jsonc json, CounterFields counters) throws ProfileException {
     var keys = new Keys(json, KEYS);
     var kindKey = kindKey(keys, json);
     var about = keys.displayText("about");
-    var source = keys.require(kindKey);
-    return new Field(
-        kind(kindKey, keys),
-        CASES.contains(kindKey) ? source(source) : new Alternatives(expressions(source)),
-        about == null ? "" : about);
+    var written = keys.require(kindKey);
+    var kind = kind(kindKey, keys);
+    var source = CASES.contains(kindKey) ? source(written) : new Alternatives(expressions(written));
+    var unit = Field.Unit.valueOf(keys.constant("unit", UNITS, "NONE"));
+    if (unit != Field.Unit.NONE && !(kind instanceof Kind.Whole || kind instanceof Kind.Count)) {
+      throw json.error("\"unit\" works only with a number or a count");
+    }
+    var span = counters.spanOf(kind, source.expressions(), written);
+    return new Field(kind, source, about == null ? "" : about, span, unit);
   }
 
-  /** The key that names the type. Only members can also have an id and a state, one for each. */
+  /** The key that names the type. A list can also have the keys of what each element has. */
   private static String kindKey(Keys keys, Jsonc field) throws ProfileException {
     var kindKey = "";
     for (var candidate : KINDS) {
       var json = keys.get(candidate);
       if (json != null && kindKey.isEmpty()) {
         kindKey = candidate;
-      } else if (json != null && !(kindKey.equals("members") && OF_MEMBERS.contains(candidate))) {
+      } else if (json != null && !OF_EACH.getOrDefault(kindKey, List.of()).contains(candidate)) {
         throw json.error("a field has one type: \"" + kindKey + "\" or \"" + candidate + "\"");
       }
     }
@@ -146,7 +182,17 @@ final class FieldReader {
       case "id" -> new Kind.Id(zero(keys));
       case "token" -> new Kind.Token(VocabularyReader.read(keys, keys.require("token"), false));
       case "state" -> new Kind.Token(VocabularyReader.read(keys, keys.require("state"), true));
-      case "tally" -> new Kind.Tally(VocabularyReader.read(keys, keys.require("tally"), false));
+      case "tally" ->
+          keys.get("of") instanceof Jsonc.Str of && of.text().equals("version")
+              ? withoutElse(keys, new Kind.VersionTally())
+              : new Kind.Tally(VocabularyReader.read(keys, keys.require("tally"), false));
+      case "versions" ->
+          withoutElse(
+              keys,
+              new Kind.Versions(
+                  expressions(keys.require("token")),
+                  expressions(keys.require("version")),
+                  VocabularyReader.read(keys, keys.require("token"), false)));
       default ->
           new Kind.Members(
               expressions(keys.require("id")),
@@ -161,6 +207,14 @@ final class FieldReader {
       if (json != null) {
         throw json.error("\"" + word + "\" works only with a token or a state");
       }
+    }
+    return kind;
+  }
+
+  private static Kind withoutElse(Keys keys, Kind kind) throws ProfileException {
+    var otherwise = keys.get("else");
+    if (otherwise != null) {
+      throw otherwise.error("a list of versions has no \"else\": it leaves the others out");
     }
     return kind;
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeadLine {
 
   private static final String TAB = "\t";
-  private static final int FIELDS = 11;
+  private static final int FIELDS = 12;
 
   /** Stands for a way to the log that is an expression, which only the profile has. */
   private static final String IN_PROFILE = "?";
@@ -41,7 +41,8 @@ public final class HeadLine {
         String.join(",", ways),
         Boolean.toString(head.logReachesConsole()),
         String.join(",", head.ownCode()),
-        String.join(",", head.ownProperties()));
+        String.join(",", head.ownProperties()),
+        head.optOutSetting().orElse(""));
   }
 
   /** The head of a profile in an index, null if it has no line, or needs the profile. */
@@ -85,6 +86,7 @@ public final class HeadLine {
         optional(fields[2]),
         optional(fields[3]),
         optional(fields[4]),
+        optional(fields[11]),
         Rank.valueOf(fields[5]),
         list(fields[6]),
         list(fields[9]),

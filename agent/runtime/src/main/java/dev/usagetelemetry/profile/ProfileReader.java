@@ -26,6 +26,7 @@ public final class ProfileReader {
           "company",
           "moreInformation",
           "optOutVariable",
+          "optOut",
           "rank",
           "parts",
           "ownCode",
@@ -38,6 +39,7 @@ public final class ProfileReader {
           "dataDirectory",
           "leaders",
           "facts",
+          "slow",
           "why",
           "message");
 
@@ -75,8 +77,9 @@ public final class ProfileReader {
       names.add(name(capture.getKey(), capture.getValue()));
     }
     var lets = lets(keys, names);
+    var hooks = new CaptureReader(id).read(captures);
     var fields = new FieldReader(names);
-    var message = fields.message(keys.require("message"));
+    var message = fields.message(keys.require("message"), hooks, lets);
     var head =
         new Head(
             id,
@@ -84,6 +87,7 @@ public final class ProfileReader {
             Optional.ofNullable(company(keys)),
             Optional.ofNullable(page(keys)),
             Optional.ofNullable(variable(keys)),
+            OptOutReader.setting(keys.get("optOut")),
             Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT")),
             parts(keys),
             names(keys, "ownCode", CODE, "a package or a class, such as com.example.server"),
@@ -96,12 +100,14 @@ public final class ProfileReader {
             keys.isTrue("logReachesConsole"));
     return new Profile(
         head,
-        new CaptureReader(id).read(captures),
+        CountedTexts.addTo(hooks, message),
         lets,
         pseudonymKey(keys, fields),
         fields.expressions(keys.get("dataDirectory")),
         keys.get("facts") == null ? List.of() : FactReader.read(keys.require("facts")),
         leaders(keys, message),
+        OptOutReader.condition(keys.get("optOut"), fields),
+        slow(keys, message),
         purposes(keys, message),
         message);
   }
@@ -132,6 +138,20 @@ public final class ProfileReader {
     }
     return Optional.of(
         Profile.Leaders.valueOf(Keys.constant(Keys.string(word), List.of("one", "several"))));
+  }
+
+  private static Set<String> slow(Keys keys, Map<String, Profile.Entry> message)
+      throws ProfileException {
+    var slow = new LinkedHashSet<String>();
+    for (var key : Keys.strings(keys.get("slow"))) {
+      if (!message.containsKey(key.text())) {
+        throw key.error(
+            "\"%s\" is not a key of the message%s"
+                .formatted(key.text(), NearestKey.hint(key.text(), message.keySet())));
+      }
+      slow.add(key.text());
+    }
+    return slow;
   }
 
   /** The purposes of fields; a key that is not in the message is a typo. */

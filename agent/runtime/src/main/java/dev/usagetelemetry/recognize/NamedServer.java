@@ -68,6 +68,7 @@ public final class NamedServer {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Rank.UNKNOWN,
             List.of(),
             List.of(),

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.Counters;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ public final class Server {
   private volatile boolean everStarted;
   private volatile boolean stopped;
   private volatile long startedAt;
+  private volatile long firstStartedAt;
+  private @Nullable Counters counters;
   private volatile @Nullable TelemetryLoop loop;
 
   /** A server of which only a class has been seen so far. */
@@ -46,6 +49,19 @@ public final class Server {
 
   public CapturedObjects captured() {
     return captured;
+  }
+
+  /** Created when they are first needed: most starts weave no counter. */
+  public synchronized Counters counters() {
+    if (counters == null) {
+      counters = new Counters();
+    }
+    return counters;
+  }
+
+  /** Whether a hook, or one that equals it, is in place. */
+  boolean hasPlaced(Hook hook) {
+    return placed.contains(hook);
   }
 
   /** A hook is in place. */
@@ -110,17 +126,22 @@ public final class Server {
     return true;
   }
 
+  /** Whether the hook that has to come before this one, if any, has fired. */
+  public boolean isDue(Hook hook) {
+    return !lacksOneBefore(hook);
+  }
+
   private boolean lacksOneBefore(Hook hook) {
     return !hook.requiredSlot().isEmpty() && !haveSlot(fired, hook.requiredSlot());
   }
 
   /**
-   * Whether a class has been woven that shows that this server may start. A hook that only counts
-   * after another one does not show this, since other servers have its class too.
+   * Whether a class has been woven that shows that this server may start. A counter or a hook that
+   * only fires after another one does not show this, since other servers have its class too.
    */
   boolean isSeen() {
     for (var hook : placed) {
-      if (hook.requiredSlot().isEmpty()) {
+      if (hook.requiredSlot().isEmpty() && !hook.counts()) {
         return true;
       }
     }
@@ -134,7 +155,9 @@ public final class Server {
 
   /** The outcome of a hook, in words. */
   public String stateOf(Hook hook) {
-    if (placed.contains(hook)) {
+    if (placed.contains(hook) && hook.counts()) {
+      return "in place, and counts";
+    } else if (placed.contains(hook)) {
       return fired.contains(hook) ? "has fired" : "in place, but " + whyNotTaken(hook);
     }
     return missed.contains(hook) ? "this version does not have it" : "its class is not loaded";
@@ -183,6 +206,11 @@ public final class Server {
     return everStarted ? System.nanoTime() - startedAt : -1;
   }
 
+  /** Nanoseconds since the first start, 0 before it. */
+  public long nanosSinceFirstStart() {
+    return everStarted ? System.nanoTime() - firstStartedAt : 0;
+  }
+
   /**
    * The started hook fired. After a stop, this is a restart within the JVM. While the server runs,
    * it has only created one of its parts again, as ZooKeeper does after each election, so nothing
@@ -193,6 +221,7 @@ public final class Server {
       return;
     }
     startedAt = System.nanoTime();
+    firstStartedAt = everStarted ? firstStartedAt : startedAt;
     everStarted = true;
     stopped = false;
     var running = loop;

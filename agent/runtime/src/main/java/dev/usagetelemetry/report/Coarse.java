@@ -1,8 +1,11 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Profile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Processors, memory and disk are rounded down to a power of four, and capped at 16
  *       processors, 16 GiB of memory and 64 GiB of disk. With powers of two and no cap, one server
  *       in three stood out among ten thousand (docs/decisions/0011).
- *   <li>Uptime is rounded down to the hour.
+ *   <li>Uptime is rounded down to the hour, the time that counts cover to the nearest.
  *   <li>A version keeps its first three numbers; a commit id is left out, since it identifies a
  *       build.
  *   <li>Flags, tokens and pseudonyms stay, but not the Java version and the operating system.
@@ -56,13 +59,32 @@ final class Coarse {
       return new Value.Whole(
           whole.value() < 0 ? roundDownNegative(whole.value()) : roundDown(whole.value()));
     } else if (part instanceof Value.Version version) {
-      return version(version.text());
+      return shortened(version.text()).orElse(null);
     } else if (part instanceof Value.Uptime uptime) {
-      return new Value.Uptime(hours(uptime.span()));
+      // Rounded down, a day that is a second short would make its uses seem 4 % more frequent.
+      var half = key.equals(Profile.COUNTED_FOR) ? TICKS_PER_HOUR / 2 : 0;
+      return new Value.Uptime(hours(uptime.span().ticks() + half));
     } else if (part instanceof MessagePart.Tally tally) {
       var counts = new LinkedHashMap<>(tally.counts());
       counts.replaceAll((token, count) -> roundDown(count));
       return new MessagePart.Tally(counts);
+    } else if (part instanceof MessagePart.VersionTally tally) {
+      var counts = new TreeMap<String, Long>();
+      tally
+          .counts()
+          .forEach(
+              (text, count) ->
+                  shortened(text)
+                      .ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
+      counts.replaceAll((version, count) -> roundDown(count));
+      return new MessagePart.VersionTally(counts);
+    } else if (part instanceof MessagePart.Versions all) {
+      var versions = new TreeMap<String, Value.Version>();
+      all.versions()
+          .forEach(
+              (name, exact) ->
+                  shortened(exact.text()).ifPresent(version -> versions.put(name, version)));
+      return new MessagePart.Versions(versions);
     }
     return part;
   }
@@ -94,16 +116,16 @@ final class Coarse {
     return below == size ? negative : above < 0 ? Long.MIN_VALUE : -above;
   }
 
-  /** {@code 4.4.0} for {@code 4.4.0-91-g2091bb932}; null for a commit id. */
-  private static Value.@Nullable Version version(String text) {
+  /** {@code 4.4.0} for {@code 4.4.0-91-g2091bb932}; empty for a commit id. */
+  private static Optional<Value.Version> shortened(String text) {
     var dotted = DOTTED.matcher(text);
     if (dotted.matches()) {
-      return new Value.Version(dotted.group(1));
+      return Optional.of(new Value.Version(dotted.group(1)));
     }
-    return RELEASE.matcher(text).matches() ? new Value.Version(text) : null;
+    return Optional.of(text).filter(RELEASE.asMatchPredicate()).map(Value.Version::new);
   }
 
-  private static TimeSpan hours(TimeSpan span) {
-    return TimeSpan.of(Duration.ofHours(span.ticks() / TICKS_PER_HOUR));
+  private static TimeSpan hours(long ticks) {
+    return TimeSpan.of(Duration.ofHours(ticks / TICKS_PER_HOUR));
   }
 }

@@ -54,13 +54,16 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField("components", Plain.COMPONENTS),
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
-  /** Those of every profile, and the facts that this one asks for. */
+  /** Those of every profile, the facts that this one asks for, and the time of its counts. */
   public static List<CommonField> of(Profile profile) {
     var fields = new ArrayList<>(ALL);
     var last = ALL.stream().filter(field -> field.key.startsWith(ENVIRONMENT)).reduce((a, b) -> b);
     fields.addAll(
         ALL.indexOf(last.orElseThrow()) + 1,
         profile.facts().stream().map(CommonField::of).toList());
+    if (profile.hasCounters()) {
+      fields.add(1, new CommonField(Profile.COUNTED_FOR, Plain.TIME_SPAN));
+    }
     return fields;
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All fields that a product may send under its settings, each with its type. The set has a name
@@ -51,6 +52,9 @@ public record FieldSet(Map<String, SentType> fields) {
     }
     for (var common : CommonField.of(profile)) {
       fields.put(common.key(), withPrecision(common.type(), precision));
+    }
+    if (components.stream().anyMatch(Profile::hasCounters)) {
+      fields.put(Profile.COUNTED_FOR, withPrecision(FieldType.Plain.TIME_SPAN, precision));
     }
     fields.keySet().removeAll(CommonField.leftOut(precision));
     return new FieldSet(fields);
@@ -87,13 +91,19 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * The set that a jar had before every message got further fields, if it has this name. A jar has
-   * a history only if {@code brand} was told the one before it.
+   * The set that a jar had before its profile got counters, or before every message got further
+   * fields, if it has this name. A jar has a history only if {@code brand} was told the one before
+   * it.
    */
   public Optional<FieldSet> before(String name) {
     var earlier = new TreeMap<>(fields);
+    earlier.values().removeIf(sent -> sent.type().isCounted());
+    earlier.remove(Profile.COUNTED_FOR);
+    var withoutCounters = new FieldSet(earlier);
     earlier.keySet().removeAll(CommonField.ADDED);
-    return Optional.of(new FieldSet(earlier)).filter(set -> set.name().equals(name));
+    return Stream.of(withoutCounters, new FieldSet(earlier))
+        .filter(set -> set.name().equals(name))
+        .findFirst();
   }
 
   /** A line of the history of sets: the name, then each field with its type. */
@@ -125,7 +135,7 @@ public record FieldSet(Map<String, SentType> fields) {
     }
     var kind = ((Field) entry).kind();
     var isId = kind instanceof Kind.Id || kind instanceof Kind.Members;
-    var type = FieldType.of(kind);
+    var type = FieldType.of((Field) entry);
     if (!isId) {
       to.put(key, withPrecision(type, precision));
     } else if (ids != Ids.NONE) {

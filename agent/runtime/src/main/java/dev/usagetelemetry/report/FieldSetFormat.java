@@ -20,6 +20,8 @@ final class FieldSetFormat {
 
   private static final String TOKEN = "one of ";
   private static final String TALLY = "count of each of ";
+  private static final String USE_TALLY = "uses of each of ";
+  private static final String VERSIONS = "version of each of ";
   private static final String MEMBERS = "pseudonym to one of ";
   private static final String BETWEEN_TOKENS = ", ";
 
@@ -52,6 +54,10 @@ final class FieldSetFormat {
       return TOKEN + String.join(BETWEEN_TOKENS, token.tokens());
     } else if (type instanceof FieldType.Tally tally) {
       return TALLY + String.join(BETWEEN_TOKENS, tally.tokens());
+    } else if (type instanceof FieldType.UseTally tally) {
+      return USE_TALLY + String.join(BETWEEN_TOKENS, tally.tokens());
+    } else if (type instanceof FieldType.Versions versions) {
+      return VERSIONS + String.join(BETWEEN_TOKENS, versions.tokens());
     } else if (type instanceof FieldType.Members members) {
       return MEMBERS + String.join(BETWEEN_TOKENS, members.tokens());
     } else if (type instanceof FieldType.Foreign foreign) {
@@ -60,6 +66,9 @@ final class FieldSetFormat {
     return switch ((Plain) type) {
       case WHOLE -> "whole number";
       case COUNT -> "count";
+      case USES -> "uses";
+      case PEAK -> "peak";
+      case VERSION_TALLY -> "count of each version";
       case FLAG -> "true or false";
       case VERSION -> "version";
       case PSEUDONYM -> "pseudonym";
@@ -98,6 +107,10 @@ final class FieldSetFormat {
       return new FieldType.Token(tokens(code, TOKEN));
     } else if (code.startsWith(TALLY)) {
       return new FieldType.Tally(tokens(code, TALLY));
+    } else if (code.startsWith(USE_TALLY)) {
+      return new FieldType.UseTally(tokens(code, USE_TALLY));
+    } else if (code.startsWith(VERSIONS)) {
+      return new FieldType.Versions(tokens(code, VERSIONS));
     } else if (code.startsWith(MEMBERS)) {
       return new FieldType.Members(tokens(code, MEMBERS));
     }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.capture.Counted;
 import dev.usagetelemetry.capture.Reading;
 import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.capture.Readings;
@@ -57,6 +58,10 @@ final class Gate {
       return token(token.text(), token.vocabulary());
     } else if (read instanceof Reading.Tally tally) {
       return tally(tally.texts(), tally.vocabulary());
+    } else if (read instanceof Reading.VersionTally tally) {
+      return new MessagePart.VersionTally(VersionLists.count(tally.texts()));
+    } else if (read instanceof Reading.Versions versions) {
+      return versions(versions.versions(), versions.vocabulary());
     } else if (read instanceof Reading.Members members) {
       return members(members.members(), members.vocabulary());
     }
@@ -76,15 +81,34 @@ final class Gate {
     return token == null ? null : new Value.Token(token);
   }
 
-  private static MessagePart tally(List<String> texts, Vocabulary vocabulary) {
+  private static MessagePart tally(Counted texts, Vocabulary vocabulary) {
     Map<String, Long> counts = new TreeMap<>();
-    for (var text : texts) {
-      var token = token(text, vocabulary);
-      if (token != null) {
-        counts.merge(token.name(), 1L, Long::sum);
-      }
+    texts
+        .byText()
+        .forEach(
+            (text, count) -> {
+              var token = token(text, vocabulary);
+              if (token != null) {
+                counts.merge(token.name(), count, Long::sum);
+              }
+            });
+    if (texts.others() > 0 && vocabulary.otherwise() != null) {
+      counts.merge(vocabulary.otherwise(), texts.others(), Long::sum);
     }
     return new MessagePart.Tally(counts);
+  }
+
+  /** If two names have the same token, the first with a version counts. */
+  private static MessagePart versions(List<Reading.Named> all, Vocabulary vocabulary) {
+    Map<String, Value.Version> versions = new TreeMap<>();
+    for (var each : all) {
+      var token = token(each.name(), vocabulary);
+      if (token != null) {
+        VersionLists.find(each.version())
+            .ifPresent(version -> versions.putIfAbsent(token.name(), new Value.Version(version)));
+      }
+    }
+    return new MessagePart.Versions(versions);
   }
 
   /** If two members have the same id, the first one counts. */

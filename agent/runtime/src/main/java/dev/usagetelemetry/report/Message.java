@@ -1,5 +1,6 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The message that is logged and sent, in the order of the reference message.
  *
  * @param parts the keys of the reference first and in its order, then the server's own in the order
- *     given; empty objects are dropped, since a subsystem without values counts as absent
+ *     given; a section or a cluster without values is dropped, since it counts as absent. An empty
+ *     tally stays
  */
 public record Message(Map<String, MessagePart> parts) {
 
@@ -20,6 +22,7 @@ public record Message(Map<String, MessagePart> parts) {
           "version",
           "tag",
           "uptime",
+          Profile.COUNTED_FOR,
           "cluster",
           "configuration",
           "database",
@@ -92,9 +95,6 @@ public record Message(Map<String, MessagePart> parts) {
     if (part instanceof MessagePart.Section section) {
       return section.fields().isEmpty();
     }
-    if (part instanceof MessagePart.Members members) {
-      return members.states().isEmpty();
-    }
-    return part instanceof MessagePart.Tally tally && tally.counts().isEmpty();
+    return part instanceof MessagePart.Members members && members.states().isEmpty();
   }
 }

@@ -73,6 +73,8 @@ public final class MessageJson {
       write(value, json);
     } else if (part instanceof MessagePart.Section section) {
       write(section.fields(), json);
+    } else if (part instanceof MessagePart.Versions versions) {
+      write(versions.versions(), json);
     } else {
       json.writeStartObject();
       if (part instanceof MessagePart.Members members) {
@@ -80,6 +82,8 @@ public final class MessageJson {
             .states()
             .forEach((id, state) -> json.writeStringProperty(id.toString(), state.name()));
       } else if (part instanceof MessagePart.Tally tally) {
+        tally.counts().forEach(json::writeNumberProperty);
+      } else if (part instanceof MessagePart.VersionTally tally) {
         tally.counts().forEach(json::writeNumberProperty);
       }
       json.writeEndObject();
@@ -114,7 +118,9 @@ public final class MessageJson {
     @Override
     public PrettyPrinter getPrettyPrinter() {
       var separators =
-          Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER);
+          Separators.createDefaultInstance()
+              .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+              .withObjectEmptySeparator("");
       return new DefaultPrettyPrinter(separators)
           .withObjectIndenter(new DefaultIndenter("  ", "\n"));
     }

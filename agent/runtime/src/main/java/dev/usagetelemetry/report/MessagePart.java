@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -12,7 +13,12 @@ import java.util.UUID;
  * constructors ensure that no part holds free text.
  */
 public sealed interface MessagePart
-    permits Value, MessagePart.Section, MessagePart.Members, MessagePart.Tally {
+    permits Value,
+        MessagePart.Section,
+        MessagePart.Members,
+        MessagePart.Tally,
+        MessagePart.VersionTally,
+        MessagePart.Versions {
 
   /**
    * A subsystem's values by name, such as {@code cluster}.
@@ -69,6 +75,55 @@ public sealed interface MessagePart
       counts = frozen(counts);
       counts.keySet().forEach(StringShape.TOKEN::require);
       counts.values().forEach(Value.Count::new);
+    }
+  }
+
+  /**
+   * A count for each version.
+   *
+   * @param counts none negative, in the order in which they are sent
+   */
+  record VersionTally(Map<String, Long> counts) implements MessagePart {
+
+    /** How many versions a message has in one tally. */
+    public static final int MOST = 32;
+
+    /**
+     * Keeps a copy.
+     *
+     * @throws IllegalArgumentException if a key is no version, or a count is negative
+     */
+    public VersionTally {
+      counts = frozen(counts);
+      counts.keySet().forEach(StringShape.VERSION::require);
+      counts.values().forEach(Value.Count::new);
+    }
+
+    /** The most frequent versions. */
+    VersionTally bounded() {
+      var most = new TreeMap<String, Long>();
+      counts.entrySet().stream()
+          .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+          .limit(MOST)
+          .forEach(each -> most.put(each.getKey(), each.getValue()));
+      return new VersionTally(most);
+    }
+  }
+
+  /**
+   * The versions of things that a profile lists, such as plug-ins.
+   *
+   * @param versions by token, in the order in which they are sent
+   */
+  record Versions(Map<String, Value.Version> versions) implements MessagePart {
+    /**
+     * Keeps a copy.
+     *
+     * @throws IllegalArgumentException if a key does not have the shape of a {@link Value.Token}
+     */
+    public Versions {
+      versions = frozen(versions);
+      versions.keySet().forEach(StringShape.TOKEN::require);
     }
   }
 

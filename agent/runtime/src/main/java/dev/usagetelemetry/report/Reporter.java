@@ -10,16 +10,20 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -33,8 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reporter {
 
-  private static final Duration EACH_PART = Duration.ofSeconds(2);
+  static final Duration EACH_PART = Duration.ofSeconds(2);
   private static final Duration IN_ALL = Duration.ofSeconds(10);
+
+  /** For the parts that a profile calls slow. They come last, and take no time from the others. */
+  private static final Duration EACH_SLOW_PART = Duration.ofSeconds(30);
+
+  private static final Duration SLOW_IN_ALL = Duration.ofSeconds(60);
 
   /**
    * Members of a cluster in one message. Each takes about 50 bytes, and endpoints accept 64 KiB.
@@ -42,8 +51,8 @@ public final class Reporter {
   private static final int MOST_MEMBERS = 1_000;
 
   private final Profile profile;
-  private final Supplier<Readings> newReadings;
-  private final Supplier<List<Inside>> inside;
+  private final Function<Occasion, Readings> newReadings;
+  private final Function<Occasion, List<Inside>> inside;
   private final LongSupplier uptimeNanos;
   private final Detail detail;
   private final Clock clock;
@@ -52,6 +61,7 @@ public final class Reporter {
   private final Supplier<Pseudonyms> ofThisProcess;
 
   private final ReadingRunner runner;
+  private final ReadingRunner slowRunner;
   private final SwallowedErrors swallowed;
 
   /**
@@ -66,8 +76,8 @@ public final class Reporter {
    */
   public Reporter(
       Profile profile,
-      Supplier<Readings> newReadings,
-      Supplier<List<Inside>> inside,
+      Function<Occasion, Readings> newReadings,
+      Function<Occasion, List<Inside>> inside,
       LongSupplier uptimeNanos,
       Clock clock,
       Detail detail,
@@ -80,7 +90,16 @@ public final class Reporter {
     this.clock = clock;
     this.ofThisProcess = new Lazy<>(() -> Pseudonyms.random(detail.rotation(), clock));
     this.runner = new ReadingRunner(EACH_PART, IN_ALL, swallowed);
+    this.slowRunner = new ReadingRunner(EACH_SLOW_PART, SLOW_IN_ALL, swallowed);
     this.swallowed = swallowed;
+  }
+
+  /** Why a report is made. */
+  public enum Occasion {
+    /** It is due. The counters then begin a new period. */
+    MESSAGE,
+    /** Somebody asks. That takes nothing from the counters, and finds out why fields are absent. */
+    PREVIEW
   }
 
   /** Another product that runs inside the server and has a profile, such as a servlet container. */
@@ -102,21 +121,21 @@ public final class Reporter {
   }
 
   /**
-   * Collects the data and creates the message. Takes at most 10 s and does not throw.
+   * Collects the data and creates the message. Takes at most 10 s, 70 with slow parts, and does not
+   * throw.
    *
    * <p>Only one report runs at a time, since two could not tell which reading is stuck. A preview
    * can be requested at any time.
-   *
-   * @param explains whether to find out why fields are absent, which reads them again
    */
-  public Report report(boolean explains) {
+  public Report report(Occasion occasion) {
     synchronized (runner) {
       var uptime = uptimeNanos.getAsLong();
       var parts = new LinkedHashMap<String, MessagePart>();
       var leftOut = new LinkedHashMap<String, String>();
       var absent = new LinkedHashMap<String, String>();
-      runner
-          .collect(readings(explains), leftOut)
+      var own = newReadings.apply(occasion);
+      var others = inside.apply(occasion);
+      collect(readings(own, others, occasion == Occasion.PREVIEW), slow(others), leftOut)
           .forEach(
               (key, part) -> {
                 leftOut.putAll(part.leftOut());
@@ -133,6 +152,39 @@ public final class Reporter {
     }
   }
 
+  /** The results in the order of the readings, although the slow ones are read last. */
+  private Map<String, Part> collect(
+      Map<String, Callable<Part>> all, Set<String> slow, Map<String, String> leftOut) {
+    var quick = new LinkedHashMap<>(all);
+    quick.keySet().removeAll(slow);
+    var later = new LinkedHashMap<>(all);
+    later.keySet().retainAll(slow);
+    var results = runner.collect(quick, leftOut);
+    results.putAll(slowRunner.collect(later, leftOut));
+    var ordered = new LinkedHashMap<String, Part>();
+    all.keySet().forEach(key -> ordered.compute(key, (same, none) -> results.get(key)));
+    return ordered;
+  }
+
+  private Set<String> slow(List<Inside> others) {
+    var slow = new HashSet<>(profile.slow());
+    for (var other : others) {
+      other.profile().slow().stream()
+          .filter(other.profile().additionsTo(profile)::containsKey)
+          .forEach(slow::add);
+    }
+    return slow;
+  }
+
+  private static Part countedFor(Readings own, List<Inside> others) {
+    var ofComponents =
+        others.stream()
+            .filter(other -> other.profile().rank() == Rank.COMPONENT)
+            .flatMap(other -> other.readings().countedFor().stream());
+    var span = own.countedFor().or(ofComponents::findFirst).map(TimeSpan::of);
+    return new Part(span.map(Value.Uptime::new), Map.of(), Map.of());
+  }
+
   private static MessagePart fitting(String key, MessagePart part, Map<String, String> leftOut) {
     if (part instanceof MessagePart.Members all && all.states().size() > MOST_MEMBERS) {
       leftOut.put(
@@ -140,6 +192,13 @@ public final class Reporter {
           "%d of %d members: a message has at most %d"
               .formatted(all.states().size() - MOST_MEMBERS, all.states().size(), MOST_MEMBERS));
       return all.first(MOST_MEMBERS);
+    } else if (part instanceof VersionTally all && all.counts().size() > VersionTally.MOST) {
+      leftOut.put(
+          key,
+          "the rarest %d of %d versions: a tally has at most %d"
+              .formatted(
+                  all.counts().size() - VersionTally.MOST, all.counts().size(), VersionTally.MOST));
+      return all.bounded();
     }
     return part;
   }
@@ -148,14 +207,13 @@ public final class Reporter {
    * How to read each part. Other products add the sections that the server's own profile does not
    * have, if they are components. If two components have the same, the first wins.
    */
-  private Map<String, Callable<Part>> readings(boolean explains) {
-    var readings = newReadings.get();
+  private Map<String, Callable<Part>> readings(
+      Readings readings, List<Inside> others, boolean explains) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(readings));
     var absence = explains ? new Absence(readings) : null;
     var all = new LinkedHashMap<String, Callable<Part>>();
     var own = new Gate(readings, pseudonyms);
     profile.message().forEach((key, entry) -> all.put(key, () -> part(key, entry, own, absence)));
-    var others = inside.get();
     for (var other : others) {
       if (other.profile().rank() == Rank.COMPONENT) {
         var gate = new Gate(other.readings(), pseudonyms);
@@ -164,6 +222,9 @@ public final class Reporter {
             .additionsTo(profile)
             .forEach((key, entry) -> all.putIfAbsent(key, () -> part(key, entry, gate, null)));
       }
+    }
+    if (profile.hasCounters() || others.stream().anyMatch(other -> other.profile().hasCounters())) {
+      all.putIfAbsent(Profile.COUNTED_FOR, () -> countedFor(readings, others));
     }
     if (!others.isEmpty()) {
       all.put("components", () -> new Part(versions(others, pseudonyms)));

@@ -82,9 +82,9 @@ public sealed interface Value extends MessagePart {
   record Pseudonym(UUID id) implements Value {}
 
   /**
-   * How long the server has been up.
+   * How long the server has been up, or has counted.
    *
-   * @param span since it started
+   * @param span since it started, or since the message before
    */
   record Uptime(TimeSpan span) implements Value {}
 }

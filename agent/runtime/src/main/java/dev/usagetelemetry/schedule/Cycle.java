@@ -67,7 +67,7 @@ final class Cycle {
       return;
     }
     Report whole = sender.report();
-    // Ask again: creating the message can take 10 s, and an opt-out in that time counts.
+    // Ask again: creating the message takes time, and an opt-out in that time counts.
     Consent consent = sender.consent();
     Report report = whole.sending(consent::covers);
     Payload payload =

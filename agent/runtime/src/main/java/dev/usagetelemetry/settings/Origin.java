@@ -29,6 +29,9 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     VARIABLE("the environment variable"),
     /** One that is spelled like a variable that opts out or in. */
     PROPERTY("the system property"),
+    /** The product's own switch, which its profile names. */
+    PRODUCT_SETTING(""),
+    UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
     UNREADABLE_ENVIRONMENT("the environment of this process cannot be read");
 
     private final String words;
@@ -54,7 +57,11 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
 
   /** Whether it already says what was set, so that no key has to stand before it. */
   boolean namesTheSetting() {
-    return kind == Kind.VARIABLE || kind == Kind.PROPERTY || kind == Kind.UNREADABLE_ENVIRONMENT;
+    return kind == Kind.VARIABLE
+        || kind == Kind.PROPERTY
+        || kind == Kind.UNREADABLE_ENVIRONMENT
+        || kind == Kind.PRODUCT_SETTING
+        || kind == Kind.UNREADABLE_PRODUCT_SETTING;
   }
 
   /** Like {@code equals}, whose first call on a record loads dozens of classes. */
@@ -73,6 +80,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
   /** In words, for somebody who has to correct it. */
   String exact() {
     var detail = line > 0 ? " (" + name + ", line " + line + ")" : name.isEmpty() ? "" : " " + name;
-    return kind.words + detail + (isUnreadable ? ", which cannot be understood" : "");
+    return (kind.words + detail).stripLeading()
+        + (isUnreadable ? ", which cannot be understood" : "");
   }
 }

@@ -14,6 +14,7 @@ import dev.usagetelemetry.wiring.Telemetry;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +75,11 @@ final class SignalHandler implements SignalReceiver {
   @Override
   public @Nullable Object read(@Nullable Object value, String fields) {
     return HookedFields.read(value, fields, type -> Modules.open(context.instrumentation(), type));
+  }
+
+  @Override
+  public BiConsumer<@Nullable Object, @Nullable Object> counterOf(Hook hook) {
+    return CounterWiring.of(hook, server(hook), context.instrumentation());
   }
 
   @Override

@@ -38,6 +38,9 @@ public final class AgentContext {
   /** Created when it is first asked: a tool that only loads a server's class never asks. */
   private @Nullable ConsentState consent;
 
+  /** Created for the first product that has a switch of its own. */
+  private @Nullable ProductSwitches switches;
+
   /**
    * Creates the context, with no server yet.
    *
@@ -93,11 +96,33 @@ public final class AgentContext {
     return consent;
   }
 
+  synchronized ProductSwitches switches() {
+    if (switches == null) {
+      switches = new ProductSwitches(this);
+    }
+    return switches;
+  }
+
   /** Whether the messages of a product may be sent now. */
   public Consent consentFor(Head reporting) {
+    consultSwitches(reporting);
     // Only an opt-in loads the classes for the fields.
     var fields = consent().requiresOptIn() ? ProductFields.forOptIn(this, reporting.id()) : null;
     return consent().decide(reporting, optOutVariables(reporting), fields);
+  }
+
+  /** A server that does not run has no settings to read, and sends nothing. */
+  private void consultSwitches(Head reporting) {
+    try {
+      for (var head : profiles.known()) {
+        var server = servers.get(head.id());
+        if (head.optOutSetting().isPresent() && server != null && server.isRunning()) {
+          switches().consult(server, reporting);
+        }
+      }
+    } catch (IOException theJarIsGone) {
+      throw new IllegalStateException("the profiles cannot be read", theJarIsGone);
+    }
   }
 
   /**

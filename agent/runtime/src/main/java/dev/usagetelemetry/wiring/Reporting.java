@@ -51,7 +51,7 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Report report() throws IOException {
-    return reporter().report(false).alsoLeavingOut(server.missingCaptures());
+    return reporter().report(Reporter.Occasion.MESSAGE).alsoLeavingOut(server.missingCaptures());
   }
 
   /** Name of the set of all fields that may be sent; empty if the jar is gone. */

@@ -1,13 +1,16 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.capture.Counts;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.recognize.CountedPlaces;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Reporter;
 import dev.usagetelemetry.report.Reporter.Inside;
+import dev.usagetelemetry.report.Reporter.Occasion;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ final class ServerReaders {
     var settings = context.settings();
     return new Reporter(
         profile,
-        () -> readings(server, profile),
+        occasion -> readings(profile, occasion == Occasion.MESSAGE),
         this::inside,
         server::uptimeNanos,
         Clock.systemUTC(),
@@ -44,31 +47,43 @@ final class ServerReaders {
 
   /** Fresh readings of the server. */
   Readings readings() throws IOException {
-    return readings(server, context.profiles().get(server.profile()));
+    return readings(context.profiles().get(server.profile()), false);
   }
 
-  private Readings readings(Server of, Profile profile) {
+  /**
+   * Fresh readings of the server, by its profile.
+   *
+   * @param endsPeriod whether they go into a message, so that its counters begin again
+   */
+  Readings readings(Profile profile, boolean endsPeriod) {
     var instrumentation = context.instrumentation();
     return new Readings(
         profile.lets(),
-        of.captured(),
+        server.captured(),
+        Counts.read(
+            server.counters(),
+            profile.hooks(),
+            server.nanosSinceFirstStart(),
+            endsPeriod,
+            capture -> CountedPlaces.exist(capture, profile.hooks(), server)),
         type -> Modules.open(instrumentation, type),
         new InstrumentedClasses(instrumentation));
   }
 
   /**
-   * The other products that run in this JVM, in the same order for each message. Leaves out
-   * components that somebody has opted out of, and profiles that cannot be read any more.
+   * The other products that run in this JVM, in the same order for each message. Leaves out those
+   * that somebody has opted out of, and profiles that cannot be read any more.
    */
-  private List<Inside> inside() {
+  private List<Inside> inside(Occasion occasion) {
     var inside = new ArrayList<Inside>();
     for (var other : new TreeMap<>(context.servers()).values()) {
       if (other != server && other.isRunning() && !other.profile().equals(NamedServer.ID)) {
         try {
           var profile = context.profiles().get(other.profile());
-          if (profile.rank() != Profile.Rank.COMPONENT
-              || !context.consent().excludes(profile.head())) {
-            inside.add(new Inside(profile, readings(other, profile)));
+          if (!isOptedOut(other, profile)) {
+            var readers = new ServerReaders(context, other);
+            inside.add(
+                new Inside(profile, readers.readings(profile, occasion == Occasion.MESSAGE)));
           }
         } catch (IOException gone) {
           // Somebody has replaced the jar while we run.
@@ -76,5 +91,10 @@ final class ServerReaders {
       }
     }
     return inside;
+  }
+
+  private boolean isOptedOut(Server other, Profile profile) throws IOException {
+    return (profile.rank() == Profile.Rank.COMPONENT && context.consent().excludes(profile.head()))
+        || (profile.optOut().isPresent() && context.switches().excludes(other));
   }
 }

@@ -18,6 +18,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public class WeaverTest { // public for the classes that it weaves
   private final List<Hook> unavailable = new ArrayList<>();
 
   /** A server to weave. */
-  public static class Target {
+  public static class Target implements Supplier<String> {
     public final String name;
 
     public Target() {
@@ -60,6 +61,11 @@ public class WeaverTest { // public for the classes that it weaves
         return text.length();
       }
       return value;
+    }
+
+    @Override
+    public String get() {
+      return name;
     }
 
     public void fails() {
@@ -142,6 +148,35 @@ public class WeaverTest { // public for the classes that it weaves
       @Nullable Object captured, @Nullable Object tested, Class<?> host, int hook) {
     FIRED.add(java.util.Arrays.asList(captured, tested));
     assertThat(host.getName()).isEqualTo(Target.class.getName());
+  }
+
+  public static void count(@Nullable Object taken, @Nullable Object tested, int hook) {
+    FIRED.add(java.util.Arrays.asList(taken, tested));
+  }
+
+  @Test
+  void a_counter_gets_only_the_values_that_it_needs() throws Exception {
+    var isThree = new Condition(RETURN, Kind.TEXT, "3");
+    var target =
+        woven(
+            counter("wide", RETURN, null),
+            counter("whole", RETURN, null, "7"),
+            counter("small", THIS, isThree),
+            counter("early", new Taken(3), isThree, "abc"));
+    call(target, "wide");
+    call(target, "whole");
+    call(target, "small");
+    call(target, "early", 5, 11L, "abc");
+    assertThat(FIRED)
+        .map(String::valueOf)
+        .containsExactly("[null, null]", "[7, null]", "[null, 3]", "[abc, 3]");
+  }
+
+  @Test
+  void a_call_through_a_bridge_method_counts_once() throws Exception {
+    var target = (Supplier<?>) woven(counter("get", THIS, null));
+    assertThat(target.get()).isEqualTo("named");
+    assertThat(FIRED).hasSize(1);
   }
 
   @Test
@@ -356,7 +391,25 @@ public class WeaverTest { // public for the classes that it weaves
         "",
         "slot",
         Effect.KEEP_LATEST,
-        Meaning.NOTHING);
+        Meaning.NOTHING,
+        List.of());
+  }
+
+  private static Hook counter(
+      String method, Taken take, @Nullable Condition condition, String... texts) {
+    return new Hook(
+        "test",
+        Target.class.getName(),
+        Point.EXIT,
+        method,
+        "",
+        take,
+        condition,
+        "",
+        "slot",
+        Effect.COUNT,
+        Meaning.NOTHING,
+        List.of(texts));
   }
 
   private static @Nullable Object call(Object target, String name, Object... arguments)

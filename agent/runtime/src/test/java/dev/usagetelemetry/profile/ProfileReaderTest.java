@@ -79,7 +79,8 @@ class ProfileReaderTest {
                 "server",
                 "jobs",
                 Effect.KEEP_ALL,
-                Meaning.NOTHING));
+                Meaning.NOTHING,
+                List.of()));
     assertThat(profile.hooks().get(2).parameters()).isEmpty();
     assertThat(profile.hooks().get(3).requiredSlot()).isEmpty();
     assertThat(profile.hooks().get(3).effect()).isEqualTo(Effect.DROP);

@@ -100,12 +100,12 @@ class AskedFactsTest {
     var reporter =
         new Reporter(
             profile,
-            () -> OneServer.readings(profile, this),
-            List::of,
+            occasion -> OneServer.readings(profile, this),
+            occasion -> List.of(),
             () -> 1,
             Clock.systemUTC(),
             new Detail(precision, Ids.PERIOD, "", false),
             SwallowedErrors.discarding());
-    return MessageJson.compact(reporter.report(false).message());
+    return MessageJson.compact(reporter.report(Reporter.Occasion.MESSAGE).message());
   }
 }

@@ -7,6 +7,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.report.Reporter.Occasion;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,7 +105,7 @@ class CanaryTest {
       System.setProperty(PROPERTY, canary());
       var profile = profile();
       var reporter = reporter(profile, server);
-      var report = reporter.report(run % 10 == 0);
+      var report = reporter.report(run % 10 == 0 ? Occasion.PREVIEW : Occasion.MESSAGE);
       values += report.message().parts().size();
       var said = MessageJson.compact(report.message()) + report.leftOut() + report.absent();
       assertThat(canariesIn(said)).as("%s", profile).isEmpty();
@@ -138,8 +139,8 @@ class CanaryTest {
   private static Reporter reporter(Profile profile, Node server) {
     return new Reporter(
         profile,
-        () -> OneServer.readings(profile, server),
-        List::of,
+        occasion -> OneServer.readings(profile, server),
+        occasion -> List.of(),
         () -> 1_000_000_000,
         Clock.systemUTC(),
         new Detail(
@@ -157,7 +158,7 @@ class CanaryTest {
   }
 
   private String field(boolean atTheTop) {
-    return switch (random.nextInt(atTheTop ? 9 : 7)) {
+    return switch (random.nextInt(atTheTop ? 11 : 7)) {
       case 0 -> "{ \"number\": \"%s\" }".formatted(path(4));
       case 1 -> "{ \"count\": \"%s\" }".formatted(path(4));
       case 2 -> "{ \"flag\": \"%s\" }".formatted(condition());
@@ -167,6 +168,10 @@ class CanaryTest {
       case 6 ->
           "{ \"state\": { \"%s\": \"Leader\" }, \"else\": \"Follower\" }".formatted(condition());
       case 7 -> "{ \"tally\": \"%s\", \"of\": [\"Fast\"], \"else\": \"Other\" }".formatted(path(4));
+      case 8 -> "{ \"tally\": \"%s\", \"of\": \"version\" }".formatted(path(4));
+      case 9 ->
+          "{ \"versions\": \"%s\", \"token\": \"'Fast'\", \"version\": \"it%s\", \"of\": [\"Fast\"] }"
+              .formatted(path(4), step());
       default ->
           "{ \"members\": \"%s\", \"id\": \"it%s\", \"state\": { \"it%s exists\": \"Leader\" } }"
               .formatted(path(4), step(), step());

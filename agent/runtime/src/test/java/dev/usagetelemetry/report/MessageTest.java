@@ -67,7 +67,7 @@ class MessageTest {
   }
 
   @Test
-  void other_keys_follow_in_the_order_given_and_empty_parts_are_left_out() {
+  void other_keys_follow_in_the_order_given_and_of_the_empty_parts_only_a_tally_stays() {
     var parts = new LinkedHashMap<String, MessagePart>();
     parts.put("webApplications", new Value.Count(2));
     parts.put("connectors", ONE);
@@ -78,7 +78,7 @@ class MessageTest {
     var message = new Message(parts);
     parts.clear();
     assertThat(message.parts().keySet())
-        .containsExactly("version", "webApplications", "connectors");
+        .containsExactly("version", "webApplications", "connectors", "groups");
   }
 
   @Test

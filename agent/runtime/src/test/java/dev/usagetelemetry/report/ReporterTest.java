@@ -9,6 +9,7 @@ import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.report.Reporter.Inside;
+import dev.usagetelemetry.report.Reporter.Occasion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +66,7 @@ class ReporterTest {
 
   @Test
   void leaves_out_only_the_fields_that_fail_and_says_why() throws Exception {
-    var report = reporter(new Server(null), MESSAGE).report(false);
+    var report = reporter(new Server(null), MESSAGE).report(Occasion.MESSAGE);
     assertThat(report.leftOut())
         .containsOnly(
             Map.entry("named", "was text that is not a version"),
@@ -90,13 +91,13 @@ class ReporterTest {
           "state": { "it is java.lang.Integer": "Alive" }
         }
         """;
-    var report = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(false);
+    var report = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(Occasion.MESSAGE);
     var members = (MessagePart.Members) report.message().parts().get("gossip");
     assertThat(requireNonNull(members).states()).hasSize(1000);
     assertThat(report.leftOut())
         .containsOnly(Map.entry("gossip", "1800 of 2800 members: a message has at most 1000"));
     assertThat(MessageJson.compact(report.message()).length()).isLessThan(64 * 1024);
-    var another = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(false);
+    var another = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(Occasion.MESSAGE);
     assertThat(another.message().parts().get("gossip")).isEqualTo(members);
   }
 
@@ -171,11 +172,12 @@ class ReporterTest {
   }
 
   private static String compact(Reporter reporter) {
-    return MessageJson.compact(reporter.report(false).message());
+    return MessageJson.compact(reporter.report(Occasion.MESSAGE).message());
   }
 
   private static @Nullable Value nodeId(Reporter reporter) {
-    var cluster = (MessagePart.Section) reporter.report(false).message().parts().get("cluster");
+    var cluster =
+        (MessagePart.Section) reporter.report(Occasion.MESSAGE).message().parts().get("cluster");
     return cluster == null ? null : cluster.fields().get("nodeId");
   }
 
@@ -190,8 +192,8 @@ class ReporterTest {
             "\"pseudonymKey\": \"server.clusterId()\", \"message\": { %s }".formatted(message));
     return new Reporter(
         profile,
-        () -> OneServer.readings(profile, server),
-        () -> inside,
+        occasion -> OneServer.readings(profile, server),
+        occasion -> inside,
         Duration.ofSeconds(71).plusNanos(11_573_200)::toNanos,
         CLOCK,
         new Detail(Precision.EXACT, Ids.PERIOD, "", false),

@@ -51,6 +51,7 @@ class TelemetryLoopTest {
           "https://example.org/more",
           "",
           "KAFKA_TELEMETRY_OPTOUT",
+          "",
           false,
           "");
   private static final Outcome DELIVERED = new Outcome.Delivered();

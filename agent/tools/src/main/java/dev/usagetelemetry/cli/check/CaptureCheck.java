@@ -33,6 +33,9 @@ final class CaptureCheck {
     for (var hook : profile.hooks()) {
       if (hook.effect() == Hook.Effect.DROP) {
         check.alternative(hook);
+      } else if (hook.effect() == Hook.Effect.LOWER) {
+        // A peak without its way down is absent, so that is checked like a capture of its own.
+        bySlot.computeIfAbsent(hook.slot() + ".until", slot -> new ArrayList<>()).add(hook);
       } else {
         bySlot.computeIfAbsent(hook.slot(), slot -> new ArrayList<>()).add(hook);
       }

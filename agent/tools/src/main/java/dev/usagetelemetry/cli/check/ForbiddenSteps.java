@@ -24,6 +24,7 @@ final class ForbiddenSteps {
     profile.lets().forEach((name, let) -> steps.search("let." + name, let));
     steps.search("pseudonymKey", profile.pseudonymKey());
     steps.search("dataDirectory", profile.dataDirectory());
+    profile.optOut().ifPresent(optOut -> steps.search("optOut", optOut.condition()));
     profile.message().forEach((key, entry) -> steps.search("message." + key, entry));
     return steps.findings;
   }
@@ -34,6 +35,9 @@ final class ForbiddenSteps {
       if (field.kind() instanceof Kind.Members members) {
         search(where, members.id());
         search(where, members.state().expressions());
+      } else if (field.kind() instanceof Kind.Versions versions) {
+        search(where, versions.name());
+        search(where, versions.version());
       }
     } else if (entry instanceof Profile.Section section) {
       section.fields().forEach((key, field) -> search(where + "." + key, field));

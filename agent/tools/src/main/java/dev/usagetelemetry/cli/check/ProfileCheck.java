@@ -88,6 +88,7 @@ public final class ProfileCheck {
       checkText(
           "dataDirectory", "directory", profile.dataDirectory(), MeaningfulText::mayBeDirectory);
       checkLoggers();
+      profile.optOut().ifPresent(optOut -> checkOptOut(optOut.condition()));
       for (var entry : profile.message().entrySet()) {
         if (entry.getValue() instanceof Field field) {
           checkField("message." + entry.getKey(), field);
@@ -129,8 +130,17 @@ public final class ProfileCheck {
             where, wanted, alternatives, (paths, type) -> fits.test(paths.meaningful(), type)));
   }
 
+  /** A switch that cannot be read silences the agent, so each version needs it. */
+  private void checkOptOut(List<Expr> alternatives) {
+    checkAlternatives("optOut", alternatives);
+    alternatives.forEach(each -> findings.addAll(endings.value("optOut", new Kind.Flag(), each)));
+  }
+
   private void checkField(String where, Field field) {
-    if (field.source() instanceof Alternatives alternatives) {
+    if (field.kind() instanceof Kind.Tally && field.span() == Field.Span.USES) {
+      checkAlternatives(where, field.source().expressions());
+      findings.addAll(CountedTokenCheck.findings(where, field, profile, versions));
+    } else if (field.source() instanceof Alternatives alternatives) {
       checkAlternatives(where, alternatives.expressions());
       for (var expression : alternatives.expressions()) {
         findings.addAll(endings.value(where, field.kind(), expression));
@@ -140,6 +150,9 @@ public final class ProfileCheck {
         var container = alternatives.expressions();
         checkEachElement(where + ".id", container, members.id());
         checkEachElement(where + ".state", container, members.state().expressions());
+      } else if (field.kind() instanceof Kind.Versions listed) {
+        checkEachElement(where + ".token", alternatives.expressions(), listed.name());
+        checkEachElement(where + ".version", alternatives.expressions(), listed.version());
       }
     } else {
       var conditions = field.source().expressions();
@@ -182,6 +195,12 @@ public final class ProfileCheck {
     } else if (!isLet(where)) {
       addAbsent(where, without, last);
     }
+  }
+
+  /** Whoever asks a database opens connections and waits. The profile has said so. */
+  private boolean isSlow(String where) {
+    return profile.slow().stream()
+        .anyMatch(key -> (where + ".").startsWith("message." + key + "."));
   }
 
   private static boolean isLet(String where) {
@@ -242,7 +261,9 @@ public final class ProfileCheck {
         .forEach(what -> findings.add(Finding.error(where, "a profile can only read: " + what)));
     noted(notes, each -> each.acting)
         .distinct()
-        .forEach(what -> findings.add(Finding.error(where, "does more than read: " + what)));
+        .forEach(
+            what ->
+                findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
     // Each version names a missing member once, so one that all versions name never exists.
     var never = noted(notes, each -> each.missing).toList();
     never.stream()

@@ -66,7 +66,7 @@ public final class ValueTypes {
       return isFlag(type);
     } else if (kind instanceof Kind.Count) {
       return !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
-    } else if (kind instanceof Kind.Tally || kind instanceof Kind.Members) {
+    } else if (kind.isList()) {
       return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type);
     }
     return true;
@@ -117,15 +117,18 @@ public final class ValueTypes {
 
   /** As the profile names it. */
   public static String name(Kind kind) {
-    return kind instanceof Kind.Whole
-        ? "number"
-        : kind instanceof Kind.Flag
-            ? "flag"
-            : kind instanceof Kind.Count
-                ? "count"
-                : kind instanceof Kind.Tally
-                    ? "tally"
-                    : kind instanceof Kind.Members ? "members" : "version";
+    if (kind instanceof Kind.Whole) {
+      return "number";
+    } else if (kind instanceof Kind.Flag) {
+      return "flag";
+    } else if (kind instanceof Kind.Count) {
+      return "count";
+    } else if (kind instanceof Kind.Tally || kind instanceof Kind.VersionTally) {
+      return "tally";
+    } else if (kind instanceof Kind.Members) {
+      return "members";
+    }
+    return kind instanceof Kind.Versions ? "versions" : "version";
   }
 
   /** An operand that can be a number, as far as class files tell. */

@@ -29,14 +29,16 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
    * One field.
    *
    * @param key with its section, such as {@code cluster.nodeState}
+   * @param unit of a number
    * @param sample a value that it might have
    * @param about what it means
    * @param why what it is collected for; empty if the profile does not say
    */
-  public record Entry(String key, FieldType fieldType, String sample, String about, String why) {
+  public record Entry(
+      String key, FieldType fieldType, Field.Unit unit, String sample, String about, String why) {
     /** What it is, in words. */
     String type() {
-      return TypeDescriptions.of(fieldType);
+      return TypeDescriptions.of(fieldType, unit);
     }
 
     /** For HTML: a narrow page may break it after each dot. */
@@ -57,6 +59,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
           new Entry(
               common.key(),
               common.type(),
+              Field.Unit.NONE,
               text.get("sample").asString(),
               text.get("about").asString(),
               text.get("why").asString()));
@@ -99,6 +102,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     var slot = "`" + hook.slot() + "`";
     if (hook.effect() == Hook.Effect.DROP) {
       return "removes one from " + slot;
+    } else if (hook.counts()) {
+      return (hook.effect() == Hook.Effect.LOWER ? "counts down " : "counts ") + slot;
     }
     return switch (hook.meaning()) {
       case STARTED -> slot + ", the server has started";
@@ -118,7 +123,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       to.add(
           new Entry(
               key,
-              FieldType.of(field.kind()),
+              FieldType.of(field),
+              field.unit(),
               sample(key, field.kind()),
               field.about(),
               profile.purposeOf(key)));
@@ -142,6 +148,10 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       return first(token.vocabulary());
     } else if (kind instanceof Kind.Tally tally) {
       return "{\"" + first(tally.vocabulary()) + "\": 3}";
+    } else if (kind instanceof Kind.VersionTally) {
+      return "{\"4.4.0\": 3}";
+    } else if (kind instanceof Kind.Versions versions) {
+      return "{\"" + first(versions.vocabulary()) + "\": \"4.4.0\"}";
     }
     return "{\"" + SAMPLE_ID + "\": \"" + first(((Kind.Members) kind).vocabulary()) + "\"}";
   }

@@ -1,11 +1,13 @@
 package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.document.Dictionary.Entry;
+import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.report.CommonField;
+import dev.usagetelemetry.report.MessagePart;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +31,9 @@ final class MessageSchema {
     Dictionary.entries(profile, profile.message()).forEach(schema::add);
     dictionary.components().forEach(component -> component.entries().forEach(schema::add));
     schema.properties.set("uptime", schema(Plain.TIME_SPAN));
+    if (profile.hasCounters()) {
+      schema.properties.set(Profile.COUNTED_FOR, schema(Plain.TIME_SPAN));
+    }
     dictionary.entries().stream()
         .filter(entry -> entry.key().startsWith(CommonField.ENVIRONMENT))
         .forEach(schema::add);
@@ -56,6 +61,9 @@ final class MessageSchema {
 
   private void add(Entry entry) {
     var schema = schema(entry.fieldType());
+    if (entry.unit() != Field.Unit.NONE) {
+      note(schema, "unit=" + entry.unit().name().toLowerCase(Locale.ROOT));
+    }
     if (!entry.about().isEmpty()) {
       schema.put("description", entry.about());
     }
@@ -76,9 +84,11 @@ final class MessageSchema {
     if (type instanceof FieldType.Token token) {
       return oneOf(token.tokens());
     } else if (type instanceof FieldType.Tally tally) {
-      var counts = object();
-      tally.tokens().forEach(name -> counts.set(name, schema(Plain.COUNT)));
-      return closed(object(), counts);
+      return byToken(tally.tokens(), Plain.COUNT);
+    } else if (type instanceof FieldType.UseTally tally) {
+      return note(byToken(tally.tokens(), Plain.COUNT), "counts=uses");
+    } else if (type instanceof FieldType.Versions versions) {
+      return byToken(versions.tokens(), Plain.VERSION);
     } else if (type instanceof FieldType.Members members) {
       var states = type("object");
       states.set("propertyNames", text(StringShape.UUID));
@@ -88,6 +98,9 @@ final class MessageSchema {
       return switch (plain) {
         case WHOLE -> type("integer");
         case COUNT -> type("integer").put("minimum", 0);
+        case USES -> note(schema(Plain.COUNT), "counts=uses");
+        case PEAK -> note(schema(Plain.COUNT), "counts=peak");
+        case VERSION_TALLY -> byVersion();
         case FLAG -> type("boolean");
         case VERSION -> text(StringShape.VERSION);
         case PSEUDONYM, RANDOM_ID -> text(StringShape.UUID);
@@ -97,6 +110,24 @@ final class MessageSchema {
       };
     }
     throw new IllegalArgumentException("no profile of this release has a field of " + type);
+  }
+
+  /** Adds a pair for the collector. Some validators refuse keys of our own. */
+  private static ObjectNode note(ObjectNode schema, String pair) {
+    return schema.put("$comment", (schema.path("$comment").asString("") + " " + pair).strip());
+  }
+
+  private static ObjectNode byToken(List<String> tokens, FieldType each) {
+    var values = object();
+    tokens.forEach(token -> values.set(token, schema(each)));
+    return closed(object(), values);
+  }
+
+  private static ObjectNode byVersion() {
+    var schema = type("object");
+    schema.set("propertyNames", text(StringShape.VERSION));
+    schema.set("additionalProperties", schema(Plain.COUNT));
+    return schema.put("maxProperties", MessagePart.VersionTally.MOST);
   }
 
   private static ObjectNode oneOf(List<String> names) {

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.Documents;
+import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.report.SentType;
 import java.util.List;
@@ -18,11 +19,19 @@ final class TypeDescriptions {
     return words(sent.reduction().name()).formatted(of(sent.type()));
   }
 
+  static String of(FieldType type, Field.Unit unit) {
+    return unit == Field.Unit.NONE ? of(type) : words(unit.name()).formatted(of(type));
+  }
+
   static String of(FieldType type) {
     if (type instanceof FieldType.Token token) {
       return listing("TOKEN", token.tokens());
     } else if (type instanceof FieldType.Tally tally) {
       return listing("TALLY", tally.tokens());
+    } else if (type instanceof FieldType.UseTally tally) {
+      return listing("USE_TALLY", tally.tokens());
+    } else if (type instanceof FieldType.Versions versions) {
+      return listing("VERSIONS", versions.tokens());
     } else if (type instanceof FieldType.Members members) {
       return listing("MEMBERS", members.tokens());
     } else if (type instanceof FieldType.Foreign foreign) {

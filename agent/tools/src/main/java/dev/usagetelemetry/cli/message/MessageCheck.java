@@ -74,9 +74,12 @@ final class MessageCheck {
     for (var field : section.properties()) {
       var key = field.getKey();
       requireShape(
-          StringShape.KEY.fits(key) || StringShape.TOKEN.fits(key) || StringShape.UUID.fits(key),
+          StringShape.KEY.fits(key)
+              || StringShape.TOKEN.fits(key)
+              || StringShape.UUID.fits(key)
+              || (StringShape.VERSION.fits(key) && !VersionText.mayBeAddress(key)),
           "a key of \"" + name + "\"",
-          "a word in camelCase or a UUID");
+          "a word in camelCase, a version or a UUID");
       checkValue(name + "." + key, field.getValue());
     }
   }

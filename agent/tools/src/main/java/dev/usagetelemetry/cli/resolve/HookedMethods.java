@@ -17,6 +17,7 @@ import dev.usagetelemetry.model.Profile;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,6 +43,19 @@ public final class HookedMethods {
         .filter(method -> mayHold(hook, method))
         .flatMap(method -> led(hook, hook.valueToCapture(), method).stream())
         .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /**
+   * Why the value that a hook takes can never have a text.
+   *
+   * @return an empty text if it can; nothing if this version does not have the hook
+   */
+  public Stream<String> whyNeverTaken(Hook hook, String text) {
+    var types = capturedTypes(hook);
+    return types.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            Objects.requireNonNullElse(new ListedValues(classes).whyNever(types, text), ""));
   }
 
   /** The methods that a hook names, whatever it takes there. */
@@ -79,7 +93,9 @@ public final class HookedMethods {
   }
 
   private ResolvedType held(Hook hook) {
-    if (takesNoObject(hook)) {
+    if (hook.counts() && !capturedTypes(hook).isEmpty()) {
+      return Types.of(JavaType.of("long"));
+    } else if (takesNoObject(hook) && !hook.counts()) {
       return new Missing(
           "%s is always empty: %s.%s is static, so take return or an argument"
               .formatted(hook.slot(), hook.className(), hook.method()));

@@ -71,7 +71,7 @@ class MessageCheckTest {
           {}                                      | the message has neither "version" nor "uptime"
           {"count":1}                             | the message has neither "version" nor "uptime"
           {"version":"1.0","my topic":1}          | a key of the message is not camelCase
-          {"version":"1.0","s":{"my-topic":1}}    | a key of "s" is not a word in camelCase or a UUID
+          {"version":"1.0","s":{"my-topic":1}}    | a key of "s" is not a word in camelCase, a version or a UUID
           """)
   void rejects_an_invalid_message_with_a_reason(String body, String reason) {
     assertRefused(body.getBytes(UTF_8), reason);

@@ -1,0 +1,74 @@
+package dev.usagetelemetry.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.Broker;
+import dev.usagetelemetry.it.process.AgentTool;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Counters and slow sections in a running server. */
+class CountingIT {
+
+  @TempDir Path directory;
+
+  @Test
+  void a_million_calls_from_four_threads_are_counted_once_across_the_messages() throws Exception {
+    try (var receiver = new Receiver();
+        var broker = Broker.start(directory, Broker.USES, "true", everySecond(receiver))) {
+      receiver.awaitAny();
+      broker.say("million");
+      assertThat(AgentTool.in(directory).succeed("preview %s", broker.pidOfJvm()))
+          .contains("\"deliveries\"");
+      broker.awaitOnConsole("done: million");
+      receiver.awaitNext(message -> true);
+      var last = receiver.awaitNext(message -> true);
+
+      assertThat(sum(receiver, "/deliveries")).isEqualTo(1_000_000);
+      assertThat(sum(receiver, "/protocols/Old")).isEqualTo(250_000);
+      assertThat(sum(receiver, "/protocols/New")).isEqualTo(250_000);
+      assertThat(sum(receiver, "/protocols/Other")).isEqualTo(500_000);
+      assertThat(receiver.bodies())
+          .filteredOn(body -> !body.contains("\"deliveries\":0"))
+          .hasSizeGreaterThan(1);
+      assertThat(last.get("protocols")).isEmpty();
+      assertThat(last.get("countedFor").asString()).startsWith("00:00:");
+      assertThat(last.get("forwards").asInt(-1)).as("its class is not loaded yet").isZero();
+      assertThat(last.propertyNames()).doesNotContain("renamed", "removed");
+      assertThat(broker.console() + receiver.bodies()).doesNotContain("SECRET");
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void only_a_section_that_says_that_it_is_slow_gets_more_time() throws Exception {
+    var message =
+        """
+        "slow": "projects",
+        "message": {
+          "projects": { "count": { "count": "server.projectCount()" } },
+          "hasty": { "count": { "count": "server.projectCount()" } }
+        }
+        """;
+    try (var receiver = new Receiver();
+        var broker = Broker.start(directory, message, "true", everySecond(receiver))) {
+      var first = receiver.awaitAny();
+      assertThat(first.at("/projects/count").asInt()).isEqualTo(12);
+      assertThat(first.has("hasty")).isFalse();
+      assertThat(broker.console()).contains("hasty (took too long)");
+    }
+  }
+
+  private static String everySecond(Receiver receiver) {
+    return "first-report=PT1S,interval=PT1S,endpoint=" + receiver.url();
+  }
+
+  private static long sum(Receiver receiver, String path) {
+    return receiver.bodies().stream()
+        .mapToLong(body -> Receiver.parse(body).at(path).asLong(0))
+        .sum();
+  }
+}

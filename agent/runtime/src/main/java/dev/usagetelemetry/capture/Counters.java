@@ -1,0 +1,47 @@
+package dev.usagetelemetry.capture;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.model.Hook;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The counters of one profile in this JVM, by the names of their captures. */
+public final class Counters {
+
+  private final Map<String, UseCounter> uses = new ConcurrentHashMap<>();
+  private final Map<String, PeakCounter> peaks = new ConcurrentHashMap<>();
+
+  /** How long the server had run when the current period began. */
+  private long periodBegan;
+
+  /** No lambdas here and below: a class with a counter may load while the server starts. */
+  UseCounter usesOf(Hook hook) {
+    uses.putIfAbsent(hook.slot(), new UseCounter(hook.texts()));
+    return requireNonNull(uses.get(hook.slot()));
+  }
+
+  PeakCounter peakOf(Hook hook) {
+    peaks.putIfAbsent(hook.slot(), new PeakCounter());
+    return requireNonNull(peaks.get(hook.slot()));
+  }
+
+  /** What a counting hook's capture has counted in the current period. */
+  Counted read(Hook hook, boolean endsPeriod) {
+    return hook.effect() == Hook.Effect.COUNT
+        ? usesOf(hook).read(endsPeriod)
+        : new Counted(Map.of(), peakOf(hook).read(endsPeriod));
+  }
+
+  /**
+   * How long the current period is.
+   *
+   * @param now in nanoseconds since the server's first start
+   */
+  synchronized Duration period(long now, boolean endsPeriod) {
+    var length = Duration.ofNanos(now - periodBegan);
+    periodBegan = endsPeriod ? now : periodBegan;
+    return length;
+  }
+}

@@ -1,0 +1,68 @@
+package dev.usagetelemetry.capture;
+
+import dev.usagetelemetry.model.Hook;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What the counters of a profile say for one report. All are read at the same moment. */
+public final class Counts {
+
+  /** Of a profile without counters. */
+  static final Counts NONE = new Counts(Map.of(), null, name -> false);
+
+  private final Map<String, Counted> byName;
+  private final @Nullable Duration period;
+  private final Predicate<String> isInThisVersion;
+
+  private Counts(
+      Map<String, Counted> byName, @Nullable Duration period, Predicate<String> isInThisVersion) {
+    this.byName = byName;
+    this.period = period;
+    this.isInThisVersion = isInThisVersion;
+  }
+
+  /**
+   * Reads the counters.
+   *
+   * @param hooks all of the profile
+   * @param now in nanoseconds since the server's first start
+   * @param endsPeriod whether these counts go into a message, so that the next begin at zero
+   * @param isInThisVersion whether the server has the methods that a capture counts. If not, its
+   *     count is absent and not zero
+   */
+  public static Counts read(
+      Counters counters,
+      List<Hook> hooks,
+      long now,
+      boolean endsPeriod,
+      Predicate<String> isInThisVersion) {
+    var byName = new HashMap<String, Counted>();
+    for (var hook : hooks) {
+      if (hook.counts()) {
+        byName.computeIfAbsent(hook.slot(), name -> counters.read(hook, endsPeriod));
+      }
+    }
+    return byName.isEmpty()
+        ? NONE
+        : new Counts(byName, counters.period(now, endsPeriod), isInThisVersion);
+  }
+
+  /** The time that these counts cover; null if this version has none of the counters. */
+  @Nullable Duration period() {
+    return byName.keySet().stream().anyMatch(isInThisVersion) ? period : null;
+  }
+
+  /** Whether a capture is a counter. */
+  boolean has(String name) {
+    return byName.containsKey(name);
+  }
+
+  /** Null if it is absent. */
+  @Nullable Counted of(String name) {
+    return has(name) && isInThisVersion.test(name) ? byName.get(name) : null;
+  }
+}

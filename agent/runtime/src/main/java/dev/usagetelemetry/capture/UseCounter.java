@@ -1,0 +1,50 @@
+package dev.usagetelemetry.capture;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * How often something has happened, in all and by the texts that a profile lists. It keeps no other
+ * text.
+ *
+ * <p>The sums only grow, and a period is the difference of two sums: resetting an adder would lose
+ * what other threads add meanwhile.
+ */
+final class UseCounter {
+
+  private final Map<String, LongAdder> listed = new HashMap<>();
+  private final LongAdder unlisted = new LongAdder();
+  private Counted reported = new Counted(Map.of(), 0);
+
+  UseCounter(List<String> texts) {
+    for (var text : texts) {
+      listed.put(text, new LongAdder());
+    }
+  }
+
+  /** The adder of everything that has no listed text. */
+  LongAdder unlisted() {
+    return unlisted;
+  }
+
+  /** The adder of a text. */
+  LongAdder of(String text) {
+    return listed.getOrDefault(text, unlisted);
+  }
+
+  /**
+   * The uses in the current period.
+   *
+   * @param endsPeriod whether the next period begins now
+   */
+  synchronized Counted read(boolean endsPeriod) {
+    var sums = new HashMap<String, Long>();
+    listed.forEach((text, adder) -> sums.put(text, adder.sum()));
+    var now = new Counted(sums, unlisted.sum());
+    var since = now.minus(reported);
+    reported = endsPeriod ? now : reported;
+    return since;
+  }
+}

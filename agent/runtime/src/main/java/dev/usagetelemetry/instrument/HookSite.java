@@ -1,0 +1,28 @@
+package dev.usagetelemetry.instrument;
+
+import dev.usagetelemetry.model.Hook;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Tells whether a class that the server has not loaded yet would get a hook. */
+public final class HookSite {
+
+  private HookSite() {}
+
+  /**
+   * Weaves the class file for a trial, and loads nothing.
+   *
+   * @param loader of the server; null for the boot loader
+   */
+  public static boolean exists(Hook hook, @Nullable ClassLoader loader) {
+    var file = hook.className().replace('.', '/') + ".class";
+    var from = loader == null ? ClassLoader.getSystemClassLoader() : loader;
+    try (var in = from.getResourceAsStream(file)) {
+      var weaver = new Weaver(DispatcherBridge.INTERNAL_NAME, any -> 0, new SignalReceiver() {});
+      return in != null && weaver.weave(in.readAllBytes(), List.of(hook)) != null;
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+}

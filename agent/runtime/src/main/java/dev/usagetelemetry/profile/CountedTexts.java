@@ -1,0 +1,35 @@
+package dev.usagetelemetry.profile;
+
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Profile;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Gives each counter the texts that the tallies of the message list for it. A hook needs them long
+ * before the agent reads the message of a built-in profile.
+ */
+final class CountedTexts {
+
+  private CountedTexts() {}
+
+  static List<Hook> addTo(List<Hook> hooks, Map<String, Profile.Entry> message) {
+    return hooks.stream()
+        .map(hook -> hook.counts() ? hook.counting(textsOf(hook.slot(), message)) : hook)
+        .toList();
+  }
+
+  private static List<String> textsOf(String capture, Map<String, Profile.Entry> message) {
+    var texts = new TreeSet<String>();
+    for (var entry : message.values()) {
+      if (entry instanceof Field field
+          && field.kind() instanceof Field.Kind.Tally tally
+          && field.captureNames().contains(capture)) {
+        texts.addAll(tally.vocabulary().tokens().keySet());
+      }
+    }
+    return List.copyOf(texts);
+  }
+}

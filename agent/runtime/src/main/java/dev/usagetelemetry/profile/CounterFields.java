@@ -1,0 +1,94 @@
+package dev.usagetelemetry.profile;
+
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.Field.Span;
+import dev.usagetelemetry.model.Hook;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tells from a field's expressions whether its number is a state, a count of uses or a peak. The
+ * page adds up uses over the days, so a number must be one of the three and no mixture.
+ */
+final class CounterFields {
+
+  /** Empty for a let that mixes them. */
+  private final Map<String, Optional<Span>> byName = new HashMap<>();
+
+  private final List<Expr> counters = new ArrayList<>();
+
+  /**
+   * @param lets in their order: each uses only those before it
+   */
+  CounterFields(List<Hook> hooks, Map<String, List<Expr>> lets) {
+    for (var hook : hooks) {
+      if (hook.counts()) {
+        counters.add(new Expr.Name(hook.slot()));
+        var isUses = hook.effect() == Hook.Effect.COUNT;
+        byName.put(hook.slot(), Optional.of(isUses ? Span.USES : Span.PEAK));
+      }
+    }
+    lets.forEach((name, let) -> byName.put(name, common(let)));
+  }
+
+  /**
+   * The span of a field. A flag or a token may compare a counter with anything.
+   *
+   * @param at where a mistake is
+   */
+  Span spanOf(Kind kind, List<Expr> expressions, Jsonc at) throws ProfileException {
+    var isNumber = kind instanceof Kind.Whole || kind instanceof Kind.Count;
+    if (!isNumber && !kind.isList()) {
+      return Span.NOW;
+    }
+    var span = common(expressions).orElse(null);
+    if (span == null) {
+      throw at.error("uses can only be added to other uses, and a peak only be compared");
+    } else if (span == Span.NOW || isNumber) {
+      return span;
+    } else if (span != Span.USES
+        || !(kind instanceof Kind.Tally tally)
+        || !expressions.stream().allMatch(counters::contains)) {
+      throw at.error("a counter is read as a count, or by its name as a tally of listed tokens");
+    } else if (!tally.vocabulary().tokens().keySet().stream().allMatch(ShownText::isPrintable)) {
+      // Its hook becomes one line of the index, with tabs between the texts.
+      throw at.error("a counted text cannot contain tabs or line breaks");
+    }
+    return span;
+  }
+
+  /** What all of these expressions are; empty if they differ. */
+  private Optional<Span> common(List<Expr> expressions) {
+    var spans = expressions.stream().map(this::of).distinct().toList();
+    return spans.size() > 1 ? Optional.empty() : spans.stream().findAny().orElse(now());
+  }
+
+  private Optional<Span> of(Expr expr) {
+    if (expr instanceof Expr.Name name) {
+      return byName.getOrDefault(name.name(), now());
+    } else if (expr instanceof Expr.Choice choice) {
+      return common(
+          Stream.concat(Stream.of(choice.value()), Stream.ofNullable(choice.otherwise())).toList());
+    }
+    return common(expr.operands()).filter(span -> span == Span.NOW || keeps(expr, span));
+  }
+
+  /** Uses can be added, and the highest of several peaks is a peak. */
+  private static boolean keeps(Expr expr, Span span) {
+    if (expr instanceof Expr.Aggregate aggregate) {
+      return aggregate.function() == (span == Span.USES ? Expr.Function.SUM : Expr.Function.MAX);
+    }
+    return span == Span.USES
+        && expr instanceof Expr.Binary binary
+        && binary.operator() == Expr.Operator.PLUS;
+  }
+
+  private static Optional<Span> now() {
+    return Optional.of(Span.NOW);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.usagetelemetry.start;
+
+import dev.usagetelemetry.capture.CountingHook;
+import dev.usagetelemetry.instrument.Modules;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.recognize.Server;
+import java.lang.instrument.Instrumentation;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a counting hook with its server. It has no lambdas: it runs while the JVM loads a class
+ * of the server, maybe during its start.
+ */
+final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
+
+  private final Server server;
+  private final Instrumentation instrumentation;
+
+  private CounterWiring(Server server, Instrumentation instrumentation) {
+    this.server = server;
+    this.instrumentation = instrumentation;
+  }
+
+  static BiConsumer<@Nullable Object, @Nullable Object> of(
+      Hook hook, Server server, Instrumentation instrumentation) {
+    var wiring = new CounterWiring(server, instrumentation);
+    return new CountingHook(hook, server.counters(), server.captured(), wiring, wiring);
+  }
+
+  /** Whether the hook counts yet. */
+  @Override
+  public boolean test(Hook hook) {
+    return server.isDue(hook);
+  }
+
+  /** Opens the package of a class whose field the hook reads. */
+  @Override
+  public void accept(Class<?> type) {
+    Modules.open(instrumentation, type);
+  }
+}

@@ -1,0 +1,222 @@
+package dev.usagetelemetry.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.Counters;
+import dev.usagetelemetry.capture.CountingHook;
+import dev.usagetelemetry.capture.Counts;
+import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.report.Reporter.Occasion;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** From the calls of woven code to the counts in a message. */
+class CountingTest {
+
+  private static final String CAPTURE =
+      """
+      "capture": {
+        "server": { "on": "exit of a.B.c()", "means": "started" },
+        "deliveries": { "on": "exit of a.B.deliver()", "keep": "count" },
+        "accepted": { "on": "exit of a.B.offer()", "keep": "count", "if": "return = 'true'", "after": "server" },
+        "connects": { "on": "exit of a.B.connect(..)", "keep": "count", "take": "argument 1.protocol" },
+        "open": { "on": "exit of a.B.open()", "until": "exit of a.B.close()", "keep": "peak" }
+      }
+      """;
+
+  private static final String MESSAGE =
+      """
+      "deliveries": { "count": "deliveries" },
+      "accepted": { "count": "accepted" },
+      "connects": { "count": "connects" },
+      "protocols": { "tally": "connects", "of": { "mqtt3": "Old", "mqtt5": "New" }, "else": "Other" },
+      "mostOpen": { "count": "open" }
+      """;
+
+  private record Client(@Nullable String protocol) {}
+
+  private final Profile profile = profile(MESSAGE);
+  private final Counters counters = new Counters();
+  private final CapturedObjects captured = new CapturedObjects();
+  private Duration now = Duration.ofHours(1);
+  private boolean hasStarted = true;
+  private boolean isInThisVersion = true;
+  private Precision precision = Precision.EXACT;
+
+  @Test
+  void a_message_has_the_uses_since_the_one_before_and_says_for_how_long() {
+    fire("deliver", 3);
+    assertThat(report(Occasion.MESSAGE))
+        .contains("\"deliveries\":3", "\"countedFor\":\"01:00:00\"");
+    fire("deliver", 2);
+    now = now.plusHours(24);
+    assertThat(report(Occasion.MESSAGE))
+        .contains("\"deliveries\":2", "\"countedFor\":\"1.00:00:00\"");
+    assertThat(report(Occasion.MESSAGE)).contains("\"deliveries\":0");
+  }
+
+  @Test
+  void a_preview_takes_nothing_away() {
+    fire("deliver", 3);
+    fire("open", 2);
+    fire("close", 2);
+    var preview = report(Occasion.PREVIEW);
+    assertThat(preview)
+        .contains("\"deliveries\":3", "\"mostOpen\":2", "\"countedFor\":\"01:00:00\"");
+    assertThat(report(Occasion.MESSAGE)).isEqualTo(preview);
+  }
+
+  @Test
+  void counts_by_listed_tokens_and_lets_no_other_text_out() {
+    var connect = hook("connect");
+    for (var protocol : new @Nullable String[] {"mqtt5", "mqtt5", "mqtt3", "secret", null}) {
+      connect.accept(new Client(protocol), null);
+    }
+    assertThat(report(Occasion.MESSAGE))
+        .contains("\"connects\":5", "\"protocols\":{\"New\":2,\"Old\":1,\"Other\":2}")
+        .doesNotContain("secret");
+    assertThat(report(Occasion.MESSAGE)).contains("\"protocols\":{}");
+  }
+
+  @Test
+  void counts_only_if_its_condition_holds_and_after_the_capture_that_it_names() {
+    var offer = hook("offer");
+    hasStarted = false;
+    offer.accept(null, true);
+    hasStarted = true;
+    offer.accept(null, true);
+    offer.accept(null, false);
+    assertThat(report(Occasion.MESSAGE)).contains("\"accepted\":1");
+  }
+
+  @Test
+  void a_peak_begins_each_period_with_what_is_still_open() {
+    fire("close", 4);
+    fire("open", 5);
+    fire("close", 3);
+    assertThat(report(Occasion.MESSAGE)).contains("\"mostOpen\":5");
+    fire("close", 2);
+    assertThat(report(Occasion.MESSAGE)).contains("\"mostOpen\":2");
+    assertThat(report(Occasion.MESSAGE)).contains("\"mostOpen\":0");
+  }
+
+  @Test
+  void what_this_version_cannot_count_is_absent_and_not_zero() {
+    isInThisVersion = false;
+    assertThat(report(Occasion.MESSAGE)).doesNotContain("deliveries", "protocols", "mostOpen");
+    assertThat(reporter().report(Occasion.PREVIEW).absent())
+        .containsEntry("protocols", "this version does not have what connects counts");
+  }
+
+  @Test
+  void a_coarse_message_rounds_counts_down_and_their_time_to_the_nearest_hour() {
+    precision = Precision.COARSE;
+    now = Duration.ofHours(24).minusSeconds(1);
+    fire("deliver", 47);
+    fire("open", 7);
+    assertThat(report(Occasion.MESSAGE))
+        .contains("\"deliveries\":20", "\"mostOpen\":5", "\"countedFor\":\"1.00:00:00\"");
+  }
+
+  @Test
+  void a_yes_to_a_state_does_not_cover_uses_under_the_same_key() {
+    var before =
+        fields(OneServer.profile("\"message\": { \"deliveries\": { \"count\": \"server\" } }"));
+    var after = fields(profile);
+    assertThat(after.coveredBy(before))
+        .contains("uptime")
+        .doesNotContain("deliveries", "countedFor");
+    assertThat(FieldSet.of(after.line())).isEqualTo(after);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { "count": "deliveries + server.size" }   | uses can only be added to other uses
+          { "count": ["deliveries", "server.n"] }   | uses can only be added to other uses
+          { "count": "open + open" }                | a peak only be compared
+          { "tally": "open", "of": ["A"] }          | a counter is read as a count
+          { "tally": "connects", "of": "version" }  | a counter is read as a count
+          { "flag": "deliveries > 0", "unit": "bytes" } | works only with a number or a count
+          """)
+  void refuses_a_field_that_the_page_could_not_add_up(String field, String problem) {
+    assertThatThrownBy(() -> profile("\"x\": " + field)).rootCause().hasMessageContaining(problem);
+  }
+
+  @Test
+  void only_a_profile_with_counters_loses_the_key_of_their_time() {
+    var field = "\"countedFor\": { \"count\": \"3\" }";
+    assertThatThrownBy(() -> profile(field)).rootCause().hasMessageContaining("set by the agent");
+    assertThat(OneServer.profile("\"message\": { " + field + " }").message())
+        .containsKey("countedFor");
+  }
+
+  private static Profile profile(String message) {
+    return OneServer.profile(CAPTURE + ", \"message\": { " + message + " }");
+  }
+
+  private static FieldSet fields(Profile of) {
+    return FieldSet.of(of, List.of(), Precision.EXACT, Ids.PERIOD);
+  }
+
+  private void fire(String method, int times) {
+    var hook = hook(method);
+    for (var i = 0; i < times; i++) {
+      hook.accept(null, null);
+    }
+  }
+
+  private CountingHook hook(String method) {
+    Hook hook =
+        profile.hooks().stream()
+            .filter(each -> each.method().equals(method))
+            .findAny()
+            .orElseThrow();
+    return new CountingHook(hook, counters, captured, any -> hasStarted, type -> {});
+  }
+
+  /** Without what changes from one report to the next. */
+  private String report(Occasion occasion) {
+    var message = reporter().report(occasion).message();
+    return MessageJson.compact(
+        message.with((key, part) -> key.startsWith("environment") ? null : part));
+  }
+
+  private Reporter reporter() {
+    return new Reporter(
+        profile,
+        this::readings,
+        occasion -> List.of(),
+        () -> -1,
+        Clock.systemUTC(),
+        new Detail(precision, Ids.PERIOD, "", false),
+        SwallowedErrors.discarding());
+  }
+
+  private Readings readings(Occasion occasion) {
+    var counts =
+        Counts.read(
+            counters,
+            profile.hooks(),
+            now.toNanos(),
+            occasion == Occasion.MESSAGE,
+            name -> isInThisVersion);
+    return new Readings(Map.of(), captured, counts, type -> {}, () -> new Class<?>[0]);
+  }
+}
