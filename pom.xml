@@ -20,6 +20,7 @@
     <module>agent/runtime</module>
     <module>agent/tools</module>
     <module>agent</module>
+    <module>agent/maven-plugin</module>
     <module>collector</module>
     <module>agent-it</module>
   </modules>
@@ -356,12 +357,73 @@
       </build>
     </profile>
     <profile>
-      <!-- Only the agent's jar is published. A release stays out of the local repository, too. -->
+      <!-- Only the agent's jar and the Maven plug-in are published. A release stays out of the local repository, too. -->
       <id>release</id>
       <properties>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <!-- false sends the bundle to Central. -->
+        <skipUpload>true</skipUpload>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <version>3.12.0</version>
+              <executions>
+                <execution>
+                  <goals>
+                    <goal>jar</goal>
+                  </goals>
+                </execution>
+              </executions>
+              <configuration>
+                <doclint>all,-missing</doclint>
+                <quiet>true</quiet>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.codehaus.mojo</groupId>
+              <artifactId>flatten-maven-plugin</artifactId>
+              <version>1.8.0</version>
+              <executions>
+                <execution>
+                  <phase>package</phase>
+                  <goals>
+                    <goal>flatten</goal>
+                  </goals>
+                </execution>
+              </executions>
+              <configuration>
+                <flattenMode>ossrh</flattenMode>
+                <outputDirectory>${project.build.directory}</outputDirectory>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-gpg-plugin</artifactId>
+              <version>3.2.8</version>
+              <executions>
+                <execution>
+                  <goals>
+                    <goal>sign</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.sonatype.central</groupId>
+              <artifactId>central-publishing-maven-plugin</artifactId>
+              <version>0.12.0</version>
+              <configuration>
+                <skipUpload>${skipUpload}</skipUpload>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Only the real servers; mvn verify runs the rest. -->

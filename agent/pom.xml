@@ -160,10 +160,6 @@
     <profile>
       <!-- The files that Maven Central requires, signed with your key; see docs/releasing.md. -->
       <id>release</id>
-      <properties>
-        <!-- false sends the bundle to Central. -->
-        <skipUpload>true</skipUpload>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -302,21 +298,11 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
             <configuration>
               <sourcepath>${project.build.directory}/sources</sourcepath>
               <sourceFileIncludes>
                 <sourceFileInclude>dev/**/*.java</sourceFileInclude>
               </sourceFileIncludes>
-              <doclint>all,-missing</doclint>
-              <quiet>true</quiet>
             </configuration>
           </plugin>
           <plugin>
@@ -331,18 +317,7 @@
             <!-- The libraries are in the jar: a project that depends on it must not get them again. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>flatten</goal>
-                </goals>
-              </execution>
-            </executions>
             <configuration>
-              <flattenMode>ossrh</flattenMode>
-              <outputDirectory>${project.build.directory}</outputDirectory>
               <pomElements>
                 <dependencies>remove</dependencies>
               </pomElements>
@@ -351,23 +326,11 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>sign</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.sonatype.central</groupId>
             <artifactId>central-publishing-maven-plugin</artifactId>
-            <version>0.12.0</version>
             <extensions>true</extensions>
-            <configuration>
-              <skipUpload>${skipUpload}</skipUpload>
-            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -83,7 +83,7 @@ public class DocumentedCommandsIT {
         blocks.addAll(FencedBlock.in(file));
       }
     }
-    blocks.removeIf(block -> block.heading().equals(VendorsGuideIT.HEADING));
+    blocks.removeIf(block -> block.document().equals(VendorsGuideIT.GUIDE));
     return blocks;
   }
 

@@ -2,7 +2,6 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.endpoint.Receiver;
@@ -21,6 +20,13 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("full")
 class GuideWithOtherServersIT {
+
+  private static final String DOCUMENTS =
+      "java -jar usage-telemetry-agent.jar dictionary hsqldb.json --to target/usage-telemetry";
+
+  private static final String SEND =
+      "curl --fail -H 'Content-Type: application/json' --data @message.json"
+          + " http://127.0.0.1:8321/hsqldb";
 
   @TempDir Path directory;
 
@@ -75,21 +81,26 @@ class GuideWithOtherServersIT {
     assertThat(figures.at("/products/0/charts").toString()).contains("5.2.0");
   }
 
+  /** These servers come as one jar, without a POM to build, and {@code preview} has run them. */
   private static boolean leadsToPage(FencedBlock block) {
-    return block.isCommand() && !block.text().contains(" brand ");
+    return block.isCommand()
+        && !block.text().contains("mvn -q package")
+        && !block.text().contains("dist");
   }
 
   /** Runs the commands of the guide, and returns the figures of the collector's page. */
   private JsonNode follow(Server server) throws Exception {
     try (var terminal = new Terminal(directory, Network.createIsolated(directory))) {
-      for (var block : FencedBlock.in(Built.documents().resolve("vendors.md"))) {
-        if (block.heading().equals(VendorsGuideIT.HEADING) && leadsToPage(block)) {
+      for (var block : FencedBlock.in(VendorsGuideIT.GUIDE)) {
+        if (leadsToPage(block)) {
           var said = terminal.run(server.in(block.text()));
           if (block.text().contains(" check ")) {
             assertThat(said).contains("0 findings");
+            terminal.run(server.in(DOCUMENTS));
           }
         }
       }
+      terminal.run(server.in(SEND));
       terminal.run("curl --fail --silent http://127.0.0.1:8321/figures.json > figures.json");
     }
     return Receiver.parse(Files.readString(directory.resolve("figures.json")));

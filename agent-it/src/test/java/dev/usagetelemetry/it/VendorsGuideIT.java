@@ -8,6 +8,7 @@ import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.Network;
+import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,40 +16,51 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of the walk-through in docs/vendors.md as written and in order. */
+/** Runs the commands of docs/vendors.md as written and in order, from an empty folder. */
 @Tag("full")
 @Tag("any-jdk")
 class VendorsGuideIT {
 
-  /** The heading of the commands that this test runs. */
-  static final String HEADING = "A server of your own, in ten minutes";
+  /** The document whose commands this test runs. */
+  static final Path GUIDE = Built.documents().resolve("vendors.md");
 
   @TempDir Path directory;
 
   @Test
-  void the_guide_produces_a_profile_and_a_valid_message() throws Exception {
+  void the_guide_leads_to_a_distribution_that_reports_and_to_its_page() throws Exception {
     var commands = 0;
-    try (var terminal = new Terminal(directory, Network.createIsolated(directory))) {
-      for (var block : FencedBlock.in(Built.documents().resolve("vendors.md"))) {
-        if (block.heading().equals(HEADING) && block.isCommand()) {
-          terminal.run(block.text());
+    var printed = "";
+    try (var terminal =
+        new Terminal(directory, Network.createIsolated(directory)).withOwnMavenRepository()) {
+      for (var block : FencedBlock.in(GUIDE)) {
+        if (block.isCommand()) {
+          printed = terminal.run(block.text());
           commands++;
-        } else if (block.heading().equals(HEADING) && block.language().equals("jsonc")) {
+        } else if (block.language().equals("jsonc")) {
           assertThat(directory.resolve("hsqldb.json")).content().contains("guessed");
           Files.writeString(directory.resolve("hsqldb.json"), block.text());
+        } else if (block.language().equals("xml")) {
+          Files.writeString(directory.resolve("pom.xml"), block.text());
         }
       }
+      Wait.until(
+          () -> terminal.run("curl -fs http://127.0.0.1:8321/figures.json").contains("2.7.4"));
+      assertThat(terminal.run("curl -fs http://127.0.0.1:8321/")).contains("HyperSQL");
     }
-    assertThat(commands).isEqualTo(8);
+
+    assertThat(printed).contains("Example Ltd collects usage data about HyperSQL");
+    assertThat(commands).isEqualTo(7);
 
     var message = Files.readString(directory.resolve("message.json"));
     assertThat(Receiver.parse(message).at("/version").asString()).isEqualTo("2.7.4");
     assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
-    var schema = new PrintedSchema(Files.readString(directory.resolve("schema.json")));
+    var schema =
+        new PrintedSchema(
+            Files.readString(directory.resolve("target/usage-telemetry/schema/hsqldb.json")));
     schema.assertValid(List.of(message));
-    assertThat(directory.resolve("what-we-collect.html"))
+    assertThat(directory.resolve("target/usage-telemetry/what-we-collect.html"))
         .content()
         .contains("What HyperSQL collects", "databases.count", "HSQLDB_TELEMETRY_OPTOUT");
-    assertThat(directory.resolve("hsqldb-telemetry.jar")).isNotEmptyFile();
+    assertThat(directory.resolve("dist/telemetry.jar")).isNotEmptyFile();
   }
 }

@@ -21,6 +21,12 @@ public final class Built {
     return target().resolve("../../collector/target/usage-telemetry-collector.jar").normalize();
   }
 
+  public static Path mavenPlugin() {
+    return agent()
+        .resolveSibling("../maven-plugin/target/usage-telemetry-maven-plugin.jar")
+        .normalize();
+  }
+
   /** The JDK that forked JVMs run on. */
   public static Path jdk() {
     return path("it.jdk");

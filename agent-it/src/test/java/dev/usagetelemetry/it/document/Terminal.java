@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.ScratchRepository;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Network;
@@ -25,12 +26,14 @@ public final class Terminal implements AutoCloseable {
           "collector.jar run ", "Listening on ",
           "agent.jar receive ", "Receiving at ",
           // The end of a message.
+          "-javaagent:dist/", "\n}\n",
           "-jar my-server.jar", "\n}\n",
           "-jar job-server.jar", "\n}\n");
 
   private final Path folder;
   private final Optional<Network> network;
   private final Map<String, JavaProcess> serving = new HashMap<>();
+  private Path mavenRepository = Path.of(System.getProperty("it.maven.repository"));
 
   /**
    * Opens a terminal.
@@ -43,6 +46,22 @@ public final class Terminal implements AutoCloseable {
     this.network = network;
     Files.copy(Built.agent(), folder.resolve("usage-telemetry-agent.jar"));
     Files.createSymbolicLink(folder.resolve("usage-telemetry-collector.jar"), Built.collector());
+  }
+
+  /**
+   * Gives Maven a local repository in which to install, and adds the plug-in's jar to the folder.
+   */
+  public Terminal withOwnMavenRepository() throws IOException {
+    Files.copy(Built.mavenPlugin(), folder.resolve("usage-telemetry-maven-plugin.jar"));
+    mavenRepository = ScratchRepository.in(folder.resolve(".repository"));
+    return this;
+  }
+
+  /** Runs commands that must fail; returns their output. */
+  public String fail(String commands) throws IOException {
+    var result = shell(commands).run();
+    assertThat(result.exit()).as(commands + result.out() + result.err()).isNotZero();
+    return result.out() + result.err();
   }
 
   /** Runs commands until they succeed or serve; returns their output. */
@@ -83,13 +102,18 @@ public final class Terminal implements AutoCloseable {
             .withQuickJvms();
     // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
     return commands.startsWith("mvn ")
-        ? shell.variable("JAVA_HOME", System.getProperty("java.home"))
+        ? shell
+            .variable("JAVA_HOME", System.getProperty("java.home"))
+            .variable("MAVEN_OPTS", "-Dmaven.repo.local=" + mavenRepository)
         : network.map(own -> own.join(shell)).orElse(shell);
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     serving.values().forEach(JavaProcess::close);
     network.ifPresent(Network::close);
+    if (mavenRepository.startsWith(folder)) {
+ScratchRepository.unlink(mavenRepository);
+}
   }
 }

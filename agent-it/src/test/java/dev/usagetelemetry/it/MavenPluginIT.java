@@ -1,0 +1,97 @@
+package dev.usagetelemetry.it;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.document.FencedBlock;
+import dev.usagetelemetry.it.document.Terminal;
+import dev.usagetelemetry.it.host.VendorsProject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A vendor's second release, built with the fragments of docs/builds.md. */
+@Tag("full")
+@Tag("any-jdk")
+class MavenPluginIT {
+
+  private static final String COMPANY = "Müller \"M\" Söhne \\ #1";
+
+  /** From outside the module, as in a build of several. */
+  private static final String PACKAGE = "mvn --batch-mode --file 'job server/pom.xml' package";
+
+  private static final String COMPILER =
+      """
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.14.1</version>
+        <configuration><release>17</release></configuration>
+      </plugin>
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void the_build_fails_for_a_renamed_member_or_a_lost_field_but_not_for_a_known_difference()
+      throws Exception {
+    var project = new VendorsProject(Files.createDirectory(directory.resolve("job server")));
+    try (var terminal = new Terminal(directory, Optional.empty()).withOwnMavenRepository()) {
+      terminal.run(installation());
+      project.serverHas("count");
+      project.profileReads("count");
+      writePom(project, "1.0", "");
+      terminal.run(PACKAGE.replace("package", "install"));
+      assertThat(project.folder().resolve("target/usage-telemetry/TELEMETRY.md"))
+          .content(UTF_8)
+          .contains("Müller \"M\" Söhne", "queues.count");
+
+      writePom(project, "2.0", blocks("builds.md", "xml"));
+      project.serverHas("count", "pausedCount");
+      project.profileReads("count", "pausedCount");
+      assertThat(terminal.run(PACKAGE))
+          .contains("accepted: absent in com.example:job-server:1.0", "added: queues.pausedCount");
+
+      project.serverHas("total", "pausedCount");
+      assertThat(terminal.fail(PACKAGE))
+          .contains("job-server.json:4: differs  message.queues.count: absent in this build");
+
+      project.profileReads("pausedCount");
+      assertThat(terminal.fail(PACKAGE)).contains("queues.count was removed");
+    }
+  }
+
+  private static String installation() throws IOException {
+    return blocks("vendors.md", "sh")
+        .lines()
+        .filter(line -> line.contains("install:install-file"))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** The guide's POM, for a module with classes of its own. */
+  private static void writePom(VendorsProject project, String version, String configuration)
+      throws IOException {
+    Files.writeString(
+        project.folder().resolve("pom.xml"),
+        blocks("vendors.md", "xml")
+            .replaceFirst("(?s)<packaging>.*</dependencies>", "")
+            .replace("distribution", "job-server")
+            .replace("hsqldb", "job-server")
+            .replace("<version>1.0<", "<version>" + version + "<")
+            .replace("Example Ltd", COMPANY)
+            .replace("</configuration>", configuration + "</configuration>")
+            .replace("</plugins>", COMPILER + "</plugins>"));
+  }
+
+  private static String blocks(String document, String language) throws IOException {
+    return FencedBlock.in(Built.documents().resolve(document)).stream()
+        .filter(block -> block.language().equals(language))
+        .map(FencedBlock::text)
+        .collect(Collectors.joining());
+  }
+}

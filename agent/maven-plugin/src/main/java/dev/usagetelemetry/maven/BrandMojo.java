@@ -1,0 +1,57 @@
+package dev.usagetelemetry.maven;
+
+import java.io.File;
+import java.util.List;
+import java.util.Map;
+import javax.inject.Inject;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProjectHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes your own agent jar, with the profile and your settings baked in, and attaches it to the
+ * project.
+ */
+@Mojo(name = "brand", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, threadSafe = true)
+public final class BrandMojo extends TelemetryMojo {
+
+  /** The settings to bake in, such as {@code company}, {@code endpoint} or {@code consent}. */
+  @Parameter private Map<String, @Nullable String> settings = Map.of();
+
+  /** More products that the jar reports: files, or ids of built-in profiles. */
+  @Parameter private List<String> otherProfiles = List.of();
+
+  /** A JSON file that says who is responsible for the data, what it is for, and so on. */
+  @Parameter private @Nullable File facts;
+
+  /** The classifier under which the jar is installed and deployed. */
+  @Parameter(defaultValue = "telemetry")
+  private String classifier;
+
+  @Inject private MavenProjectHelper artifacts;
+
+  @Override
+  JarCommand command() throws MojoExecutionException {
+    var brand = new JarCommand(agent(), "brand", jar);
+    brand.option("--profile", profile());
+    otherProfiles.forEach(other -> brand.option("--profile", idOrFile(other)));
+    for (var setting : settings.entrySet()) {
+      // Maven also gives null for a property that nobody has defined.
+      if (setting.getValue() == null) {
+        throw new MojoExecutionException("The setting " + setting.getKey() + " has no value");
+      }
+      brand.option("--set", setting.getKey() + "=" + setting.getValue());
+    }
+    brand.option("--facts", facts);
+    brand.option("--since", lastRelease());
+    return brand;
+  }
+
+  @Override
+  void finish() {
+    artifacts.attachArtifact(project, "jar", classifier, jar);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.usagetelemetry.maven;
+
+import java.io.File;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.apache.maven.artifact.DependencyResolutionRequiredException;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
+
+/**
+ * Checks the profile against the project's classes and dependencies, and fails the build if a hook
+ * or a field does not fit them.
+ */
+@Mojo(
+    name = "check",
+    defaultPhase = LifecyclePhase.PREPARE_PACKAGE,
+    requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
+    threadSafe = true)
+public final class CheckMojo extends TelemetryMojo {
+
+  /**
+   * Earlier versions to check as well, each with its {@code artifact} and what it {@code lacks}.
+   */
+  @Parameter private List<OlderVersion> olderVersions = List.of();
+
+  @Override
+  JarCommand command() throws MojoExecutionException {
+    var check = new JarCommand(agent(), "check", profile());
+    check.option("--release", "this build=" + String.join(File.pathSeparator, ownClassPath()));
+    for (var older : olderVersions) {
+      var name = older.artifact;
+      if (name == null) {
+        throw new MojoExecutionException("Each olderVersion needs an artifact");
+      }
+      var classPath = repositories().classPath(name);
+      check.option("--release", name + "=" + String.join(File.pathSeparator, classPath));
+      older.lacks.forEach(field -> check.option("--accept", field.strip() + "@" + name));
+    }
+    return check;
+  }
+
+  /** A module that only assembles a distribution has no folder of classes. */
+  private List<String> ownClassPath() throws MojoExecutionException {
+    var places = new LinkedHashSet<String>();
+    try {
+      places.addAll(project.getRuntimeClasspathElements());
+      places.addAll(project.getCompileClasspathElements());
+    } catch (DependencyResolutionRequiredException unresolved) {
+      throw new MojoExecutionException(unresolved.getMessage(), unresolved);
+    }
+    return places.stream().filter(place -> new File(place).exists()).toList();
+  }
+}

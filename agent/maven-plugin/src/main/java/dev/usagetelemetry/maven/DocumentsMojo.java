@@ -1,0 +1,42 @@
+package dev.usagetelemetry.maven;
+
+import java.io.File;
+import java.util.List;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+
+/**
+ * Writes the documents and the JSON Schema of the jar that {@code brand} has written, and compares
+ * its fields with those of the last release.
+ */
+@Mojo(name = "documents", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, threadSafe = true)
+public final class DocumentsMojo extends TelemetryMojo {
+
+  /** Where the documents go. */
+  @Parameter(defaultValue = "${project.build.directory}/usage-telemetry")
+  private File outputDirectory;
+
+  /**
+   * Fails the build if a field was {@code added}, {@code changed} or {@code removed} since {@code
+   * lastRelease}. Name any of the three, with commas.
+   */
+  @Parameter(property = "usage-telemetry.failOn")
+  private List<String> failOn = List.of();
+
+  @Override
+  JarCommand command() throws MojoExecutionException {
+    var last = lastRelease();
+    if (!jar.isFile()) {
+      throw new MojoExecutionException("Run the goal brand first: there is no " + jar);
+    } else if (last == null && !failOn.isEmpty()) {
+      throw new MojoExecutionException("failOn needs lastRelease");
+    }
+    var dictionary = new JarCommand(jar, "dictionary", profile());
+    dictionary.option("--to", outputDirectory);
+    dictionary.option("--diff", last);
+    failOn.forEach(change -> dictionary.option("--fail-on", change.strip()));
+    return dictionary;
+  }
+}

@@ -1,0 +1,100 @@
+package dev.usagetelemetry.maven;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import javax.inject.Inject;
+import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
+import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.RepositorySystemSession;
+import org.jspecify.annotations.Nullable;
+
+/** What all goals share. */
+public abstract class TelemetryMojo extends AbstractMojo {
+
+  /** The profile: a file, or the id of a built-in one. */
+  @Parameter(property = "usage-telemetry.profile", required = true)
+  private String profile;
+
+  /** Your own agent jar, which {@code brand} writes. */
+  @Parameter(defaultValue = "${project.build.directory}/usage-telemetry/telemetry.jar")
+  File jar;
+
+  /** The agent jar of your last release: a file, or its coordinates. */
+  @Parameter(property = "usage-telemetry.lastRelease")
+  private @Nullable String lastRelease;
+
+  /** Skips the goal. */
+  @Parameter(property = "usage-telemetry.skip", defaultValue = "false")
+  private boolean skip;
+
+  @Parameter(defaultValue = "${project}", readonly = true)
+  MavenProject project;
+
+  @Parameter(defaultValue = "${plugin.version}", readonly = true)
+  private String version;
+
+  @Parameter(defaultValue = "${repositorySystemSession}", readonly = true)
+  private RepositorySystemSession session;
+
+  @Inject private RepositorySystem system;
+
+  /** The command of this goal. */
+  abstract JarCommand command() throws MojoExecutionException;
+
+  /** Called when the command has succeeded. */
+  void finish() {}
+
+  @Override
+  public final void execute() throws MojoExecutionException, MojoFailureException {
+    if (skip) {
+      getLog().info("Skipped");
+      return;
+    }
+    try {
+      command().run(Path.of(project.getBuild().getDirectory()), getLog());
+    } catch (IOException failed) {
+      throw new MojoExecutionException("Cannot run the agent's jar: " + failed, failed);
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      throw new MojoExecutionException("Interrupted", ended);
+    }
+    finish();
+  }
+
+  /** Not from the plug-in's class path: after {@code install-file} it has no dependencies. */
+  final File agent() throws MojoExecutionException {
+    return new Repositories(system, session, project.getRemotePluginRepositories())
+        .jar("dev.usagetelemetry:usage-telemetry-agent:" + version);
+  }
+
+  final Repositories repositories() {
+    return new Repositories(system, session, project.getRemoteProjectRepositories());
+  }
+
+  final String profile() {
+    return idOrFile(profile);
+  }
+
+  /** A file is relative to the module, wherever Maven was started. */
+  final String idOrFile(String name) {
+    var file = inModule(name);
+    return name.matches("[a-z0-9-]+") && !file.isFile() ? name : file.getPath();
+  }
+
+  final @Nullable File lastRelease() throws MojoExecutionException {
+    if (lastRelease == null) {
+      return null;
+    }
+    var isCoordinates = lastRelease.matches("[^:/\\\\]+(:[^:/\\\\]*){2,4}");
+    return isCoordinates ? repositories().jar(lastRelease) : inModule(lastRelease);
+  }
+
+  private File inModule(String name) {
+    return project.getBasedir().toPath().resolve(name).toFile();
+  }
+}
