@@ -7,6 +7,7 @@ import dev.usagetelemetry.cli.classfile.Signature;
 import dev.usagetelemetry.profile.MethodNames;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -61,8 +62,12 @@ final class ConfigurationDraft {
   }
 
   private void search(ClassShape shape, String path, int depth) {
+    // What a server inherits is mostly its framework's.
+    var declaring = depth == 0 ? List.of(shape) : classes.withSupers(shape.name());
     var getters =
-        shape.methods().stream()
+        declaring.stream()
+            .filter(each -> !classes.isJdk(each.name()))
+            .flatMap(each -> each.methods().stream())
             .filter(method -> method.parameterCount() == 0 && (depth == 0 || !method.isStatic()))
             .filter(method -> method.name().matches("[a-z][A-Za-z0-9]*"))
             .toList();

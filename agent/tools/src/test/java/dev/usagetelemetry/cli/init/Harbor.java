@@ -6,7 +6,9 @@ final class Harbor {
 
   private final ConfigurationService configService = () -> new DockSettings(true, 4, 8080, 1234);
 
-  interface ConfigurationService {
+  interface ConfigurationService extends Parts {}
+
+  interface Parts {
     DockSettings docks();
   }
 
