@@ -21,8 +21,9 @@ import tools.jackson.databind.JsonNode;
 @Tag("full")
 class GuideWithOtherServersIT {
 
-  private static final String DOCUMENTS =
-      "java -jar usage-telemetry-agent.jar dictionary hsqldb.json --to target/usage-telemetry";
+  private static final String SCHEMA =
+      "mkdir -p target/usage-telemetry/schema && java -jar usage-telemetry-agent.jar dictionary"
+          + " hsqldb.json --format json-schema > target/usage-telemetry/schema/hsqldb.json";
 
   private static final String SEND =
       "curl --fail -H 'Content-Type: application/json' --data @message.json"
@@ -96,7 +97,7 @@ class GuideWithOtherServersIT {
           var said = terminal.run(server.in(block.text()));
           if (block.text().contains(" check ")) {
             assertThat(said).contains("0 findings");
-            terminal.run(server.in(DOCUMENTS));
+            terminal.run(server.in(SCHEMA));
           }
         }
       }

@@ -113,7 +113,7 @@ public final class Terminal implements AutoCloseable {
     serving.values().forEach(JavaProcess::close);
     network.ifPresent(Network::close);
     if (mavenRepository.startsWith(folder)) {
-ScratchRepository.unlink(mavenRepository);
-}
+      ScratchRepository.unlink(mavenRepository);
+    }
   }
 }
