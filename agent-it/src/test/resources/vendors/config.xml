@@ -1,0 +1,18 @@
+<hivemq>
+  <listeners>
+    <tcp-listener><port>${port0}</port><bind-address>127.0.0.1</bind-address></tcp-listener>
+    <tcp-listener><port>${port1}</port><bind-address>127.0.0.1</bind-address></tcp-listener>
+    <websocket-listener><port>${port2}</port><bind-address>127.0.0.1</bind-address><path>/PLANTED</path></websocket-listener>
+  </listeners>
+  <mqtt>
+    <queued-messages><max-queue-size>321</max-queue-size></queued-messages>
+    <keep-alive><max-keep-alive>654</max-keep-alive></keep-alive>
+    <session-expiry><max-interval>7200</max-interval></session-expiry>
+  </mqtt>
+  <restrictions>
+    <max-connections>987</max-connections>
+    <incoming-bandwidth-throttling>5000000</incoming-bandwidth-throttling>
+  </restrictions>
+  <persistence><mode>in-memory</mode></persistence>
+  <anonymous-usage-statistics><enabled>${statistics}</enabled></anonymous-usage-statistics>
+</hivemq>
