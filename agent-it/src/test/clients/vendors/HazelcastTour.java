@@ -10,7 +10,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Clients of a member: {@code connect ROUTING_MODE}, {@code leave}, and {@code use} for a bit of everything. */
+/**
+ * Clients of a member: {@code connect ROUTING_MODE}, {@code leave}, and {@code use} for a bit of
+ * everything.
+ */
 public final class HazelcastTour {
 
   public static void main(String[] arguments) {
@@ -24,7 +27,9 @@ public final class HazelcastTour {
               var config = new ClientConfig().setClusterName("PLANTED-cluster");
               var network = config.getNetworkConfig().addAddress(arguments[0]);
               network.getAutoDetectionConfig().setEnabled(false);
-              network.getClusterRoutingConfig().setRoutingMode(RoutingMode.valueOf(line.split(" ")[1]));
+              network
+                  .getClusterRoutingConfig()
+                  .setRoutingMode(RoutingMode.valueOf(line.split(" ")[1]));
               clients.add(HazelcastClient.newHazelcastClient(config));
             }
           }
@@ -34,7 +39,9 @@ public final class HazelcastTour {
 
   /** Each kind gets another number, so that a comparison notices two that are swapped. */
   private static void use(HazelcastInstance client) {
-    for (var name : List.of("indexed-1", "indexed-2", "indexed-3", "evicting-1", "evicting-2", "cached", "gone")) {
+    for (var name :
+        List.of(
+            "indexed-1", "indexed-2", "indexed-3", "evicting-1", "evicting-2", "cached", "gone")) {
       client.getMap("PLANTED-" + name).put("PLANTED-key", "PLANTED-value");
     }
     client.getMap("PLANTED-gone").destroy();

@@ -34,7 +34,8 @@ public final class HazelcastWithReport {
             System.setProperty(SWITCH, "true");
           }
         };
-    var member = Hazelcast.newHazelcastInstance(Config.load().addListenerConfig(new ListenerConfig(turnOn)));
+    var member =
+        Hazelcast.newHazelcastInstance(Config.load().addListenerConfig(new ListenerConfig(turnOn)));
     var node = ((HazelcastInstanceProxy) member).getOriginal().node;
     var phoneHome = node.nodeEngine.getPhoneHome();
     if (field(phoneHome, "phoneHomeFuture") != null) {
@@ -42,7 +43,8 @@ public final class HazelcastWithReport {
       System.exit(1);
     }
     // What the member does itself if the switch is on from the start.
-    ((ClientEngineImpl) node.clientEngine).setEndpointStatisticsManager(new ClientEndpointStatisticsManagerImpl());
+    ((ClientEngineImpl) node.clientEngine)
+        .setEndpointStatisticsManager(new ClientEndpointStatisticsManagerImpl());
     System.out.println("the server is up");
     var printer =
         new MetricsCollectionContext() {

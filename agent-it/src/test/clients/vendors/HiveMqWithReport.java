@@ -2,12 +2,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hivemq.HiveMQServer;
 import com.hivemq.embedded.EmbeddedExtension;
 import com.hivemq.extension.sdk.api.ExtensionMain;
+import com.hivemq.extension.sdk.api.auth.SimpleAuthenticator;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartOutput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStopInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStopOutput;
 import com.hivemq.extension.sdk.api.services.Services;
-import com.hivemq.extension.sdk.api.auth.SimpleAuthenticator;
 import com.hivemq.statistics.UsageStatisticsCollector;
 import java.util.Scanner;
 
@@ -32,7 +32,10 @@ public final class HiveMqWithReport {
     var collector = server.getInjector().getInstance(UsageStatisticsCollector.class);
     for (var lines = new Scanner(System.in); lines.hasNextLine(); lines.nextLine()) {
       var report = new ObjectMapper().readTree(collector.getJson("runtime"));
-      report.fields().forEachRemaining(f -> System.out.println("own " + f.getKey() + "=" + f.getValue().asText("")));
+      report
+          .fields()
+          .forEachRemaining(
+              f -> System.out.println("own " + f.getKey() + "=" + f.getValue().asText("")));
       System.out.println("end of the report");
     }
     System.exit(0);

@@ -25,7 +25,8 @@ public final class Neo4jWithReport {
     System.out.println("the server is up");
     for (var lines = new Scanner(System.in); lines.hasNextLine(); lines.nextLine()) {
       collector.ping();
-      ((Map<?, ?>) field(collector, "data")).forEach((key, value) -> System.out.println("own " + key + "=" + value));
+      ((Map<?, ?>) field(collector, "data"))
+          .forEach((key, value) -> System.out.println("own " + key + "=" + value));
       System.out.println("end of the report");
     }
     System.exit(0);
