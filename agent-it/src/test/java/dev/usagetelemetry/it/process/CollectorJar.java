@@ -99,6 +99,12 @@ public final class CollectorJar implements AutoCloseable {
     return Integer.parseInt(stored.group(1));
   }
 
+  /** Whether {@code /health} answers 200, and not 503. */
+  public boolean isHealthy() throws IOException {
+    var connection = (HttpURLConnection) URI.create(url() + "health").toURL().openConnection();
+    return connection.getResponseCode() == 200;
+  }
+
   public JsonNode figures() throws IOException {
     return JsonMapper.shared().readTree(get("figures.json"));
   }

@@ -1,9 +1,11 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.kafka.ClientSettings;
+import dev.usagetelemetry.collector.kafka.Plugins;
 import dev.usagetelemetry.collector.kafka.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,8 +20,14 @@ final class KafkaOptions {
               + " file that Kafka's own tools take.")
   private @Nullable Path file;
 
+  @Option(
+      names = "--kafka-jars",
+      paramLabel = "JAR|DIR",
+      description = "A jar, or a folder of jars, with classes that --command-config names.")
+  private List<Path> jars = List.of();
+
   /** The cluster with a topic that is named {@code kafka:HOST:PORT/TOPIC}. */
   ClientSettings settings(String topic) throws IOException {
-    return ClientSettings.of(Topic.of(topic), file);
+    return ClientSettings.of(Topic.of(topic), file, Plugins.in(jars));
   }
 }

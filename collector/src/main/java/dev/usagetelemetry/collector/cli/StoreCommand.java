@@ -48,6 +48,13 @@ final class StoreCommand implements Callable<Integer> {
   @ArgGroup(multiplicity = "1")
   private Place place = new Place();
 
+  @Option(
+      names = "--group",
+      paramLabel = "ID",
+      description =
+          "The consumer group, in place of group.id in --command-config. Each folder needs its own.")
+  private @Nullable String group;
+
   @Mixin private KafkaOptions kafka;
 
   @Mixin private SearchOptions search;
@@ -78,16 +85,17 @@ final class StoreCommand implements Callable<Integer> {
   private TopicReader intoFolder(Path folder) throws IOException {
     var data = DataFolder.in(folder);
     var archive = new Archive(data, known.products());
-    return reader("usage-telemetry-store", new DayFiles(data, archive, keep));
+    return reader(TopicReader.Target.FOLDER, new DayFiles(data, archive, keep));
   }
 
   private TopicReader intoOpenSearch() throws IOException, NoSuchAlgorithmException {
     var cluster = search.cluster(requireNonNull(place.cluster));
-    return reader("usage-telemetry-opensearch", new DocumentWriter(cluster));
+    return reader(TopicReader.Target.OPENSEARCH, new DocumentWriter(cluster));
   }
 
-  /** Each kind of store has its own consumer group, so that both can read all of one topic. */
-  private TopicReader reader(String group, DayStore store) throws IOException {
-    return new TopicReader(kafka.settings(from), group, store, Clock.systemUTC());
+  private TopicReader reader(TopicReader.Target target, DayStore store) throws IOException {
+    var settings = kafka.settings(from);
+    return new TopicReader(
+        group == null ? settings : settings.inGroup(group), target, store, Clock.systemUTC());
   }
 }

@@ -112,6 +112,9 @@ final class Totals {
     var once = total.overInstallations();
     return words
         + (atMost == null ? "" : " to " + Quantity.of(atMost, unit))
-        + (once == null ? "" : "; with one mean for each cluster: " + Quantity.of(once, unit));
+        + (once == null
+            ? ""
+            : "; counting each cluster once, with the mean of its nodes: "
+                + Quantity.of(once, unit));
   }
 }

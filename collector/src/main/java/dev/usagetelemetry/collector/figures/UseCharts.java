@@ -74,7 +74,7 @@ public final class UseCharts {
       addLines(
           SUM + field.column(),
           headings.of(field) + ", summed",
-          Words.sentences(field.about(), "The sum over nodes, without tests"),
+          Words.sentences(field.about(), "The sum over nodes", precision()),
           List.of(field),
           sums);
     }
@@ -149,10 +149,14 @@ public final class UseCharts {
           addLines(
               USES + key,
               title + ", uses a day",
-              Words.sentences(first.about(), "Over the whole fleet, without tests"),
+              Words.sentences(first.about(), "Over the whole fleet", precision()),
               fields,
               sums);
         });
+  }
+
+  private String precision() {
+    return threshold.least() > 1 ? "Rounded to two digits" : "";
   }
 
   private void addLines(

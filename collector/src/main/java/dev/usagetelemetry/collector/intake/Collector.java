@@ -10,6 +10,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.transport.Transport;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,7 +56,12 @@ public final class Collector implements AutoCloseable {
     // It serves no files, and so needs no folder to copy them to.
     var files =
         new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
-    var engine = Vertx.vertx(new VertxOptions().setFileSystemOptions(files));
+    var engine =
+        Vertx.builder()
+            .with(new VertxOptions().setFileSystemOptions(files))
+            .withTransport(
+                listening.keyStore() == null ? new ContinueBeforeUpgrade.Choice() : Transport.NIO)
+            .build();
     try {
       var budget = new AddressBudget(listening.mostInAMinute(), Clock.systemUTC());
       var senders = new Senders(listening.proxies());

@@ -39,9 +39,9 @@ public final class Documents {
 
   /** Adds the page and what belongs to it. */
   public Documents with(CurrentPage page, Products products) {
-    put(HTML, page::html, "/", "/index.html");
-    put(JSON, page::json, "/figures.json");
-    put(METRICS, page::metrics, "/figures.txt");
+    put(HTML, headers -> page.html(), "/", "/index.html");
+    put(JSON, headers -> page.json(), "/figures.json");
+    put(METRICS, headers -> Scrapes.metrics(page, headers), "/figures.txt");
     for (var product : products.all()) {
       for (var end : new String[] {"", ".html"}) {
         put("/what-we-collect/" + product.id() + end, () -> html(DictionaryPage.html(product)));
@@ -66,10 +66,11 @@ public final class Documents {
     byPath.put(path, headers -> Future.succeededFuture(document.get()));
   }
 
-  private void put(String type, Supplier<CompletionStage<String>> page, String... paths) {
+  private void put(String type, Function<MultiMap, CompletionStage<String>> page, String... paths) {
     var document = new PageDocument(type);
     for (var path : paths) {
-      byPath.put(path, headers -> inTime(page.get()).map(text -> document.reply(text, headers)));
+      byPath.put(
+          path, headers -> inTime(page.apply(headers)).map(text -> document.reply(text, headers)));
     }
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,15 @@ public final class ClientSettings {
   private static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";
   private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
+  private static final Pattern NO_CLASS =
+      Pattern.compile("could not be found|No LoginModule found");
+
   private final Topic topic;
   private final Map<String, Object> ofFile;
+  private final ClassLoader plugins;
 
-  private ClientSettings(Topic topic, Map<String, Object> ofFile) {
+  private ClientSettings(Topic topic, Map<String, Object> ofFile, ClassLoader plugins) {
+    this.plugins = plugins;
     this.topic = topic;
     this.ofFile = ofFile;
   }
@@ -31,8 +37,10 @@ public final class ClientSettings {
    * Reads the file.
    *
    * @param file null for a cluster that needs none
+   * @param plugins has the classes that the file names
    */
-  public static ClientSettings of(Topic topic, @Nullable Path file) throws IOException {
+  public static ClientSettings of(Topic topic, @Nullable Path file, ClassLoader plugins)
+      throws IOException {
     var ofFile = new HashMap<String, Object>();
     if (file != null) {
       var properties = new Properties();
@@ -40,7 +48,14 @@ public final class ClientSettings {
       properties.stringPropertyNames().forEach(key -> ofFile.put(key, properties.getProperty(key)));
       allowTokenUrl(properties.getProperty(TOKEN_URL));
     }
-    return new ClientSettings(topic, ofFile);
+    return new ClientSettings(topic, ofFile, plugins);
+  }
+
+  /** The same with another consumer group. */
+  public ClientSettings inGroup(String group) {
+    var all = new HashMap<>(ofFile);
+    all.put("group.id", group);
+    return new ClientSettings(topic, all, plugins);
   }
 
   /** Kafka asks only hosts that are allowed twice. Here, nobody but the operator can name one. */
@@ -67,6 +82,9 @@ public final class ClientSettings {
    * @throws IllegalArgumentException if Kafka refuses a setting; says which
    */
   <T> T client(Map<String, Object> usual, Map<String, Object> required, Maker<T> maker) {
+    // Kafka and JAAS look there, and the threads of the client inherit it.
+    var usualLoader = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(plugins);
     try {
       return maker.with(with(usual, required));
     } catch (KafkaException refused) {
@@ -74,8 +92,14 @@ public final class ClientSettings {
       while (reason.getCause() != null) {
         reason = reason.getCause();
       }
+      var advice =
+          NO_CLASS.matcher(String.valueOf(reason.getMessage())).find()
+              ? " (name its jar with --kafka-jars)"
+              : "";
       throw new IllegalArgumentException(
-          "Kafka's client cannot start: " + reason.getMessage(), refused);
+          "Kafka's client cannot start: " + reason.getMessage() + advice, refused);
+    } finally {
+      Thread.currentThread().setContextClassLoader(usualLoader);
     }
   }
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what a topic does not promise: that a message with a 204 has two copies, and that it waits
- * for some days if the store is down.
+ * Logs what a topic does not promise: that a message with a 204 has two copies, that it waits for
+ * some days if the store is down, and that its time is not kept.
  */
 public final class TopicCheck {
 
@@ -87,6 +87,18 @@ public final class TopicCheck {
           "may forget messages before they are stored, since Kafka counts retention.ms from the"
               + " midnight before. Use two days or more");
     }
+    if (number(configuration, "retention.bytes", -1) >= 0) {
+      faults.add(
+          "may forget messages before they are stored, when a partition is full. Set retention.bytes=-1");
+    }
+    if ("true".equals(configuration.get("unclean.leader.election.enable"))) {
+      faults.add(
+          "may lose messages that got a 204 when a broker fails. Set unclean.leader.election.enable=false");
+    }
+    if ("LogAppendTime".equals(configuration.get("message.timestamp.type"))) {
+      faults.add(
+          "keeps the time at which each node has reported. Set message.timestamp.type=CreateTime");
+    }
     if (configuration.getOrDefault("cleanup.policy", "").contains("compact")) {
       faults.add("keeps only the last message of a node. Use cleanup.policy=delete");
     }
@@ -104,7 +116,7 @@ public final class TopicCheck {
     return value == null ? otherwise : Long.parseLong(value);
   }
 
-  private static String firstLine(Throwable failure) {
+  static String firstLine(Throwable failure) {
     var cause = failure.getCause() == null ? failure : failure.getCause();
     return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
   }

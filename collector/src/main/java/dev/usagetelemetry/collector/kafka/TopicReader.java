@@ -39,30 +39,45 @@ public final class TopicReader {
   /** Between two attempts while the store is down. */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
 
+  /** Each kind of store has its own consumer group, unless the settings name one. */
+  public enum Target {
+    /** One reader fills it. */
+    FOLDER("usage-telemetry-store"),
+    /** Several readers may share the topic. */
+    OPENSEARCH("usage-telemetry-opensearch");
+
+    private final String group;
+
+    Target(String group) {
+      this.group = group;
+    }
+  }
+
   private final DayStore store;
   private final Clock clock;
   private final KafkaConsumer<String, String> consumer;
   private @Nullable LocalDate today;
   private boolean waits;
 
-  /**
-   * Continues where its consumer group has stopped.
-   *
-   * @param group of all readers that fill the same store, unless the settings name one
-   */
-  public TopicReader(ClientSettings settings, String group, DayStore store, Clock clock) {
+  /** Continues where its consumer group has stopped. */
+  public TopicReader(ClientSettings settings, Target target, DayStore store, Clock clock) {
     this.store = store;
     this.clock = clock;
     this.consumer =
         settings.client(
-            Map.of(ConsumerConfig.GROUP_ID_CONFIG, group),
+            Map.of(ConsumerConfig.GROUP_ID_CONFIG, target.group),
             Map.of(
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "earliest",
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false),
             all -> new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
-    consumer.subscribe(List.of(settings.topic().name()));
+    var topic = settings.topic().name();
+    if (target == Target.FOLDER) {
+      consumer.subscribe(List.of(topic), new WholeTopic(consumer, topic));
+    } else {
+      consumer.subscribe(List.of(topic));
+    }
   }
 
   /**

@@ -37,6 +37,7 @@ public final class TopicWriter implements Destination, AutoCloseable {
   private final Topic topic;
   private final Clock clock;
   private final KafkaProducer<String, String> producer;
+  private final BrokerProbe probe;
   private volatile @Nullable Instant failed;
 
   public TopicWriter(ClientSettings settings, Clock clock) {
@@ -55,12 +56,13 @@ public final class TopicWriter implements Destination, AutoCloseable {
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
                 PATIENCE_MILLIS),
             all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
+    this.probe = BrokerProbe.start(settings);
   }
 
   /** All messages of a node go to one partition, so that they stay in order. */
   @Override
   public CompletionStage<@Nullable Void> store(StoredMessage message) throws NotStored {
-    if (!isUp()) {
+    if (hasJustFailed()) {
       throw new NotStored("Kafka is down");
     }
     var stored = new CompletableFuture<@Nullable Void>();
@@ -88,13 +90,18 @@ public final class TopicWriter implements Destination, AutoCloseable {
 
   @Override
   public boolean isUp() {
+    return probe.isUp() && !hasJustFailed();
+  }
+
+  private boolean hasJustFailed() {
     var last = failed;
-    return last == null || clock.instant().isAfter(last.plusSeconds(REST_SECONDS));
+    return last != null && !clock.instant().isAfter(last.plusSeconds(REST_SECONDS));
   }
 
   /** Sends the accepted messages first. */
   @Override
   public void close() {
+    probe.close();
     producer.close();
   }
 }

@@ -5,6 +5,7 @@ import dev.usagetelemetry.collector.figures.Figures;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +57,11 @@ public final class CurrentPage {
   /** The figures for Prometheus. */
   public CompletionStage<String> metrics() {
     return current().thenApply(Made::metrics);
+  }
+
+  /** The figures for Prometheus that were made last; empty before the first ones. */
+  public synchronized Optional<String> lastMetrics() {
+    return Optional.ofNullable(last).map(Made::metrics);
   }
 
   private synchronized CompletableFuture<Made> current() {

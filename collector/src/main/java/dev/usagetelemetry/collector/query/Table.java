@@ -73,7 +73,7 @@ record Table(String name, String about, List<Column> columns) {
                   new Column(
                       "over_installations",
                       "BIGINT",
-                      "with one mean for each cluster, if that differs"))),
+                      "counting each cluster once, if that differs"))),
           new Table(
               "crosses",
               "The fields that --cross names, by version, size, environment and Java",

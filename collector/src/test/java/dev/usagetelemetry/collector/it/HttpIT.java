@@ -185,6 +185,26 @@ class HttpIT {
   }
 
   @Test
+  @Tag("full")
+  void aSenderThatOffersHttp2AndWaitsFor100GetsItFirst() throws Exception {
+    var curl =
+        new ProcessBuilder(
+                "curl",
+                "--silent",
+                "--include",
+                "--http2",
+                "--header",
+                "Expect: 100-continue",
+                "--data",
+                "{\"version\":\"1.0\"}",
+                collector.uri("/tomcat").toString())
+            .start();
+
+    assertThat(new String(curl.getInputStream().readAllBytes(), UTF_8))
+        .containsSubsequence("HTTP/1.1 100 ", "HTTP/1.1 204 ");
+  }
+
+  @Test
   void whatIsTooLargeIs413() throws IOException {
     assertThat(collector.post("tomcat", new byte[513 * 1024]).status()).isEqualTo(413);
     assertThat(

@@ -1,0 +1,80 @@
+package dev.usagetelemetry.collector.kafka;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps asking Kafka whether the topic can be written. A producer fails only when it sends. */
+final class BrokerProbe implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BrokerProbe.class);
+
+  private static final int PATIENCE_MILLIS = 5_000;
+  private static final int PAUSE_MILLIS = 2_000;
+
+  private final Admin admin;
+  private final String topic;
+  private final Thread thread = new Thread(this::ask, "broker-probe");
+  private volatile boolean isUp;
+
+  private BrokerProbe(ClientSettings settings) {
+    this.admin = settings.client(Map.of(), Map.of(), Admin::create);
+    this.topic = settings.topic().name();
+  }
+
+  static BrokerProbe start(ClientSettings settings) {
+    var probe = new BrokerProbe(settings);
+    probe.thread.setDaemon(true);
+    probe.thread.start();
+    return probe;
+  }
+
+  /** False until Kafka has answered. */
+  boolean isUp() {
+    return isUp;
+  }
+
+  private void ask() {
+    try {
+      for (var isFirst = true; ; isFirst = false) {
+        var fault = fault();
+        if (fault.isPresent() && (isUp || isFirst)) {
+          LOG.warn("Topic {} cannot be written: {}", topic, fault.get());
+        }
+        isUp = fault.isEmpty();
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Optional<String> fault() throws InterruptedException {
+    try {
+      var options = new DescribeTopicsOptions().timeoutMs(PATIENCE_MILLIS);
+      var isLeaderless =
+          admin.describeTopics(List.of(topic), options).allTopicNames().get().values().stream()
+              .flatMap(described -> described.partitions().stream())
+              .anyMatch(partition -> partition.leader() == null || partition.leader().isEmpty());
+      return isLeaderless ? Optional.of("a partition has no leader") : Optional.empty();
+    } catch (ExecutionException failure) {
+      // Kafka may create the topic for the first message, which an unhealthy intake never gets.
+      return failure.getCause() instanceof UnknownTopicOrPartitionException
+          ? Optional.empty()
+          : Optional.of(TopicCheck.firstLine(failure));
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    admin.close(Duration.ZERO);
+  }
+}
