@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The libraries of ReadDeployment.java, which only .ci/try-recipes runs. -->
+<!-- The libraries of ReadManifest.java, which only .ci/try-recipes runs. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.usagetelemetry</groupId>

@@ -1,0 +1,100 @@
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * Reads Deployments, StatefulSets and Services with the fields and types of the Kubernetes API, and
+ * fails on any other.
+ *
+ * <p>Prints a line for each container of a pod, in start order: volumes and environment as options
+ * of {@code buildah run}, the image, the command and its arguments. A line follows for each probe,
+ * with its port and path.
+ */
+class ReadManifest {
+
+  public static void main(String[] file) throws Exception {
+    var options = new LoaderOptions();
+    options.setAllowDuplicateKeys(false);
+    for (Object yaml : new Yaml(options).loadAll(Files.readString(Path.of(file[0])))) {
+      var given = new Gson().toJsonTree(yaml);
+      // A cluster rejects "true" in place of true, but these models silently convert it.
+      if (!has(JsonParser.parseString(read(given)), given)) {
+        throw new IllegalArgumentException("A value of the wrong type: " + given);
+      }
+    }
+  }
+
+  /** Prints its pod, and returns what the models have read. */
+  private static String read(JsonElement given) throws Exception {
+    switch (given.getAsJsonObject().get("kind").getAsString()) {
+      case "Deployment" -> {
+        V1Deployment.validateJsonElement(given);
+        var read = V1Deployment.fromJson(given.toString()).apiVersion("apps/v1");
+        print(read.getSpec().getTemplate().getSpec());
+        return read.toJson();
+      }
+      case "StatefulSet" -> {
+        V1StatefulSet.validateJsonElement(given);
+        var read = V1StatefulSet.fromJson(given.toString()).apiVersion("apps/v1");
+        print(read.getSpec().getTemplate().getSpec());
+        return read.toJson();
+      }
+      default -> {
+        V1Service.validateJsonElement(given);
+        return V1Service.fromJson(given.toString()).apiVersion("v1").kind("Service").toJson();
+      }
+    }
+  }
+
+  private static void print(V1PodSpec pod) {
+    pod.getInitContainers().forEach(ReadManifest::print);
+    pod.getContainers().forEach(ReadManifest::print);
+  }
+
+  /** Whether the models have read every given value. They add empty lists. */
+  private static boolean has(JsonElement read, JsonElement given) {
+    if (given.isJsonObject()) {
+      return given.getAsJsonObject().entrySet().stream()
+          .allMatch(field -> has(read.getAsJsonObject().get(field.getKey()), field.getValue()));
+    }
+    if (given.isJsonArray()) {
+      var items = given.getAsJsonArray();
+      return IntStream.range(0, items.size())
+          .allMatch(i -> has(read.getAsJsonArray().get(i), items.get(i)));
+    }
+    return given.equals(read);
+  }
+
+  private static void print(V1Container container) {
+    var words = new ArrayList<String>();
+    for (var mount : container.getVolumeMounts()) {
+      var readOnly = Boolean.TRUE.equals(mount.getReadOnly()) ? ":ro" : "";
+      var folder = Path.of(mount.getName()).toAbsolutePath();
+      words.add("--volume=" + folder + ":" + mount.getMountPath() + readOnly);
+    }
+    for (var variable : container.getEnv()) {
+      words.add("--env=" + variable.getName() + "=" + variable.getValue());
+    }
+    words.add(container.getImage());
+    words.addAll(container.getCommand());
+    words.addAll(container.getArgs());
+    System.out.println(String.join(" ", words));
+    Stream.of(
+            container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())
+        .filter(probe -> probe != null)
+        .map(probe -> probe.getHttpGet())
+        .forEach(get -> System.out.println(get.getPort() + get.getPath()));
+  }
+}

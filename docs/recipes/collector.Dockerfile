@@ -1,0 +1,11 @@
+# The collector. Its database needs glibc, so do not take an image of Alpine.
+FROM eclipse-temurin:17-jre
+
+COPY --chmod=644 usage-telemetry-collector.jar /opt/usage-telemetry-collector.jar
+RUN install -d -o 10001 -g 10001 /data
+USER 10001:10001
+VOLUME /data
+EXPOSE 8321
+
+# Arguments after the image's name are further options of "run".
+ENTRYPOINT ["java", "-Xmx512m", "-jar", "/opt/usage-telemetry-collector.jar", "run", "--data=/data", "--bind=0.0.0.0"]
