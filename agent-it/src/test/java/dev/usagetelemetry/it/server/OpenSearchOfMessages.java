@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 
-/** An OpenSearch server for messages, set up with the commands in docs/receiving.md. */
+/** An OpenSearch server for messages, set up with the commands in docs/scaling.md. */
 final class OpenSearchOfMessages {
 
   private static final String PASSWORD = "PLANTED-password-7";
@@ -31,7 +31,7 @@ final class OpenSearchOfMessages {
     return server.command().start();
   }
 
-  /** Waits until the administrator can log in, then runs the commands of docs/receiving.md. */
+  /** Waits until the administrator can log in, then runs the commands of docs/scaling.md. */
   void prepare() throws Exception {
     var administrator = server.security().administrator(server.url());
     Wait.until(() -> administrator.isServed("/_cluster/health"));
@@ -42,7 +42,7 @@ final class OpenSearchOfMessages {
   }
 
   private String documentedCommands() throws IOException {
-    return FencedBlock.in(Built.documents().resolve("receiving.md")).stream()
+    return FencedBlock.in(Built.documents().resolve("scaling.md")).stream()
         .map(FencedBlock::text)
         .filter(text -> text.startsWith("export SEARCH="))
         .findFirst()
