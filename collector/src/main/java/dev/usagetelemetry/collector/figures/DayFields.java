@@ -70,8 +70,11 @@ final class DayFields {
     if (present.containsAll(SURROUNDINGS)) {
       all.add(divisions.surroundings());
     }
+    var sizes = divisions.sizes(shown.stream().flatMap(field -> size(field).stream()).toList());
     for (var field : shown) {
-      division(field).filter(Division::isInformative).ifPresent(all::add);
+      (sizes.containsKey(field) ? Optional.of(sizes.get(field)) : byName(field))
+          .filter(Division::isInformative)
+          .ifPresent(all::add);
     }
     return all;
   }
@@ -94,20 +97,33 @@ final class DayFields {
     return Stream.concat(all.stream().limit(MOST_FIELDS), others).toList();
   }
 
-  private Optional<Division> division(SchemaField field) throws SQLException {
+  /** The number that a field is shown by, if it has one. */
+  private static Optional<Divisions.Size> size(SchemaField field) {
     var column = DuckDb.quoteIdentifier(field.column());
+    if (field.kind() == SchemaField.Kind.SIZE && !isVersion(field)) {
+      var value = field.meaning() == Meaning.USES ? UseRate.whole(column) : column;
+      return Optional.of(new Divisions.Size(field, value, field.unit()));
+    } else if (field.kind() == SchemaField.Kind.TIME_SPAN
+        && !field.column().equals(SchemaField.COUNTED_FOR)) {
+      return Optional.of(new Divisions.Size(field, column + " // 86400", Unit.DAYS));
+    } else if (field.kind() == SchemaField.Kind.MAP && !field.path().get(0).equals("components")) {
+      return Optional.of(new Divisions.Size(field, "cardinality(" + column + ")", Unit.NONE));
+    }
+    return Optional.empty();
+  }
+
+  /** A version is a name, although Java's is a number. */
+  private static boolean isVersion(SchemaField field) {
+    return field.column().endsWith("Version") && !field.isListed();
+  }
+
+  /** Divides by a field that has no size. */
+  private Optional<Division> byName(SchemaField field) throws SQLException {
     return switch (field.kind()) {
-      case ID, VERSION_TALLY -> Optional.empty();
+      case ID, VERSION_TALLY, TIME_SPAN -> Optional.empty();
       case FLAG, WORD -> words(field);
-      case SIZE -> Optional.of(number(field, column));
-      case TIME_SPAN ->
-          field.column().equals(SchemaField.COUNTED_FOR)
-              ? Optional.empty()
-              : Optional.of(divisions.sizes(field, column + " // 86400", Unit.DAYS));
-      case MAP ->
-          field.path().get(0).equals("components")
-              ? Optional.of(divisions.components(field, nodes))
-              : Optional.of(divisions.sizes(field, "cardinality(" + column + ")", Unit.NONE));
+      case SIZE -> Optional.of(divisions.words(field, DayFields::plausible));
+      case MAP -> Optional.of(divisions.components(field, nodes));
     };
   }
 
@@ -125,14 +141,5 @@ final class DayFields {
               : Optional.empty();
       default -> Optional.of(divisions.words(field, UnaryOperator.identity()));
     };
-  }
-
-  private Division number(SchemaField field, String column) throws SQLException {
-    // A version is a name, although Java's is a number.
-    if (field.column().endsWith("Version") && !field.isListed()) {
-      return divisions.words(field, DayFields::plausible);
-    }
-    var value = field.meaning() == Meaning.USES ? UseRate.whole(column) : column;
-    return divisions.sizes(field, value, field.unit());
   }
 }

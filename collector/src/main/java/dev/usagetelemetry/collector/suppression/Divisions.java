@@ -9,10 +9,12 @@ import dev.usagetelemetry.collector.suppression.Division.Group;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Divides the nodes of a day by one field at a time, and shows no small group. */
 public final class Divisions {
@@ -80,28 +82,44 @@ public final class Divisions {
     };
   }
 
-  /** Divides by a number, in steps. */
-  public Division sizes(SchemaField field, String value, Unit unit) throws SQLException {
+  /**
+   * A number of each node.
+   *
+   * @param value as SQL
+   */
+  public record Size(SchemaField field, String value, Unit unit) {}
+
+  /** Divides by each of some numbers, in steps. Reads the nodes once, since there are many. */
+  public Map<SchemaField, Division> sizes(List<Size> sizes) throws SQLException {
+    var histograms =
+        sizes.stream()
+            .map(size -> ", " + Steps.histogram(size.value()))
+            .collect(Collectors.joining());
+    var row = Rows.of(connection, "SELECT count(*)" + histograms + " FROM day").get(0);
+    var divisions = new HashMap<SchemaField, Division>();
+    for (var at = 0; at < sizes.size(); at++) {
+      var size = sizes.get(at);
+      divisions.put(
+          size.field(), steps(size, Steps.counts(row.get(at + 1)), Rows.number(row.get(0))));
+    }
+    return divisions;
+  }
+
+  private Division steps(Size size, Map<Long, Long> counts, long nodes) {
+    var field = size.field();
+    var value = size.value();
     var suffix =
         field.kind() == SchemaField.Kind.TIME_SPAN ? " days" : field.isNamedAsBytes() ? "B" : "";
-    var counts = new LinkedHashMap<Long, Long>();
-    var absent = 0L;
-    for (var row : Rows.of(connection, Steps.SQL.formatted(value))) {
-      if (row.get(0) == null) {
-        absent += Rows.number(row.get(1));
-      } else {
-        counts.put(Rows.number(row.get(0)), Rows.number(row.get(1)));
-      }
-    }
     var told = new ArrayList<Group>();
     for (var range : Steps.of(least, counts, suffix)) {
       told.add(
           new Group(
               range.cell(),
               range.condition(value),
-              Quantity.range(range.from(), range.to(), unit)));
+              Quantity.range(range.from(), range.to(), size.unit())));
     }
     var inSteps = counts.values().stream().mapToLong(Long::longValue).sum();
+    var absent = nodes - inSteps;
     if ((absent > 0 && absent < least) || (inSteps > 0 && told.isEmpty())) {
       told.clear();
       told.add(new Group(new Cell(Grouping.OTHER, absent + inSteps), ""));

@@ -1,9 +1,15 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Groups sizes in steps of 1, 2, 5, 10 and so on, and merges steps with few nodes. */
 final class Steps {
@@ -11,19 +17,31 @@ final class Steps {
   /** The last step has no end: ten times as much is more than 64 bits hold. */
   private static final long LAST = 1_000_000_000_000_000_000L;
 
-  /** Counts nodes by the lower end of their value's step: -1 below zero, NULL if absent. */
-  static final String SQL =
-      """
-      SELECT CASE WHEN v IS NULL THEN NULL WHEN v < 0 THEN -1 WHEN v = 0 THEN 0
-        WHEN v >= LAST THEN LAST
-        WHEN v >= 5 * p THEN 5 * p WHEN v >= 2 * p THEN 2 * p ELSE p END AS step, count(*)
-      FROM (SELECT v, CASE WHEN v > 0
-          THEN CAST(pow(10, length(CAST(v AS VARCHAR)) - 1) AS BIGINT) END AS p
-        FROM (SELECT %s AS v FROM day)) GROUP BY 1
-      """
-          .replace("LAST", String.valueOf(LAST));
+  /** The lower end of each step, by its highest value: -1 stands for all below zero. */
+  private static final Map<Long, Long> BY_HIGHEST =
+      Stream.iterate(-1L, step -> highest(step) + 1)
+          .takeWhile(step -> step >= -1)
+          .collect(
+              Collectors.toMap(Steps::highest, step -> step, (one, same) -> one, TreeMap::new));
 
   private Steps() {}
+
+  /** An aggregate that counts the values in each step. */
+  static String histogram(String value) {
+    return "histogram((%s)::BIGINT, %s::BIGINT[])".formatted(value, BY_HIGHEST.keySet());
+  }
+
+  /** What {@link #histogram} has counted, by the lower end of each step that has a value. */
+  static Map<Long, Long> counts(@Nullable Object histogram) {
+    var counts = new TreeMap<Long, Long>();
+    if (histogram instanceof Map<?, ?> steps) {
+      steps.forEach(
+          (highest, nodes) ->
+              counts.put(requireNonNull(BY_HIGHEST.get(Rows.number(highest))), Rows.number(nodes)));
+    }
+    counts.values().removeIf(nodes -> nodes == 0);
+    return counts;
+  }
 
   /**
    * One or more steps.
