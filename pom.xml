@@ -473,6 +473,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- And a third. -->
+      <id>counters</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- A report for writers. -->
       <id>prose</id>
       <properties>

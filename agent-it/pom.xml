@@ -15,6 +15,7 @@
     the tests, and the harness that starts these programs and real servers.
   -->
   <properties>
+    <jmh.version>1.37</jmh.version>
     <!-- The stand-in store has private fields that only the agent reads. -->
     <error-prone.options>-Xep:UnusedVariable:OFF -Xep:UnusedMethod:OFF -Xep:DoNotCallSuggester:OFF</error-prone.options>
     <!-- The JDK of the forked JVMs: -Dit.jdk=HOME; by default the one that runs Maven. -->
@@ -393,9 +394,6 @@
       <!-- mvn -Preadings verify: how the time of a reading grows with what is read. The only place
            in this module that uses the agent's classes instead of its jar. -->
       <id>readings</id>
-      <properties>
-        <jmh.version>1.37</jmh.version>
-      </properties>
       <dependencies>
         <dependency>
           <groupId>org.openjdk.jmh</groupId>
@@ -431,8 +429,76 @@
                       <path refid="maven.test.classpath"/>
                     </path>
                     <mkdir dir="${classes}"/>
-                    <javac srcdir="src/jmh/java" destdir="${classes}" classpathref="readings" release="17" includeantruntime="false"/>
+                    <javac srcdir="src/jmh/java" includes="**/ReadingBenchmark.java" destdir="${classes}" classpathref="readings" release="17" includeantruntime="false"/>
                     <java classname="dev.usagetelemetry.it.jmh.ReadingBenchmark" classpathref="readings" fork="true" failonerror="true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pcounters verify: what a counter costs, alone and in real servers. -->
+      <id>counters</id>
+      <properties>
+        <counters.starts>4</counters.starts>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>jmh-generator-annprocess</artifactId>
+          <version>${jmh.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-core</artifactId>
+          <version>1.18.0</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>opentelemetry-sdk-testing</artifactId>
+          <version>1.68.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>counters</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="classes" value="${project.build.directory}/counter-classes"/>
+                    <property name="agent" location="../agent/target/usage-telemetry-agent.jar"/>
+                    <path id="counters">
+                      <pathelement location="${classes}"/>
+                      <path refid="maven.test.classpath"/>
+                    </path>
+                    <mkdir dir="${classes}"/>
+                    <javac srcdir="src/jmh/java" includes="**/CounterBenchmark.java" destdir="${classes}" classpathref="counters" release="17" includeantruntime="false"/>
+                    <java classname="dev.usagetelemetry.it.jmh.CounterBenchmark" classpathref="counters" fork="true" failonerror="true">
+                      <arg value="${agent}"/>
+                    </java>
+                    <java classname="dev.usagetelemetry.it.benchmark.CounterThroughput" classpathref="counters" fork="true" failonerror="true">
+                      <sysproperty key="counters.starts" value="${counters.starts}"/>
+                      <sysproperty key="it.agent" value="${agent}"/>
+                      <sysproperty key="it.target" value="${project.build.directory}"/>
+                      <sysproperty key="it.module" value="${project.basedir}"/>
+                      <sysproperty key="it.jdk" value="${it.jdk}"/>
+                      <sysproperty key="it.maven.home" value="${maven.home}"/>
+                      <sysproperty key="it.maven.repository" value="${settings.localRepository}"/>
+                    </java>
                   </target>
                 </configuration>
               </execution>
