@@ -61,6 +61,9 @@ public final class ExpectedMessage {
   public static ExpectedMessage again(JsonNode sent, boolean complete) {
     var likewise = (ObjectNode) Receiver.parse(sent.toString().replaceAll(Matcher.UUID, "<uuid>"));
     likewise.put("uptime", "<uptime>");
+    if (likewise.has("countedFor")) {
+      likewise.put("countedFor", "<uptime>");
+    }
     likewise.put("environment", complete ? "<environment>" : "<any>");
     likewise.put("gossip", "<members Leader>");
     return new ExpectedMessage(likewise, "", complete);

@@ -8,7 +8,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Uses a Kafka cluster as its clients do. */
 public final class KafkaClients implements AutoCloseable {
@@ -88,5 +91,23 @@ public final class KafkaClients implements AutoCloseable {
   @Override
   public void close() {
     admin.close(Duration.ofSeconds(2));
+  }
+
+  /** Writes a record in a transaction, and commits or aborts it. */
+  public void transact(String topic, boolean commits) {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", bootstrap, "transactional.id", "PLANTED-transaction");
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      var unused = producer.send(new ProducerRecord<>(topic, "PLANTED-value"));
+      producer.flush();
+      if (commits) {
+        producer.commitTransaction();
+      } else {
+        producer.abortTransaction();
+      }
+    }
   }
 }

@@ -65,4 +65,9 @@ final class Hazelcast extends LoggedServer {
         .option("-Xmx200m", "-Dhazelcast.config=" + configuration)
         .main(classPath(), "com.hazelcast.core.server.HazelcastMemberStarter");
   }
+
+  @Override
+  public JavaCommand commandWithAgent(String settings) throws IOException {
+    return super.commandWithAgent(OwnSwitch.ignoredIn(settings, id(), directory()));
+  }
 }

@@ -1,7 +1,10 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.Silence;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Hazelcast members, alone and in a cluster of three, and the command line of its clients. */
 class HazelcastIT extends ServerTrial<Hazelcast> {
@@ -57,5 +60,12 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
         others.assertPromisesKeptToTheEnd();
       }
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
+    OwnSwitch.assertOptsOut(
+        server(run, directory), "hazelcast.phone.home.enabled or HZ_PHONE_HOME_ENABLED");
   }
 }

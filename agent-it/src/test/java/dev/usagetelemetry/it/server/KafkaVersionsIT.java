@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.KafkaClients;
 import java.io.IOException;
@@ -26,6 +27,12 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
   void use(RunningServer<Kafka> node) throws Exception {
     try (var clients = new KafkaClients(node.server().bootstrap())) {
       clients.createTopic("PLANTED-topic");
+      node.awaitNext("{topics: {count: 1}}");
+      clients.transact("PLANTED-topic", true);
+      clients.transact("PLANTED-topic", false);
+      // A producer may have to ask more than once.
+      node.receiver().awaitMatch(ExpectedMessage.part("{transactions: {Commit: '<positive>'}}"));
+      node.receiver().awaitMatch(ExpectedMessage.part("{transactions: {Abort: '<positive>'}}"));
       node.awaitNext("{topics: {count: 1}}");
     }
   }

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.api.Test;
+
 /** A program that serves with Micronaut, and one that uses Micronaut without a server. */
 class MicronautIT extends ServerTrial<EmbeddedProgram> {
 
@@ -17,5 +19,10 @@ class MicronautIT extends ServerTrial<EmbeddedProgram> {
   void use(RunningServer<EmbeddedProgram> node) throws Exception {
     node.server().user(0).send("GET", "/PLANTED/answer");
     node.awaitNext("{connections: {count: 1}}");
+  }
+
+  @Test
+  void it_obeys_an_opt_out_in_its_own_configuration() throws Exception {
+    OwnSwitch.assertObeysItsConfiguration(server(newest(), directory));
   }
 }

@@ -55,4 +55,9 @@ final class Neo4j extends LoggedServer {
   public String log(JavaProcess process) {
     return read("logs/neo4j.log");
   }
+
+  @Override
+  public JavaCommand commandWithAgent(String settings) throws IOException {
+    return super.commandWithAgent(OwnSwitch.ignoredIn(settings, id(), directory()));
+  }
 }

@@ -2,6 +2,10 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Run;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 /** Runs the unmodified community edition of Neo4j from its published artifacts. */
 class Neo4jIT extends ServerTrial<Neo4j> {
 
@@ -28,5 +32,11 @@ class Neo4jIT extends ServerTrial<Neo4j> {
     server.query("DROP INDEX PLANTED_text");
     server.query("DROP CONSTRAINT PLANTED_key");
     node.awaitNext("{indexes: {count: 2, uniqueCount: 0, fulltextCount: 0}}");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
+    OwnSwitch.assertOptsOut(server(run, directory), "dbms.usage_report.enabled in neo4j.conf");
   }
 }

@@ -107,4 +107,9 @@ final class PayaraMicro extends LoggedServer {
         .write(Files.createDirectories(directory()).resolve(name + ".war"))
         .toString();
   }
+
+  @Override
+  public JavaCommand commandWithAgent(String settings) throws IOException {
+    return super.commandWithAgent(OwnSwitch.ignoredIn(settings, id(), directory()));
+  }
 }

@@ -2,9 +2,12 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Payara Micro: its jar alone, two embedded servers, and commands that start no server. */
 class PayaraMicroIT extends ServerTrial<PayaraMicro> {
@@ -66,5 +69,12 @@ class PayaraMicroIT extends ServerTrial<PayaraMicro> {
       second.assertPromisesKept();
       pair.replace(first).assertPromisesKeptToTheEnd();
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
+    OwnSwitch.assertOptsOut(
+        server(run, directory), "--disablephonehome or phone-home-runtime-configuration.enabled");
   }
 }

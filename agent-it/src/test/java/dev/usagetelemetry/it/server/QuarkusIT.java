@@ -62,4 +62,9 @@ class QuarkusIT extends ServerTrial<BuiltApplication> {
       node.assertPromisesKeptToTheEnd();
     }
   }
+
+  @Test
+  void it_obeys_an_opt_out_in_its_own_configuration() throws Exception {
+    OwnSwitch.assertObeysItsConfiguration(server(newest(), directory));
+  }
 }

@@ -133,4 +133,9 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
     assertThat(OurLines.in(err)).hasSize((int) OurLines.disclosures(err));
     assertThat(err.strip()).isEqualTo(String.join("", OurLines.in(err)));
   }
+
+  @Test
+  void it_obeys_an_opt_out_in_its_own_configuration() throws Exception {
+    OwnSwitch.assertObeysItsConfiguration(server(newest(), directory));
+  }
 }

@@ -10,6 +10,9 @@ import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Tomcat;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,5 +118,35 @@ class TomcatIT extends ServerTrial<Tomcat> {
   void with_warnings_only_it_is_shown_on_standard_error_or_not_sent() throws Exception {
     WarningsOnly.assertShownOrNotSent(
         directory, new Tomcat(newest(), directory).loggingWarningsOnly());
+  }
+
+  @Test
+  void a_connection_that_becomes_a_web_socket_is_counted() throws Exception {
+    var endpoint =
+        """
+        <%! public static class Echo extends jakarta.websocket.Endpoint {
+          public void onOpen(jakarta.websocket.Session session, jakarta.websocket.EndpointConfig config) {}
+        } %><%
+        var container = (jakarta.websocket.server.ServerContainer)
+            application.getAttribute("jakarta.websocket.server.ServerContainer");
+        container.addEndpoint(
+            jakarta.websocket.server.ServerEndpointConfig.Builder.create(Echo.class, "/echo").build());
+        %>
+        """;
+    var server =
+        new Tomcat(newest(), directory)
+            .deploy("PLANTED-chat", WebArchive.running().with("add.jsp", endpoint));
+    try (var node = RunningServer.start(server)) {
+      new HttpUser(server.url()).send("GET", "/PLANTED-chat/add.jsp");
+      node.awaitNext("{webSockets: {upgradeCount: 0}}");
+      var echo = URI.create(server.url().replace("http", "ws") + "/PLANTED-chat/echo");
+      HttpClient.newHttpClient()
+          .newWebSocketBuilder()
+          .buildAsync(echo, new WebSocket.Listener() {})
+          .get()
+          .abort();
+      node.receiver().awaitMatch(ExpectedMessage.part("{webSockets: {upgradeCount: 1}}"));
+      node.awaitNext("{webSockets: {upgradeCount: 0}}");
+    }
   }
 }
