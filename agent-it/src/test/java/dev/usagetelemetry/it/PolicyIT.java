@@ -9,6 +9,7 @@ import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,20 @@ class PolicyIT {
       assertThat(process.console())
           .contains("Your organization collects usage data about ")
           .contains("It is sent to your organization's own collector only.");
+    }
+  }
+
+  @Test
+  void a_policy_in_a_folder_that_everybody_may_write_cannot_redirect() throws Exception {
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
+    try (var theirs = new Receiver();
+        var own = new Receiver();
+        var process = start("mode=redirect\nendpoint=" + own.url(), theirs)) {
+      var store = new EventStore(directory);
+      Wait.until(() -> store.log().contains("not sent, by the policy of your organization:"));
+      assertThat(process.err()).contains("any local user could have written the policy");
+      assertThat(own.bodies()).isEmpty();
+      assertThat(theirs.bodies()).isEmpty();
     }
   }
 

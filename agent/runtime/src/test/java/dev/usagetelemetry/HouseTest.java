@@ -56,7 +56,8 @@ class HouseTest {
   private static final String RUNS_IN_THE_BUILD = ".*\\.(profile\\.IndexWriter|entry\\.PackWriter)";
 
   /** By then, the server has chosen its default file system. */
-  private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED = ".*\\.file\\.OpenFiles";
+  private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED =
+      ".*\\.file\\.(OpenFiles|FileWriters)";
 
   /** Linked only after the server has created its LogManager, which JulLogging checks first. */
   private static final String SPEAKS_TO_THE_LOG_MANAGER_OF_THE_SERVER =

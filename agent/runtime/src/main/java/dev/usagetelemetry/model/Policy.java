@@ -53,6 +53,18 @@ public record Policy(
     return mode == Mode.OFF;
   }
 
+  /** Whether it does more than restrict: it names an endpoint, or says yes. */
+  public boolean grants() {
+    return mode == Mode.REDIRECT || optsIn;
+  }
+
+  /** Only what it forbids. A redirection forbids the vendor's endpoint. */
+  public Policy restrictions() {
+    return mode == Mode.REDIRECT
+        ? new Policy(Mode.LOG_ONLY, null)
+        : new Policy(mode, null, products, endpoints, sections, false);
+  }
+
   /** Whether every product needs explicit consent, even if its vendor does not require it. */
   public boolean requiresOptIn() {
     return mode == Mode.OPT_IN;

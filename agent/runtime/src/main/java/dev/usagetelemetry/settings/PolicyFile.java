@@ -3,6 +3,7 @@ package dev.usagetelemetry.settings;
 import dev.usagetelemetry.file.Presence;
 import dev.usagetelemetry.model.Policy;
 import java.io.File;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,28 @@ final class PolicyFile {
           Origin.of(Origin.Kind.PROPERTIES),
           "works only as the variable ".concat(VARIABLE));
     }
+    return read(standardPlaces(process), process.variable(VARIABLE), notes);
+  }
+
+  /** The files from which a policy has been read. */
+  static List<File> inUse(ProcessValues process) {
+    var files = new ArrayList<File>();
+    for (File place : standardPlaces(process)) {
+      if (place.exists()) {
+        files.add(place);
+      }
+    }
+    var named = process.variable(VARIABLE);
+    if (files.isEmpty() && named != null) {
+      files.add(new File(named.strip()));
+    }
+    return files;
+  }
+
+  private static File[] standardPlaces(ProcessValues process) {
     // Not by os.name: the host can change a property before the agent reads the policy.
     var isMac = new File("/System/Library/CoreServices").isDirectory();
-    return read(
-        standardPlaces(File.separatorChar, isMac, process), process.variable(VARIABLE), notes);
+    return standardPlaces(File.separatorChar, isMac, process);
   }
 
   /**
@@ -76,9 +95,12 @@ final class PolicyFile {
             "policy", Origin.of(Origin.Kind.POLICY_LOCATION), presence.description());
       }
     }
-    return policy.isPresent() || named == null || named.isBlank()
-        ? policy
-        : Optional.of(
-            PolicyReader.read(new File(named.strip()), Origin.of(Origin.Kind.ENVIRONMENT), notes));
+    // On Windows, any user can create the standard file, which must not lift another policy.
+    if (named == null || named.isBlank() || (policy.isPresent() && File.separatorChar != '\\')) {
+      return policy;
+    }
+    Policy other =
+        PolicyReader.read(new File(named.strip()), Origin.of(Origin.Kind.ENVIRONMENT), notes);
+    return Optional.of(policy.isEmpty() ? other : policy.get().and(other));
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.settings;
 
+import dev.usagetelemetry.file.FileWriters;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
@@ -34,6 +35,8 @@ public final class Settings {
   private final @Nullable String rotation;
   private final @Nullable File ledger;
   private final @Nullable Policy policy;
+  private final List<File> grantingFiles;
+  private @Nullable Boolean isPolicyUntrusted;
   private final ConsoleMode console;
   private final @Nullable File debug;
   private final Ids ids;
@@ -63,6 +66,7 @@ public final class Settings {
     rotation = reader.text(Key.ROTATION).orElse(null);
     ledger = reader.file(Key.LEDGER).orElse(null);
     policy = PolicyFile.read(process, said.notes()).orElse(null);
+    grantingFiles = policy != null && policy.grants() ? PolicyFile.inUse(process) : List.of();
     console = reader.console();
     debug = reader.file(Key.DEBUG).orElse(null);
     ids = reader.ids();
@@ -155,9 +159,30 @@ public final class Settings {
     return Optional.ofNullable(ledger);
   }
 
-  /** The organization's policy, which overrides the rest. */
+  /** Whether the organization's policy switches the agent off. */
+  public boolean isOffByPolicy() {
+    return policy != null && policy.isOff();
+  }
+
+  /**
+   * The organization's policy. If any local user could have written it, only what it forbids. Not
+   * to be asked before a server has started.
+   */
   public Optional<Policy> policy() {
-    return Optional.ofNullable(policy);
+    return policy != null && hasUntrustedPolicy()
+        ? Optional.of(policy.restrictions())
+        : Optional.ofNullable(policy);
+  }
+
+  /** Whether the policy would redirect or say yes, but any local user could have written it. */
+  public synchronized boolean hasUntrustedPolicy() {
+    if (isPolicyUntrusted == null) {
+      isPolicyUntrusted = false;
+      for (File file : grantingFiles) {
+        isPolicyUntrusted |= FileWriters.mayBeAnybody(file);
+      }
+    }
+    return isPolicyUntrusted;
   }
 
   /** Whether lines go to the console as well. */

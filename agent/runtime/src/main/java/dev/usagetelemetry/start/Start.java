@@ -72,7 +72,7 @@ public final class Start
     var process = new ProcessValues.OfThisProcess((Map<String, String>) given[3]);
     try {
       var settings = Settings.read(arguments, process, Brand.read());
-      if (settings.policy().isPresent() && settings.policy().get().isOff()) {
+      if (settings.isOffByPolicy()) {
         refusal = "the policy of your organization switches it off";
         return Optional.empty();
       }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds what an organization's policy lists although it can match nothing here. */
+/** Finds what has no effect in an organization's policy. */
 final class PolicyNotes {
 
   private PolicyNotes() {}
@@ -13,6 +13,9 @@ final class PolicyNotes {
   /** A line for each such item. */
   static List<String> about(Policy policy, AgentContext context) throws IOException {
     var notes = new ArrayList<String>();
+    if (context.settings().hasUntrustedPolicy()) {
+      notes.add("any local user could have written the policy, so it cannot redirect or opt in");
+    }
     var endpoint = context.settings().endpoint();
     if (endpoint.isPresent() && !policy.allows(endpoint.get())) {
       notes.add("the policy lists other endpoints than " + endpoint.get());

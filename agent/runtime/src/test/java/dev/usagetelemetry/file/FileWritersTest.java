@@ -1,0 +1,47 @@
+package dev.usagetelemetry.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FileWritersTest {
+
+  @TempDir Path root;
+
+  @ParameterizedTest
+  @CsvSource({
+    "755, 644, false",
+    "775, 664, false",
+    "755, 666, true",
+    "777, 644, true",
+    "1777, 644, false"
+  })
+  void anybody_could_have_written_what_all_may_change_or_replace(
+      String ofFolder, String ofFile, boolean isOpen) throws IOException {
+    assertThat(FileWriters.mayBeAnybody(file(ofFolder, ofFile).toFile())).isEqualTo(isOpen);
+  }
+
+  @Test
+  void a_link_is_as_open_as_the_folder_that_it_leads_into() throws IOException {
+    var link = Files.createSymbolicLink(root.resolve("link"), file("777", "644"));
+    assertThat(FileWriters.mayBeAnybody(link.toFile())).isTrue();
+  }
+
+  @Test
+  void a_file_that_is_gone_may_have_been_anybodys() {
+    assertThat(FileWriters.mayBeAnybody(root.resolve("gone").toFile())).isTrue();
+  }
+
+  private Path file(String ofFolder, String ofFile) throws IOException {
+    var folder = Files.createDirectory(root.resolve("etc"));
+    var file = Files.createFile(folder.resolve("policy"));
+    Files.setAttribute(folder, "unix:mode", Integer.parseInt(ofFolder, 8));
+    return Files.setAttribute(file, "unix:mode", Integer.parseInt(ofFile, 8));
+  }
+}
