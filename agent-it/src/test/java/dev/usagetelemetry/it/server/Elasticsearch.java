@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
@@ -50,6 +51,25 @@ final class Elasticsearch extends LoggedServer {
     return program(new JavaCommand(directory()), "server", config)
         .variable("ES_JAVA_OPTS", "-Xms400m -Xmx400m")
         .variable("ES_TMPDIR", node.temporary().toString());
+  }
+
+  /** Its own script, with the agent where its page says. */
+  @Override
+  public JavaCommand commandWithAgent(String settings) throws IOException {
+    command();
+    var config = directory().resolve("config");
+    Files.writeString(
+        config.resolve("jvm.options.d/usage-telemetry.options"),
+        "-javaagent:" + Built.agent() + (settings.isEmpty() ? "" : "=" + settings));
+    return new JavaCommand(directory())
+        .under(SearchNode.asUnprivilegedUser())
+        .program(Path.of("bash"), files().resolve("bin/elasticsearch").toString())
+        .variable("ES_JAVA_HOME", run().jdk().toString())
+        .variable("ES_PATH_CONF", config.toString())
+        .variable("ES_JAVA_OPTS", "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1")
+        .variable("ES_TMPDIR", node.temporary().toString())
+        .keepingLedger()
+        .planted();
   }
 
   /**

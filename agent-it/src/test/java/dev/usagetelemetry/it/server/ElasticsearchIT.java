@@ -1,5 +1,10 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.process.AgentTool;
 import org.junit.jupiter.api.Test;
 
 /** Runs unmodified Elasticsearch from its published minimal distribution. */
@@ -41,6 +46,19 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
       master.process().kill();
       other.awaitRole("candidate");
       other.assertPromisesKept();
+    }
+  }
+
+  @Test
+  void with_entitlements_the_server_sees_nothing_of_the_agent_and_status_says_why()
+      throws Exception {
+    try (var node = RunningServer.start(server(Run.of("8.19.4"), directory))) {
+      var status = AgentTool.in(directory).run("status", node.process().pidOfJvm());
+      assertThat(status.out()).as(status.err()).contains("The agent stays off: the entitlements");
+      var log = node.server().log(node.process()) + node.process().console();
+      assertThat(log).doesNotContain("NotEntitled", "usagetelemetry");
+      assertThat(OurLines.in(log)).isEmpty();
+      assertThat(node.receiver().bodies()).isEmpty();
     }
   }
 }

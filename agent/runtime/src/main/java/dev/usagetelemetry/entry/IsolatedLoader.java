@@ -106,7 +106,8 @@ final class IsolatedLoader extends ClassLoader {
   private Class<?> ofThePlatform(String name) throws ClassNotFoundException {
     Class<?> found = platform.loadClass(name);
     ClassLoader owner = found.getClassLoader();
-    if (owner != null && owner != platform) {
+    // The JDK defines its API for attaching, which the command line uses, in the system loader.
+    if (owner != null && owner != platform && !name.startsWith("com.sun.tools.attach.")) {
       throw new ClassNotFoundException(name);
     }
     return found;

@@ -76,7 +76,7 @@ public final class Premain {
 
   private static boolean mayStart() {
     String disabled = System.getenv(DISABLED);
-    if (isSwitchedOff(disabled)) {
+    if (isSwitchedOff(disabled) || System.getProperty(Sandbox.PROPERTY) != null) {
       return false;
     }
     String specification = System.getProperty("java.specification.version");

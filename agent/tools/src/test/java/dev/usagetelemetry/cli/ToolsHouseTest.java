@@ -33,9 +33,9 @@ class ToolsHouseTest {
   }
 
   @Test
-  void the_tools_use_nothing_of_the_entry_but_its_cleaning_of_values() {
+  void the_tools_use_nothing_of_the_entry_but_its_cleaning_of_values_and_constants() {
     noToolShould()
-        .dependOnClassesThat(nameMatching("dev\\.usagetelemetry\\.entry\\.(?!Typed$).*"))
+        .dependOnClassesThat(nameMatching("dev\\.usagetelemetry\\.entry\\.(?!(Typed|Sandbox)$).*"))
         .check(CLASSES);
   }
 

@@ -1,14 +1,18 @@
 package dev.usagetelemetry.cli.server;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
-/** Explains why the agent cannot attach to a process, as far as Linux tells. */
+/** Explains why the agent cannot attach to a process, and refuses if it cannot tell. */
 final class AttachFailure {
 
   private static final String SWITCH = "-XX:+DisableAttachMechanism";
+
+  private static final Pattern LAUNCHER = Pattern.compile("(?i).*[/\\\\](javaw?|jsvc)(\\.exe)?");
 
   private AttachFailure() {}
 
@@ -26,11 +30,22 @@ final class AttachFailure {
     } else if (holds(proc.resolve("cmdline"), SWITCH) || holds(proc.resolve("environ"), SWITCH)) {
       return "attaching is disabled by " + SWITCH;
     }
-    return Files.isReadable(proc.resolve("maps"))
-            && !holds(proc.resolve("maps"), "libjvm.so")
-            && holds(proc.resolve("maps"), "/")
-        ? "it is not a JVM"
-        : "";
+    var maps = proc.resolve("maps");
+    if (holds(maps, "/")) {
+      return holds(maps, "libjvm.so") ? "" : "it is not a JVM";
+    }
+    return isKnownAsJvm(pid) ? "" : "it is not known to be a JVM that allows attaching";
+  }
+
+  /**
+   * For systems without {@code /proc}. On Windows, attaching sends no signal, so a service with a
+   * launcher of its own counts if the JDK lists it. Elsewhere, that list may have the id of a
+   * killed JVM, which belongs to another program by now.
+   */
+  private static boolean isKnownAsJvm(String pid) {
+    var program = ProcessHandle.of(Long.parseLong(pid)).flatMap(each -> each.info().command());
+    return program.filter(LAUNCHER.asMatchPredicate()).isPresent()
+        || (File.separatorChar == '\\' && RemoteJvm.isListed(pid));
   }
 
   /**

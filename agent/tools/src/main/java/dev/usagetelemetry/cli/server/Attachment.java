@@ -1,9 +1,11 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.MissingModule;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.entry.Sandbox;
 import java.io.IOException;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import tools.jackson.databind.JsonNode;
@@ -35,9 +37,15 @@ final class Attachment {
    * @throws Command.Failed when the JVM cannot be reached
    */
   JsonNode ask(String question) throws IOException {
+    if (isSandboxed()) {
+      return JsonMapper.shared()
+          .createObjectNode()
+          .put("state", AgentState.OFF.token())
+          .put("why", Sandbox.REASON);
+    }
     try (var place = AnswerInbox.of(pid)) {
       Progress.show("Asking process " + pid);
-      attach("?" + question + ":" + place.remotePath());
+      load("?" + question + ":" + place.remotePath());
       Progress.done();
       var text = place.answer();
       var answer =
@@ -50,10 +58,24 @@ final class Attachment {
 
   /** Makes that JVM load the agent, as {@code -javaagent} with this argument would. */
   void attach(String argument) throws IOException {
+    throwIfUnreachable(isSandboxed() ? Sandbox.REASON : "");
+    load(argument);
+  }
+
+  /** Also makes sure that the process is a JVM, before anything signals it. */
+  private boolean isSandboxed() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {
       throw new Command.Failed(MissingModule.message(ATTACHING));
     }
     throwIfUnreachable(AttachFailure.reasonBeforeAttaching(pid));
+    try {
+      return RemoteJvm.hasProperty(pid, Sandbox.PROPERTY);
+    } catch (IOException refused) {
+      throw unreachable(AttachFailure.reasonAfterAttaching(pid, OwnJar.loadable()));
+    }
+  }
+
+  private void load(String argument) throws IOException {
     var jar = OwnJar.loadable();
     try {
       ByteBuddyAgent.attach(jar.toFile(), pid, argument);
@@ -64,7 +86,11 @@ final class Attachment {
 
   private void throwIfUnreachable(String problem) {
     if (!problem.isEmpty()) {
-      throw new Command.Failed("process " + pid + " cannot be reached: " + problem);
+      throw unreachable(problem);
     }
+  }
+
+  private Command.Failed unreachable(String problem) {
+    return new Command.Failed("process " + pid + " cannot be reached: " + problem);
   }
 }
