@@ -28,16 +28,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ServerPagesIT {
 
   /** The rows that the agent adds for every server, and the table of the components. */
-  private static final Pattern SHARED =
-      Pattern.compile("(?ms)^\\| uptime \\|.*?(?=^## Where it is hooked)");
+  private static final Pattern SHARED = Pattern.compile("(?ms)^\\| uptime \\|.*");
 
   private static final String SHARED_HEAD =
-      "## What every server adds\n\n| field | value | example | meaning |\n|---|---|---|---|\n";
+      "## What every server adds\n\n| field | value | meaning |\n|---|---|---|\n";
 
   private static final String ELSEWHERE =
-      "\nA message also has [the uptime and facts about the machine]"
-          + "(README.md#what-every-server-adds), and [counts of the pools, caches and channels]"
-          + "(README.md#what-components-add) inside the server.\n\n";
+      "\nAlso [the fields of every server](README.md#what-every-server-adds).\n";
 
   private static String shared;
 
@@ -95,7 +92,7 @@ class ServerPagesIT {
 
         """
             .formatted(product, id, String.join(", ", TestedVersions.of(id)))
-        + dictionary(id).replace(shared, ELSEWHERE)
+        + SHARED.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
         + "\n"
         + differences(id)
         + Files.readString(Built.handwrittenPage(id));
@@ -114,8 +111,12 @@ class ServerPagesIT {
             .formatted(TestedVersions.oldest(id), TestedVersions.newest(id), lines);
   }
 
+  /** Without its examples and hooks, which the command shows to those who want them. */
   private static String dictionary(String id) throws IOException {
-    return AgentTool.in(Built.target().resolve("dictionary")).succeed("dictionary " + id);
+    return AgentTool.in(Built.target().resolve("dictionary"))
+        .succeed("dictionary " + id)
+        .replaceFirst("(?s)\n## Where it is hooked.*", "")
+        .replaceAll("(?m)^((?:\\|[^|]*){2})\\|[^|]*", "$1");
   }
 
   private static Path pages() {

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The classes and the metaspace of a JVM at a certain moment.
@@ -61,10 +60,8 @@ public record Footprint(long classes, double metaspaceKb) {
    * @param empty started with an agent that does nothing
    * @param ours the same server, fresh
    * @param nodes how many the tests of this server run together
-   * @param message one that the server has sent
    */
-  public static void measure(RealServer empty, RealServer ours, int nodes, JsonNode message)
-      throws IOException {
+  public static void measure(RealServer empty, RealServer ours, int nodes) throws IOException {
     Footprint without;
     try (var process = empty.command().agent(emptyAgent(), "").start()) {
       empty.awaitUp(process);
@@ -74,7 +71,7 @@ public record Footprint(long classes, double metaspaceKb) {
     try (var process = ours.command().agent("").start()) {
       ours.awaitUp(process);
       var up = Duration.ofNanos(System.nanoTime() - begin);
-      ServerTable.add(ours, nodes, message, whenIdle(process).minus(without), up);
+      ServerTable.add(ours, nodes, whenIdle(process).minus(without), up);
     }
   }
 

@@ -2,14 +2,12 @@ package dev.usagetelemetry.it.cost;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Json;
-import dev.usagetelemetry.it.assertion.Messages;
 import dev.usagetelemetry.it.host.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Collects a table row from each server test, and prints the table when all are done. The page
@@ -19,23 +17,22 @@ public final class ServerTable {
 
   private static final String HEAD =
       """
-      | server | version | nodes | sections | classes | metaspace | up after |
-      |---|---|---|---|---|---|---|
+      | server | version | nodes | classes | metaspace | up after |
+      |---|---|---|---|---|---|
       """;
 
   private ServerTable() {}
 
-  static void add(RealServer server, int nodes, JsonNode message, Footprint added, Duration upAfter)
+  static void add(RealServer server, int nodes, Footprint added, Duration upAfter)
       throws IOException {
     var row =
         String.format(
             Locale.ROOT,
-            "| [%s](%s.md) | %s | %d | %s | %+d | %+.1f MB | %.1f s |%n",
+            "| [%s](%s.md) | %s | %d | %+d | %+.1f MB | %.1f s |%n",
             product(server.id()),
             server.id(),
             server.version(),
             nodes,
-            String.join(", ", Messages.keys(message)),
             added.classes(),
             added.metaspaceKb() / 1024,
             upAfter.toMillis() / 1e3);

@@ -71,9 +71,9 @@ class KeycloakIT extends ServerTrial<Keycloak> {
   @Tag("footprint")
   void what_the_agent_adds() throws Exception {
     try (var node = RunningServer.start(Keycloak.unpacked(newest(), directory))) {
-      var message = node.receiver().awaitAny();
+      node.receiver().awaitAny();
       AgentPromises.assertEndsCleanly(node.process());
-      Footprint.measure(node.server().forRestart(), node.server().forRestart(), 2, message);
+      Footprint.measure(node.server().forRestart(), node.server().forRestart(), 2);
     }
   }
 }

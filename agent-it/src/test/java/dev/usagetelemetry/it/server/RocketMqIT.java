@@ -45,13 +45,12 @@ class RocketMqIT extends ServerTrial<RocketMq.NameServer> {
     var names = server(newest(), directory);
     try (var process = names.start("");
         var broker = RunningServer.start(new RocketMq.Broker(names, directory.resolve("broker")))) {
-      var message = broker.receiver().awaitAny();
+      broker.receiver().awaitAny();
       AgentPromises.assertEndsCleanly(broker.process());
       Footprint.measure(
           new RocketMq.Broker(names, directory.resolve("empty")),
           new RocketMq.Broker(names, directory.resolve("ours")),
-          2,
-          message);
+          2);
       assertThat(process.isAlive()).isTrue();
     }
   }

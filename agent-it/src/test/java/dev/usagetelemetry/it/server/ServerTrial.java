@@ -125,8 +125,7 @@ abstract class ServerTrial<S extends RealServer> {
       Footprint.measure(
           server(newest(), directory.resolve("empty")),
           server(newest(), directory.resolve("ours")),
-          nodes,
-          node.lastMessage());
+          nodes);
     }
   }
 }
