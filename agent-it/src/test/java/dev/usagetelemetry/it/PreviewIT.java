@@ -55,7 +55,7 @@ class PreviewIT {
       assertThat(receiver.bodies())
           .as("each message has its own uptime, and the one of the preview was not sent")
           .noneMatch(sent -> Receiver.parse(sent).at("/uptime").equals(previewed.at("/uptime")));
-      assertThat(withoutUptime(previewed)).isEqualTo(withoutUptime(next));
+      assertThat(withoutTimes(previewed)).isEqualTo(withoutTimes(next));
       Planted.assertNotInMessages(List.of(preview.out()));
 
       var explained = tool().run("explain", process.pidOfJvm());
@@ -272,7 +272,7 @@ class PreviewIT {
     return new JavaCommand(directory).program(Built.jdk().resolve("bin/java"), source.toString());
   }
 
-  private static JsonNode withoutUptime(JsonNode message) {
-    return ((ObjectNode) message).without("uptime");
+  private static JsonNode withoutTimes(JsonNode message) {
+    return ((ObjectNode) message).without(List.of("uptime", "countedFor"));
   }
 }
