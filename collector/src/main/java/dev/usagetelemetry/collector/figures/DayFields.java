@@ -38,6 +38,9 @@ final class DayFields {
   private static final Set<String> SURROUNDINGS =
       Set.of("environment.isContainer", "environment.isKubernetes");
 
+  private static final String DISTRIBUTION = "environment.linuxDistribution";
+  private static final String RELEASE = "environment.linuxRelease";
+
   private final Product product;
   private final PublicationPolicy policy;
   private final Divisions divisions;
@@ -114,7 +117,8 @@ final class DayFields {
 
   /** A version is a name, although Java's is a number. */
   private static boolean isVersion(SchemaField field) {
-    return field.column().endsWith("Version") && !field.isListed();
+    return (field.column().endsWith("Version") && !field.isListed())
+        || field.column().equals(RELEASE);
   }
 
   /** Divides by a field that has no size. */
@@ -122,7 +126,11 @@ final class DayFields {
     return switch (field.kind()) {
       case ID, VERSION_TALLY, TIME_SPAN -> Optional.empty();
       case FLAG, WORD -> words(field);
-      case SIZE -> Optional.of(divisions.words(field, DayFields::plausible));
+      case SIZE ->
+          Optional.of(
+              field.column().equals(RELEASE) && present.contains(DISTRIBUTION)
+                  ? divisions.releases(field, DISTRIBUTION)
+                  : divisions.words(field, DayFields::plausible));
       case MAP -> Optional.of(divisions.components(field, nodes));
     };
   }

@@ -56,8 +56,8 @@ final class InstallationHeadlines {
               tests,
               "",
               tests == 1
-                  ? "more was a test, which ran for some hours"
-                  : "more were tests, which ran for some hours"));
+                  ? "more was a test installation, up for some hours"
+                  : "more were test installations, up for some hours"));
     }
     return headlines;
   }

@@ -29,6 +29,9 @@ final class SyntheticSizes {
       case "environment.totalMemory" ->
           (1L << (31 + Chance.below(5, node, 0))) - Chance.below(1 << 20, node, 1);
       case "environment.totalDiskSpace" -> 50_000_000_000L * (1 + Chance.below(20, node, 0));
+      case "environment.maxHeap" -> 1L << (28 + Chance.below(6, installation().seed(), 4));
+      case "environment.socketCount" -> 1 + Chance.below(2, node, 0);
+      case "environment.linuxRelease" -> 9 + Chance.below(3, installation().seed(), 5);
       case "environment.javaVersion" -> javaVersion();
       case "configuration.clusterSize" -> voters();
       default ->

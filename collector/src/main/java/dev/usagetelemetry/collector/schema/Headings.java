@@ -57,7 +57,10 @@ public final class Headings {
   /** The heading of a field, with that of its section. */
   public String of(SchemaField field) {
     var path = field.path();
-    if (path.size() == 1) {
+    if (path.equals(List.of("gossip"))) {
+      // The key is EventStoreDB's word, which other vendors do not know.
+      return "Members of the cluster";
+    } else if (path.size() == 1) {
       return capitalized(words(path.get(0), field.about()));
     }
     var key = String.join(".", path.subList(1, path.size()));

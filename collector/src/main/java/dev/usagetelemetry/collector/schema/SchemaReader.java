@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,9 +85,11 @@ final class SchemaReader {
         : Meaning.VALUE;
   }
 
-  /** Schemas of earlier releases state no unit. */
+  /** The facts of the machine, and schemas of earlier releases, state no unit. */
   private static Unit unit(String column, Comment comment) {
-    var isBytes = SchemaField.isNamedAsBytes(column) || column.equals("environment.totalMemory");
+    var isBytes =
+        SchemaField.isNamedAsBytes(column)
+            || Set.of("environment.totalMemory", "environment.maxHeap").contains(column);
     return comment.value("unit", Unit.values()).orElse(isBytes ? Unit.BYTES : Unit.NONE);
   }
 

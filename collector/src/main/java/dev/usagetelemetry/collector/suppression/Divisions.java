@@ -54,6 +54,15 @@ public final class Divisions {
     return new Division(field.column(), headings.of(field), field.about(), words(value, told));
   }
 
+  /** Divides by a release, which means something only with the name in another column. */
+  public Division releases(SchemaField field, String name) throws SQLException {
+    var value =
+        "(%s || ' ' || %s)"
+            .formatted(DuckDb.quoteIdentifier(name), DuckDb.quoteIdentifier(field.column()));
+    return new Division(
+        field.column(), headings.of(field), field.about(), words(value, UnaryOperator.identity()));
+  }
+
   private List<Group> words(String value, UnaryOperator<String> told) throws SQLException {
     Map<String, String> conditions = new LinkedHashMap<>();
     var cells = new ArrayList<Cell>();

@@ -196,6 +196,23 @@ class CountsTest {
   }
 
   @Test
+  void the_heap_has_a_unit_and_a_release_its_distribution() throws Exception {
+    send(
+        DAY,
+        0,
+        1,
+        node ->
+            A_DAY
+                + "'environment':{'maxHeap':4294967296,'linuxDistribution':'Ubuntu','linuxRelease':24}");
+
+    var figures = figures(1);
+
+    assertThat(chart(figures, "environment.maxHeap").labels()).containsExactly("2 GB to 5 GB");
+    assertThat(chart(figures, "environment.linuxRelease").rows())
+        .containsExactly(List.of("Ubuntu 24", 1L, 100.0));
+  }
+
+  @Test
   void a_count_that_covers_no_time_has_users_but_no_rate() throws Exception {
     send(
         DAY,

@@ -62,7 +62,7 @@ class QueryTest {
   void every_ready_query_has_an_answer(ReadyQuery ready) throws Exception {
     var answer = ask(ready.sql(), 1);
     assertThat(answer.columns()).contains("product");
-    if (!List.of("large", "dips", "changes", "uses").contains(ready.name())) {
+    if (!List.of("large", "dips", "changes").contains(ready.name())) {
       assertThat(answer.rows()).isNotEmpty();
     }
   }

@@ -15,6 +15,7 @@ class HeadingsTest {
     "kafka, tomcatJdbcPools.connectionCount, Tomcat JDBC pools: connection count",
     "kafka, environment.javaVersion, Environment: Java version",
     "kafka, configuration.brokerRole, Configuration: broker role",
+    "kafka, gossip, Members of the cluster",
     "hive, configuration.tls, Configuration: TLS"
   })
   void a_heading_is_spelled_as_its_product_is(String id, String field, String heading)
