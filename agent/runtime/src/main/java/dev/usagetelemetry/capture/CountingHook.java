@@ -22,6 +22,9 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /** Set for the usual case, in which every call counts the same. */
   private final @Nullable LongAdder plain;
 
+  /** Set if every call counts, by the value itself. */
+  private final @Nullable UseCounter byConstant;
+
   private final Hook hook;
   private final @Nullable UseCounter uses;
   private final @Nullable PeakCounter peak;
@@ -51,10 +54,9 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     this.peak = hook.effect() == Effect.COUNT ? null : counters.peakOf(hook);
     this.toText = hook.texts().isEmpty() ? null : path(hook.valueToCapture(), opener);
     this.toTested = condition == null ? null : path(condition.tested(), opener);
-    this.plain =
-        uses != null && toText == null && condition == null && hook.requiredSlot().isEmpty()
-            ? uses.unlisted()
-            : null;
+    var always = condition == null && hook.requiredSlot().isEmpty() ? uses : null;
+    this.plain = always != null && toText == null ? always.unlisted() : null;
+    this.byConstant = toText != null && hook.valueToCapture().fields().isEmpty() ? always : null;
   }
 
   private static FieldPath path(Hook.Taken taken, Consumer<Class<?>> opener) {
@@ -71,6 +73,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   public void accept(@Nullable Object taken, @Nullable Object tested) {
     if (plain != null) {
       plain.increment();
+    } else if (byConstant != null && taken instanceof Enum<?> constant) {
+      byConstant.of(constant.name()).increment();
     } else if (hasBegun() && holds(tested)) {
       count(taken);
     }

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.instrument.Privileged;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.security.PrivilegedAction;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,24 +35,37 @@ final class FieldPath {
       if (at == null) {
         return null;
       }
-      at = Unwrapping.unwrapJdk(Members.get(step.get(at.getClass()).orElse(null), at), members);
+      at = Members.get(step.fieldOf(at.getClass()), at);
+      at = at instanceof Enum<?> || at instanceof String ? at : Unwrapping.unwrapJdk(at, members);
     }
     return at;
   }
 
-  private final class Step extends ClassValue<Optional<Field>> {
+  private record Found(Class<?> type, @Nullable Field field) {}
+
+  private final class Step extends ClassValue<Found> {
 
     private final String name;
+
+    /** Most hooks only ever see one class. */
+    private volatile WeakReference<@Nullable Found> last = new WeakReference<>(null);
 
     Step(String name) {
       this.name = name;
     }
 
+    @Nullable Field fieldOf(Class<?> type) {
+      var found = last.get();
+      return (found != null && found.type() == type ? found : get(type)).field();
+    }
+
     @Override
-    protected Optional<Field> computeValue(Class<?> type) {
-      return Privileged.run(
-          (PrivilegedAction<Optional<Field>>)
-              () -> Optional.ofNullable(members.find(type, false, name)));
+    protected Found computeValue(Class<?> type) {
+      var found =
+          Privileged.run(
+              (PrivilegedAction<Found>) () -> new Found(type, members.find(type, false, name)));
+      last = new WeakReference<>(found);
+      return found;
     }
   }
 }

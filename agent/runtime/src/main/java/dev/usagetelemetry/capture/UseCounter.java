@@ -16,11 +16,21 @@ final class UseCounter {
 
   private final Map<String, LongAdder> listed = new HashMap<>();
   private final LongAdder unlisted = new LongAdder();
+
+  /** The same as {@link #listed}, with the strings that the JVM has for constants. */
+  private final String[] constants;
+
+  private final LongAdder[] ofConstants;
+
   private Counted reported = new Counted(Map.of(), 0);
 
   UseCounter(List<String> texts) {
-    for (var text : texts) {
-      listed.put(text, new LongAdder());
+    constants = new String[texts.size()];
+    ofConstants = new LongAdder[texts.size()];
+    for (var i = 0; i < constants.length; i++) {
+      constants[i] = texts.get(i).intern();
+      ofConstants[i] = new LongAdder();
+      listed.put(constants[i], ofConstants[i]);
     }
   }
 
@@ -29,8 +39,14 @@ final class UseCounter {
     return unlisted;
   }
 
-  /** The adder of a text. */
+  /** The adder of a text. Most texts are names of enum constants, which need no hashing. */
+  @SuppressWarnings("ReferenceEquality") // see above
   LongAdder of(String text) {
+    for (var i = 0; i < constants.length; i++) {
+      if (constants[i] == text) {
+        return ofConstants[i];
+      }
+    }
     return listed.getOrDefault(text, unlisted);
   }
 
