@@ -52,11 +52,6 @@ public sealed interface FieldType {
    */
   record Foreign(String code) implements FieldType {}
 
-  /** Whether it comes from a counter. */
-  default boolean isCounted() {
-    return this == Plain.USES || this == Plain.PEAK || this instanceof UseTally;
-  }
-
   /** The type of a profile's field. */
   static FieldType of(Field field) {
     var kind = field.kind();

@@ -3,7 +3,6 @@ package dev.usagetelemetry.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.model.Field;
-import dev.usagetelemetry.model.Field.Kind;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * All fields that a product may send under its settings, each with its type. The set has a name
@@ -44,20 +42,34 @@ public record FieldSet(Map<String, SentType> fields) {
   public static FieldSet of(
       Profile profile, Collection<Profile> components, Precision precision, Ids ids) {
     var fields = new TreeMap<String, SentType>();
-    profile.message().forEach((key, entry) -> add(key, entry, precision, ids, fields));
+    profile.message().forEach((key, entry) -> add(key, entry, fields));
     for (var component : components) {
-      component
-          .additionsTo(profile)
-          .forEach((key, entry) -> add(key, entry, precision, ids, fields));
+      component.additionsTo(profile).forEach((key, entry) -> add(key, entry, fields));
     }
     for (var common : CommonField.of(profile)) {
-      fields.put(common.key(), withPrecision(common.type(), precision));
+      fields.put(common.key(), new SentType(common.type(), Reduction.NONE));
     }
     if (components.stream().anyMatch(Profile::hasCounters)) {
-      fields.put(Profile.COUNTED_FOR, withPrecision(FieldType.Plain.TIME_SPAN, precision));
+      fields.put(Profile.COUNTED_FOR, new SentType(FieldType.Plain.TIME_SPAN, Reduction.NONE));
     }
-    fields.keySet().removeAll(CommonField.leftOut(precision));
-    return new FieldSet(fields);
+    return new FieldSet(fields).under(precision, ids);
+  }
+
+  /** What is left of this exact set under some settings. */
+  FieldSet under(Precision precision, Ids ids) {
+    var reduced = new TreeMap<String, SentType>();
+    var rounding = precision == Precision.EXACT ? Reduction.NONE : Reduction.COARSE;
+    var lifetime = ids == Ids.PROCESS ? Reduction.OF_ONE_RUN : Reduction.NONE;
+    fields.forEach(
+        (key, sent) -> {
+          var isId =
+              sent.type() == FieldType.Plain.PSEUDONYM || sent.type() instanceof FieldType.Members;
+          if (!isId || ids != Ids.NONE) {
+            reduced.put(key, new SentType(sent.type(), isId ? lifetime : rounding));
+          }
+        });
+    reduced.keySet().removeAll(CommonField.leftOut(precision));
+    return new FieldSet(reduced);
   }
 
   /**
@@ -91,19 +103,13 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * The set that a jar had before its profile got counters, or before every message got further
-   * fields, if it has this name. A jar has a history only if {@code brand} was told the one before
-   * it.
+   * The set that a jar had before every message got further fields, if it has this name. A jar has
+   * a history only if {@code brand} was told the one before it.
    */
   public Optional<FieldSet> before(String name) {
     var earlier = new TreeMap<>(fields);
-    earlier.values().removeIf(sent -> sent.type().isCounted());
-    earlier.remove(Profile.COUNTED_FOR);
-    var withoutCounters = new FieldSet(earlier);
     earlier.keySet().removeAll(CommonField.ADDED);
-    return Stream.of(withoutCounters, new FieldSet(earlier))
-        .filter(set -> set.name().equals(name))
-        .findFirst();
+    return Optional.of(new FieldSet(earlier)).filter(set -> set.name().equals(name));
   }
 
   /** A line of the history of sets: the name, then each field with its type. */
@@ -127,23 +133,11 @@ public record FieldSet(Map<String, SentType> fields) {
     return new FieldSet(FieldSetFormat.read(line.substring(line.indexOf(TAB) + 1), TAB));
   }
 
-  private static void add(
-      String key, Profile.Entry entry, Precision precision, Ids ids, Map<String, SentType> to) {
+  private static void add(String key, Profile.Entry entry, Map<String, SentType> to) {
     if (entry instanceof Profile.Section section) {
-      section.fields().forEach((name, field) -> add(key + "." + name, field, precision, ids, to));
-      return;
+      section.fields().forEach((name, field) -> add(key + "." + name, field, to));
+    } else {
+      to.put(key, new SentType(FieldType.of((Field) entry), Reduction.NONE));
     }
-    var kind = ((Field) entry).kind();
-    var isId = kind instanceof Kind.Id || kind instanceof Kind.Members;
-    var type = FieldType.of((Field) entry);
-    if (!isId) {
-      to.put(key, withPrecision(type, precision));
-    } else if (ids != Ids.NONE) {
-      to.put(key, new SentType(type, ids == Ids.PROCESS ? Reduction.OF_ONE_RUN : Reduction.NONE));
-    }
-  }
-
-  private static SentType withPrecision(FieldType type, Precision precision) {
-    return new SentType(type, precision == Precision.EXACT ? Reduction.NONE : Reduction.COARSE);
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.report.FieldSet;
+import dev.usagetelemetry.report.ReleasedFields;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +46,7 @@ final class ProductFields implements OptIn.Fields {
   public Set<String> coveredBy(String earlier) {
     var fields = all();
     return FieldSet.find(earlier, context.profiles().history())
+        .or(() -> ReleasedFields.find(profile, earlier))
         .or(() -> fields.before(earlier))
         .map(fields::coveredBy)
         .orElse(Set.of());

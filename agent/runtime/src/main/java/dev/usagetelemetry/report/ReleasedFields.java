@@ -1,0 +1,45 @@
+package dev.usagetelemetry.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Precision;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The sets of fields that the built-in profiles had in earlier releases. Operators have said yes to
+ * their names, and that holds when a profile gets further fields.
+ *
+ * <p>The file has a line for each product and release: the id, a tab, and the output of {@code
+ * dictionary ID --format fields}.
+ */
+public final class ReleasedFields {
+
+  private ReleasedFields() {}
+
+  /** The set of a product that had this name, under any settings. */
+  public static Optional<FieldSet> find(String product, String name) {
+    return text()
+        .lines()
+        .filter(line -> line.startsWith(product + "\t"))
+        .map(line -> FieldSet.of(line.substring(product.length() + 1)))
+        .flatMap(ReleasedFields::underAllSettings)
+        .flatMap(set -> set.name().equals(name) ? Stream.of(set) : set.before(name).stream())
+        .findFirst();
+  }
+
+  private static Stream<FieldSet> underAllSettings(FieldSet exact) {
+    return Stream.of(Precision.values())
+        .flatMap(precision -> Stream.of(Ids.values()).map(ids -> exact.under(precision, ids)));
+  }
+
+  private static String text() {
+    try (var in = ReleasedFields.class.getResourceAsStream("released-fields.txt")) {
+      return in == null ? "" : new String(in.readAllBytes(), UTF_8);
+    } catch (IOException theJarIsGone) {
+      return "";
+    }
+  }
+}
