@@ -88,6 +88,40 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
   }
 
   @Test
+  void the_first_application_stays_the_server_while_others_come_and_go() throws Exception {
+    try (var node = RunningServer.start(server(newest(), directory))) {
+      var first = node.awaitRole("alone");
+      for (var step : List.of("started", "closed")) {
+        node.server().user().send("GET", "/others");
+        node.awaitNext("{}");
+        var later = node.awaitNext("{}");
+        assertThat(later.at("/configuration")).as(step).isEqualTo(first.at("/configuration"));
+        assertThat(later.at("/components/tomcat"))
+            .as(step)
+            .isEqualTo(first.at("/components/tomcat"));
+      }
+    }
+  }
+
+  @Test
+  void an_application_follows_a_job_that_has_ended() throws Exception {
+    try (var node =
+        RunningServer.start(server(newest(), directory).with("planted.job-first=true"))) {
+      node.awaitRole("alone");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3", "4"})
+  void with_a_runner_that_never_returns_it_reports_as_itself(String generation) throws Exception {
+    var server = server(newest(generation), directory).with("planted.endless=true");
+    try (var node = RunningServer.start(server)) {
+      node.awaitRole("alone");
+      node.assertPromisesKept();
+    }
+  }
+
+  @Test
   void tomcats_connection_pool_is_told_from_the_other() throws Exception {
     var pool = "spring.datasource.type=org.apache.tomcat.jdbc.pool.DataSource";
     try (var node = RunningServer.start(server(newest(), directory).with(pool))) {

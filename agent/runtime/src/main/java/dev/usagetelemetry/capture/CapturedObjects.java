@@ -31,11 +31,20 @@ public final class CapturedObjects {
    */
   private volatile @Nullable WeakReference<Class<?>> started;
 
+  /** The slot of the first server that has started, from then until it stops. */
+  private @Nullable String runningSlot;
+
+  private volatile @Nullable Succession succession;
+
   /** Keeps the object that a hook has captured. */
   public void keep(Hook hook, Class<?> woven, @Nullable Object object) {
     var reference = new WeakReference<Class<?>>(woven);
     latest = reference;
     if (hook.meaning() == Meaning.STARTED) {
+      if (hook.effect() == Effect.KEEP_FIRST && object != null) {
+        keepFirstThatRuns(hook.slot(), reference, object);
+        return;
+      }
       started = reference;
     }
     if (object == null) {
@@ -62,6 +71,63 @@ public final class CapturedObjects {
     } else if (effect == Effect.KEEP_LATEST || single(hook.slot()) == null) {
       singles.put(hook.slot(), new CapturedObject(object));
     }
+  }
+
+  /** The server that has started stays the server while it runs; a later one waits. */
+  private synchronized void keepFirstThatRuns(
+      String slot, WeakReference<Class<?>> woven, Object server) {
+    var running = slot.equals(runningSlot) ? single(slot) : null;
+    if (running == null) {
+      runningSlot = slot;
+      started = woven;
+      singles.put(slot, new CapturedObject(server));
+    } else if (running != server) {
+      var line = succession == null ? new Succession() : succession;
+      line.add(server, woven);
+      succession = line;
+    }
+  }
+
+  /**
+   * Takes note of a stop, and tells whether a server still runs: the stop was that of a later one,
+   * or a later one takes over.
+   *
+   * @param stopping what the hook has captured. If it is of another kind than the servers, it does
+   *     not tell which one stops, so all do
+   */
+  public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
+    var slot = runningSlot;
+    if (slot == null) {
+      return false;
+    }
+    var running = single(slot);
+    var line = succession;
+    if (stopping != null && running != null) {
+      if (stopping != running && (waits(stopping) || stopping.getClass() == running.getClass())) {
+        if (line != null) {
+          line.remove(stopping);
+        }
+        return true;
+      }
+      var next = stopping == running && line != null ? line.next() : null;
+      if (next != null) {
+        singles.put(slot, next.server());
+        started = next.woven();
+        return true;
+      }
+    }
+    runningSlot = null;
+    succession = null;
+    return false;
+  }
+
+  private synchronized boolean waits(Object server) {
+    var line = succession;
+    return line != null && line.contains(server);
+  }
+
+  private synchronized boolean waitsFor(String slot, Object server) {
+    return slot.equals(runningSlot) && waits(server);
   }
 
   /** The object in a slot, {@link ManyValues} for a set, null while there is none. */
@@ -101,13 +167,15 @@ public final class CapturedObjects {
     return kept == null || kept.object() != null ? null : kept;
   }
 
-  /** Whether a slot holds this very object, alone or among others. */
+  /** Whether a slot holds this very object: alone, among others, or as a server that waits. */
   public boolean holds(String slot, @Nullable Object object) {
     if (object == null) {
       return false;
     }
     var set = sets.get(slot);
-    return set == null ? single(slot) == object : set.contains(object);
+    return set == null
+        ? single(slot) == object || (succession != null && waitsFor(slot, object))
+        : set.contains(object);
   }
 
   @Nullable Class<?> hostClass() {

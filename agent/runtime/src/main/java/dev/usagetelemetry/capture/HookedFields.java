@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads fields when a hook fires, on the server's own thread. It calls no methods of the server's
- * classes, since these may wait, throw or call the very method that is hooked.
+ * classes, since these may wait, throw or call the very method that is hooked. The exception is
+ * {@code getSource} of an event, which Spring overrides to narrow its type.
  */
 public final class HookedFields {
 

@@ -6,6 +6,7 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.EventObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,11 @@ final class Members {
   }
 
   @Nullable Object field(Object target, String name) {
-    return field(target.getClass(), target, name);
+    var value = field(target.getClass(), target, name);
+    // The one field of a JDK class that can be read: a listener learns from it whose event it is.
+    return value == null && name.equals("source") && target instanceof EventObject event
+        ? event.getSource()
+        : value;
   }
 
   @Nullable Object staticField(Class<?> type, String name) {

@@ -92,14 +92,16 @@ final class SignalHandler implements SignalReceiver {
       return;
     }
     var fields = hook.valueToCapture().fields();
-    server.captured().keep(hook, host, fields.isEmpty() ? captured : read(captured, fields));
+    var taken = fields.isEmpty() ? captured : read(captured, fields);
+    server.captured().keep(hook, host, taken);
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());
       }
       server.started();
       wake();
-    } else if (hook.meaning() == Hook.Meaning.STOPPING) {
+    } else if (hook.meaning() == Hook.Meaning.STOPPING
+        && !server.captured().runsAfterStopOf(taken)) {
       server.stopping();
     }
   }

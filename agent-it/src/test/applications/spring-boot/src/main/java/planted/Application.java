@@ -6,8 +6,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import javax.sql.DataSource;
 import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -21,11 +24,12 @@ import org.springframework.web.bind.annotation.RestController;
 @EnableScheduling
 @RestController
 @RequestMapping("/PLANTED")
-public class Application {
+public class Application implements ApplicationRunner {
 
   private final ConfigurableApplicationContext context;
   private final ApplicationArguments arguments;
   private final DataSource source;
+  private final Deque<ConfigurableApplicationContext> others = new ArrayDeque<>();
   private final Deque<Connection> taken = new ArrayDeque<>();
 
   Application(
@@ -40,7 +44,43 @@ public class Application {
     if (arguments.length > 0 && arguments[0].equals("tool")) {
       Tool.main(arguments);
     } else {
+      if (Boolean.getBoolean("planted.job-first")) {
+        runJob().close();
+      }
       SpringApplication.run(Application.class, arguments);
+    }
+  }
+
+  /** Has no beans. */
+  static final class Job {}
+
+  private static ConfigurableApplicationContext runJob() {
+    return new SpringApplicationBuilder(Job.class).web(WebApplicationType.NONE).run();
+  }
+
+  /** Such as a loop that polls a queue. */
+  @Override
+  public void run(ApplicationArguments unused) throws InterruptedException {
+    Thread.sleep(Boolean.getBoolean("planted.endless") ? Long.MAX_VALUE : 0);
+  }
+
+  @GetMapping("/others")
+  String openOrCloseOthers() throws InterruptedException {
+    // On a request's thread, a second Tomcat would take the first one's class loader for its own.
+    var thread = new Thread(this::toggleOthers, "others");
+    thread.setContextClassLoader(Application.class.getClassLoader());
+    thread.start();
+    thread.join();
+    return "ok";
+  }
+
+  private void toggleOthers() {
+    if (others.isEmpty()) {
+      others.add(runJob());
+      others.add(SpringApplication.run(Application.class, "--server.port=0", "--spring.profiles.active=a,b,c"));
+    } else {
+      others.forEach(ConfigurableApplicationContext::close);
+      others.clear();
     }
   }
 

@@ -190,8 +190,13 @@ public final class DeclaredMembers {
         && classes.find(type.name()).map(ClassShape::isInterface).orElse(false);
   }
 
-  /** The agent reads no fields of JDK classes, such as the hash of a String. */
+  /**
+   * The agent reads no fields of JDK classes, such as the hash of a String, but an event's source.
+   */
   private Set<JavaType> fieldOf(ClassShape shape, JavaType of, String name, boolean isStatic) {
+    if (shape.name().equals("java.util.EventObject") && name.equals("source") && !isStatic) {
+      return Set.of(JavaType.UNKNOWN);
+    }
     var signature = classes.isJdk(shape.name()) ? null : shape.fields().get(name);
     return signature == null || shape.staticFields().contains(name) != isStatic
         ? Set.of()
