@@ -5,6 +5,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
@@ -25,7 +26,19 @@ public final class NamedFile {
 
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
+  /** The problem of a file that fails {@link #canBeNamed}. */
+  public static final String NO_LOCALE =
+      "has letters in its path that the locale of this process lacks; set LANG=C.UTF-8";
+
   private NamedFile() {}
+
+  /** Whether the JVM can hand a path to the system. Without a locale, it has to be ASCII. */
+  public static boolean canBeNamed(String path) {
+    String encoding = System.getProperty("sun.jnu.encoding", "UTF-8");
+    return File.separatorChar == '\\'
+        || !Charset.isSupported(encoding)
+        || Charset.forName(encoding).newEncoder().canEncode(path);
+  }
 
   /**
    * The whole file, decoded as UTF-8, or as UTF-16 if it begins with the mark that PowerShell and
@@ -109,6 +122,8 @@ public final class NamedFile {
   private static String kind(File notRegular) {
     if (notRegular.isDirectory()) {
       return "is a folder";
+    } else if (!canBeNamed(notRegular.getPath())) {
+      return NO_LOCALE;
     }
     Presence presence = Presence.of(notRegular);
     return presence == Presence.THERE ? "is not a regular file" : presence.description();

@@ -67,6 +67,7 @@ public final class Ledger {
     if (OpenFiles.isStandardStream(files.file().toFile())) {
       throw new NotALedger();
     }
+    SharedAccess.createLike(files.file(), files.lock());
     var lock = LedgerLock.take(files.lock(), patience);
     try {
       // A file that the host writes to or has locked is the host's. Reading it would also release

@@ -179,6 +179,7 @@ public final class LedgerFiles {
       }
     }
     Files.move(file, older(1), StandardCopyOption.ATOMIC_MOVE);
+    SharedAccess.createLike(older(1), file);
   }
 
   Path lock() {

@@ -93,10 +93,25 @@ final class SettingsFile {
       throw new BadSetting(Key.shown(typed), origin(number), Key.unknown(typed, keys));
     }
     try {
-      return new Statement(key, unescaped(valueIn(line)), origin(number), authority);
+      return new Statement(
+          key, unescaped(withoutComment(key, valueIn(line))), origin(number), authority);
     } catch (NumberFormatException | StringIndexOutOfBoundsException noDigits) {
       throw new BadSetting(key, origin(number), "has a malformed \\u escape");
     }
+  }
+
+  /**
+   * Cuts off a "#" between blanks and what follows. Not where that would turn a doubt into a yes,
+   * or change a secret, pseudonyms or what a vendor has built in.
+   */
+  private String withoutComment(String key, String value) {
+    boolean staysWhole =
+        value.indexOf('#') < 0
+            || kind == Origin.Kind.VENDORS_JAR
+            || Key.isAboutConsent(key)
+            || key.equals(Key.HEADERS)
+            || key.equals(Key.ROTATION);
+    return staysWhole ? value : value.replaceFirst("\\s+#+(\\s.*)?$", "");
   }
 
   private Origin origin(int line) {

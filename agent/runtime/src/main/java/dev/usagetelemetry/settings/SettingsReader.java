@@ -1,6 +1,7 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
+import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
@@ -71,11 +72,15 @@ public final class SettingsReader {
     if (said == null) {
       return Optional.empty();
     }
-    String fault = ShownText.fault(said.value());
+    String text = said.value();
+    if (text.indexOf(AsciiLocale.UNDECODED) >= 0) {
+      text = AsciiLocale.readable(text);
+    }
+    String fault = ShownText.fault(text);
     if (fault != null) {
       throw said.bad(fault);
     }
-    return Optional.of(said.value());
+    return Optional.of(text);
   }
 
   Optional<String> webPage() throws BadSetting {
@@ -126,6 +131,8 @@ public final class SettingsReader {
   private static File file(Statement said, String path) throws BadSetting {
     if (path.matches("(?s).*[\\x00-\\x1f].*")) {
       throw said.bad("has a tab or line end, as \\t and \\n mean in a file; write / or \\\\");
+    } else if (!path.matches("[ -~]*") && !NamedFile.canBeNamed(path)) {
+      throw said.bad("names a file that ".concat(NamedFile.NO_LOCALE));
     }
     return new File(path);
   }

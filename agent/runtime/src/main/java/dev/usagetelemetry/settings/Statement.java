@@ -80,7 +80,11 @@ public record Statement(String key, String value, Origin origin, Authority autho
   }
 
   BadSetting bad(String problem) {
-    return new BadSetting(key, origin, problem);
+    boolean hasComment = value.contains(" #") || value.contains("\t#");
+    return new BadSetting(
+        key,
+        origin,
+        hasComment ? problem.concat("; put the comment on a line of its own") : problem);
   }
 
   /** The endpoint that this value or a part of it names. */

@@ -23,6 +23,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -120,6 +123,20 @@ class LedgerTest {
     assertThat(problem(1000)).startsWith("entry 1 is missing: the first entry has number ");
     Files.delete(oldest);
     assertThat(problem(1000)).startsWith("entry 1 is missing: the first entry has number ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rw-rw-r--", "rw-------"})
+  @DisabledOnOs(OS.WINDOWS)
+  void the_lock_and_each_new_file_get_the_permissions_of_the_ledger(String mode) throws Exception {
+    var permissions = PosixFilePermissions.fromString(mode);
+    Files.setPosixFilePermissions(Files.createFile(file()), permissions);
+    append(10, 1000);
+
+    var files = new LedgerFiles(file());
+    assertThat(files.oldestFirst()).hasSizeGreaterThan(1);
+    assertThat(Files.getPosixFilePermissions(file())).isEqualTo(permissions);
+    assertThat(Files.getPosixFilePermissions(files.lock())).isEqualTo(permissions);
   }
 
   @Test

@@ -228,6 +228,26 @@ class TypedSettingsTest {
         .isFalse();
   }
 
+  @Test
+  void a_comment_behind_a_value_is_no_part_of_it() throws Exception {
+    var settings =
+        config(
+            "endpoint=https://example.com/x  # ours\ncompany=Shop #1\t## the name\nledger=a #\n");
+
+    assertThat(settings.endpoint()).contains(Endpoint.of("https://example.com/x"));
+    assertThat(settings.company()).contains("Shop #1");
+    assertThat(settings.ledger()).contains(new File("a"));
+  }
+
+  @Test
+  void a_comment_that_is_not_cut_off_is_named_and_never_turns_a_doubt_into_a_yes()
+      throws Exception {
+    assertBad("endpoint=https://example.com/x #ours", "put the comment on a line of its own");
+    assertThat(config("optout=false # for now").said().all(Key.OPTOUT))
+        .singleElement()
+        .matches(Statement::optsOut);
+  }
+
   private Policy policy(String text) throws Exception {
     var file = Files.writeString(folder.resolve("policy"), text);
     var nowhere = new File[] {folder.resolve("none").toFile()};

@@ -1,0 +1,61 @@
+package dev.usagetelemetry.ledger;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashSet;
+
+/**
+ * Gives the files that the agent creates beside a ledger the group and permissions that the
+ * operator has given to the ledger. With this process's own, another user could not write to them,
+ * or could read what the operator has kept from them.
+ */
+final class SharedAccess {
+
+  private SharedAccess() {}
+
+  /**
+   * Creates a file like a model, or corrects an empty one. Does nothing if there is no model, or if
+   * this user cannot: whoever writes to the file reports that.
+   */
+  static void createLike(Path model, Path file) {
+    try {
+      var wanted = Files.readAttributes(model, PosixFileAttributes.class);
+      if (!wanted.isRegularFile()) {
+        return;
+      }
+      create(file);
+      var view = Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+      var now = view.readAttributes();
+      if (!now.isRegularFile() || now.size() > 0) {
+        return;
+      }
+      if (!now.group().equals(wanted.group())) {
+        view.setGroup(wanted.group());
+      }
+      // This user may write to the model through its group, but owns the new file.
+      var permissions = new HashSet<>(wanted.permissions());
+      permissions.add(PosixFilePermission.OWNER_READ);
+      permissions.add(PosixFilePermission.OWNER_WRITE);
+      if (!now.permissions().equals(permissions)) {
+        view.setPermissions(permissions);
+      }
+    } catch (IOException | UnsupportedOperationException notPossible) {
+      // Windows has no such permissions: a file inherits those of its folder.
+    }
+  }
+
+  private static void create(Path file) throws IOException {
+    try {
+      Files.createFile(file);
+    } catch (FileAlreadyExistsException byAnotherWriter) {
+      // An earlier release may have left it with the permissions of one user.
+    }
+  }
+}
