@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * socksProxyHost} or a variable sets a SOCKS proxy, the attempt fails. SOCKS is for every
  * connection of a process, so this includes connections to this machine, unless {@code
  * socksNonProxyHosts} or {@code no_proxy} names it. The JDK would exclude this machine by default,
- * the variables would not.
+ * the variables would not. Like the JDK for a URL, it also obeys {@code http.nonProxyHosts}.
  */
 final class ProxySettings {
 
@@ -55,7 +55,10 @@ final class ProxySettings {
     }
     if (!property("socksProxyHost").isEmpty()) {
       boolean excluded =
-          ProxyExclusions.isExcludedByProperty(property("socksNonProxyHosts"), endpoint);
+          ProxyExclusions.isExcludedByProperty(property("socksNonProxyHosts"), endpoint)
+              || (!endpoint.isLoopback()
+                  && ProxyExclusions.isExcludedByProperty(
+                      property("http.nonProxyHosts"), endpoint));
       return excluded ? direct : new Route.Unusable();
     }
     Route bySystem =

@@ -9,6 +9,7 @@ import java.security.cert.CertificateParsingException;
 import java.util.List;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
@@ -46,11 +47,23 @@ class Tls {
       parameters.setServerNames(List.of(new HostName(host)));
     }
     socket.setSSLParameters(parameters);
-    socket.startHandshake();
+    shakeHands(socket);
     if (isUnderscored(host)) {
       requireNamed(socket.getSession(), host);
     }
     return socket;
+  }
+
+  /** Other providers, such as Bouncy Castle's for FIPS, throw exceptions of their own. */
+  private static void shakeHands(SSLSocket socket) throws IOException {
+    try {
+      socket.startHandshake();
+    } catch (IOException failure) {
+      var isOfTheJdk = failure.getClass().getModule() == IOException.class.getModule();
+      throw isOfTheJdk || failure instanceof SSLException
+          ? failure
+          : new SSLException("handshake failed", failure);
+    }
   }
 
   /** {@code SNIHostName} refuses an underscore. */

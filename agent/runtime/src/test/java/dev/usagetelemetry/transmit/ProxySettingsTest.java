@@ -109,6 +109,8 @@ class ProxySettingsTest {
           HTTPS_PROXY=socks5://127.0.0.1:1 & https_proxy= -> http://[::1]/ -> unusable
           socksProxyHost=127.0.0.1 & socksNonProxyHosts=localhost|127.*|[::1] -> http://[::1]:8321/ -> direct
           socksProxyHost=127.0.0.1 & socksNonProxyHosts=localhost|127.*|[::1] & https_proxy= -> https://a.example/ -> unusable
+          socksProxyHost=127.0.0.1 & http.nonProxyHosts=*.example & https_proxy= -> https://a.example/ -> direct
+          socksProxyHost=127.0.0.1 & http.nonProxyHosts=localhost|127.* & https_proxy= -> http://127.0.0.1/ -> unusable
           https_proxy=socks5://127.0.0.1:1 & NO_PROXY=::1 -> http://[::1]:8321/ -> direct
 
           # address ranges, without looking names up
