@@ -7,14 +7,17 @@ import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A job manager or a task manager of a Flink cluster. */
 final class Flink extends LoggedServer {
 
   private final String mainClass;
   private final List<Integer> ports;
+  private final List<String> settings = new ArrayList<>();
 
   private Flink(Run run, Path directory, String mainClass, String up, List<Integer> ports) {
     super("flink", run, directory, up);
@@ -46,7 +49,14 @@ final class Flink extends LoggedServer {
             classPath(),
             "org.apache.flink.runtime." + mainClass,
             "--configDir",
-            configuration.getParent().toString());
+            configuration.getParent().toString())
+        .argument(settings.toArray(String[]::new));
+  }
+
+  /** Adds settings, each as {@code key=value}. */
+  Flink with(String... more) {
+    Stream.of(more).map("-D"::concat).forEach(settings::add);
+    return this;
   }
 
   @Override

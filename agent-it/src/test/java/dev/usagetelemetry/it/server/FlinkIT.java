@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.api.Test;
+
 /** Runs an unmodified Apache Flink cluster from its published artifacts. */
 class FlinkIT extends ServerTrial<Flink> {
 
@@ -21,6 +23,21 @@ class FlinkIT extends ServerTrial<Flink> {
         node.awaitNext("{jobs: {count: 0}}");
       }
       worker.assertPromisesKept();
+    }
+  }
+
+  @Test
+  void older_keys_and_other_spellings_count_as_they_do_for_flink() throws Exception {
+    var server =
+        server(newest(), directory)
+            .with(
+                "state.backend=RocksDB",
+                "jobmanager.scheduler=ADAPTIVE",
+                "high-availability.type=None");
+    try (var node = RunningServer.start(server)) {
+      node.awaitNext(
+          "{configuration: {stateBackend: 'RocksDb', adaptiveScheduler: true, highAvailability: false}}");
+      node.assertPromisesKept();
     }
   }
 }

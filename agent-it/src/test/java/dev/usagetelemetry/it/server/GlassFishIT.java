@@ -17,7 +17,7 @@ class GlassFishIT extends ServerTrial<GlassFish> {
     node.awaitNext(
         """
         {applications: {distributableCount: 1},
-         configuration: {listenerCount: '<positive>', insecure: false}}
+         configuration: {listenerCount: '<positive>', insecure: false, plainListener: true}}
         """);
     node.server().visit("/PLANTED-a/session.jsp");
     node.awaitNext("{applications: {sessionCount: 1}}");

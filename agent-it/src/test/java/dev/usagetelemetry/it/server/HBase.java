@@ -51,7 +51,7 @@ final class HBase extends LoggedServer {
             "conf/hbase-site.xml",
             Map.of(
                 "distributed", joins,
-                "data", data.toUri(),
+                "data", data,
                 "zookeeper", zooKeeper,
                 "master", ports.get(0),
                 "regionserver", ports.get(1)));

@@ -104,6 +104,14 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
   }
 
   @Test
+  void a_flag_is_read_in_each_spelling_that_spring_takes() throws Exception {
+    var server = server(newest(), directory).with("spring.threads.virtual.enabled=On");
+    try (var node = RunningServer.start(server)) {
+      node.awaitNext("{configuration: {virtualThreads: true}}");
+    }
+  }
+
+  @Test
   void an_application_follows_a_job_that_has_ended() throws Exception {
     try (var node =
         RunningServer.start(server(newest(), directory).with("planted.job-first=true"))) {
