@@ -19,6 +19,7 @@
   <modules>
     <module>agent/runtime</module>
     <module>agent/tools</module>
+    <module>agent/lowering</module>
     <module>agent</module>
     <module>agent/maven-plugin</module>
     <module>collector</module>

@@ -12,6 +12,7 @@
 <project name="jar-layout" default="lay-out">
   <property name="layout" value="${project.build.directory}/jar-layout"/>
   <property name="runtime" value="${dev.usagetelemetry:usage-telemetry-runtime:jar}"/>
+  <property name="lowering" value="${dev.usagetelemetry:usage-telemetry-lowering:jar}:${org.ow2.asm:asm:jar}:${org.ow2.asm:asm-tree:jar}:${org.ow2.asm:asm-commons:jar}"/>
 
   <macrodef name="module">
     <attribute name="jar"/>
@@ -55,6 +56,7 @@
     </unzip>
     <module jar="${runtime}">
       <exclude name="dev/usagetelemetry/entry/**"/>
+      <exclude name="dev/usagetelemetry/java8/**"/>
       <exclude name="dev/usagetelemetry/profile/IndexWriter*"/>
     </module>
     <copy todir="${layout}/agent">
@@ -116,6 +118,36 @@
     </library>
     <!-- Built by Gradle, so its jar has none of this. -->
     <echo file="${layout}/META-INF/maven/info.picocli/picocli/pom.properties" encoding="UTF-8">groupId=info.picocli&#10;artifactId=picocli&#10;version=${picocli.version}&#10;</echo>
+
+    <java classname="dev.usagetelemetry.lowering.Shrinker" classpath="${lowering}" failonerror="true">
+      <arg file="${layout}/agent/tools/jackson"/>
+      <arg file="${layout}/agent/picocli"/>
+      <arg file="${layout}/agent/net/bytebuddy/jar/asm"/>
+    </java>
+
+    <!-- For JVMs before 17: a second copy of all that runs in a server and is newer than Java 8. -->
+    <property name="to-lower" value="${project.build.directory}/to-lower"/>
+    <delete dir="${to-lower}" quiet="true"/>
+    <unzip src="${runtime}" dest="${to-lower}">
+      <patternset includes="dev/**/*.class" excludes="dev/usagetelemetry/entry/**,**/IndexWriter*,**/package-info.class"/>
+    </unzip>
+    <copy todir="${to-lower}">
+      <fileset dir="${basedir}/runtime/target/dispatcher-classes" includes="**/*.class"/>
+    </copy>
+    <!-- Without its fast readers and writers of fractions, which are off unless asked for. -->
+    <unzip src="${tools.jackson.core:jackson-core:jar}" dest="${to-lower}">
+      <patternset includes="tools/**/*.class" excludes="**/xjb/**,**/schubfach/**,**/shaded/**,**/package-info.class"/>
+    </unzip>
+    <java classname="dev.usagetelemetry.lowering.Lowering" classpath="${lowering}" failonerror="true">
+      <arg file="${to-lower}"/>
+      <arg file="${layout}/agent/java8"/>
+    </java>
+
+    <java classname="dev.usagetelemetry.lowering.Java7" classpath="${lowering}" failonerror="true">
+      <arg file="${layout}/dev/usagetelemetry/entry/Premain.class"/>
+      <arg file="${layout}/dev/usagetelemetry/entry/SteppingAside.class"/>
+      <arg file="${layout}/dev/usagetelemetry/entry/Typed.class"/>
+    </java>
 
     <java classname="dev.usagetelemetry.entry.PackWriter" classpath="${runtime}" failonerror="true">
       <arg file="${layout}"/>

@@ -37,6 +37,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- A step of the layout; not in the jar. -->
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-lowering</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

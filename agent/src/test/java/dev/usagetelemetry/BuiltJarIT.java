@@ -28,8 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the jar that we ship. */
 class BuiltJarIT {
 
-  private static final long MOST_BYTES = 4_500_000;
+  private static final long MOST_BYTES = 4_000_000;
   private static final int MOST_ENTRIES = 100;
+  private static final int JAVA_7 = 51;
   private static final int JAVA_8 = 52;
   private static final int JAVA_17 = 61;
 
@@ -44,6 +45,9 @@ class BuiltJarIT {
           "dev/usagetelemetry/entry/",
           "agent/dev/usagetelemetry/",
           "agent/java/lang/UsageTelemetryDispatcher.classdata",
+          "agent/java8/dev/usagetelemetry/",
+          "agent/java8/java/lang/UsageTelemetryDispatcher.classdata",
+          "agent/java8/tools/jackson/core/",
           "agent/brand.properties",
           "agent/documents/",
           "agent/profiles.index",
@@ -79,10 +83,9 @@ class BuiltJarIT {
 
   private static void unpack(String pack, InputStream content) throws IOException {
     var in = new DataInputStream(content);
+    // The files of a start have their whole names.
     var folder =
-        pack.equals("agent/start.pack")
-            ? "agent/"
-            : pack.substring(0, pack.length() - ".pack".length()).replace('.', '/') + "/";
+        pack.replaceFirst("(?<=^agent/|^agent/java8\\.)start\\.pack$|pack$", "").replace('.', '/');
     var lengths = new LinkedHashMap<String, Integer>();
     for (var left = in.readInt(); left > 0; left--) {
       lengths.put(folder + in.readUTF(), in.readInt());
@@ -216,11 +219,23 @@ class BuiltJarIT {
   void the_entry_is_java_8_and_the_rest_at_most_java_17() {
     for (var name : files()) {
       if (name.endsWith(".class")) {
-        assertThat(version(name)).as(name).isEqualTo(JAVA_8);
+        var refuses = name.matches(".*/(Premain|SteppingAside|Typed)\\.class");
+        assertThat(version(name)).as(name).isEqualTo(refuses ? JAVA_7 : JAVA_8);
       } else if (name.endsWith(".classdata")) {
         assertThat(version(name)).as(name).isLessThanOrEqualTo(JAVA_17);
       }
     }
+  }
+
+  @Test
+  void java_8_finds_a_class_file_that_it_can_load_for_all_that_runs_in_a_server() {
+    assertThat(files())
+        .filteredOn(
+            name -> name.matches("agent/(dev|java|net/bytebuddy/jar|oshi|org)/.*\\.classdata"))
+        .filteredOn(name -> !name.startsWith("agent/dev/usagetelemetry/cli/"))
+        .map(name -> name.replaceFirst("^agent/(dev|java)/", "agent/java8/$1/"))
+        .hasSizeGreaterThan(400)
+        .allMatch(name -> version(name) <= JAVA_8);
   }
 
   @Test

@@ -34,6 +34,7 @@ class HouseTest {
   private static final List<String> ROOMS =
       List.of(
           "entry",
+          "java8",
           "file",
           "model",
           "debug",
@@ -166,6 +167,8 @@ class HouseTest {
         .that(not(resideInAPackage(ROOT + "file..")))
         .and(not(nameMatching(RUNS_IN_THE_BUILD)))
         .and(not(nameMatching(LOOKS_AT_OPEN_DESCRIPTORS)))
+        // It stands for the JDK's own methods.
+        .and(not(nameMatching(".*\\.java8\\.IoBackports\\$OfFiles")))
         .should()
         .dependOnClassesThat(
             nameMatching("java\\.io\\.(FileInputStream|FileReader|RandomAccessFile)"))

@@ -11,8 +11,8 @@ public final class Main {
 
   public static void main(String[] arguments) throws Exception {
     String specification = System.getProperty("java.specification.version");
-    if (Premain.isTooOld(specification)) {
-      System.err.println(SteppingAside.tooOld(specification));
+    if (Premain.release(specification) < Premain.OF_THE_SOURCE) {
+      System.err.println(SteppingAside.tooOldForCommands(specification));
       Runtime.getRuntime().halt(2);
     }
     Object status =

@@ -19,10 +19,17 @@ final class Pack {
   /** The name of the pack for a server's start. Its files have their full path as name. */
   static final String STARTUP = "start";
 
+  /** The folder with a second copy of the classes that need Java 17, rewritten for older JVMs. */
+  static final String LOWERED = "java8/";
+
+  static final String LOWERED_STARTUP = LOWERED + STARTUP;
+
   private static final int LEVELS = 3;
 
-  /** Small libraries whose folders are all needed at once, so that each is one pack. */
-  private static final String[] WHOLE = {"oshi/", "org/slf4j/"};
+  /** Folders that are needed all at once, or only by old JVMs, so that each is one pack. */
+  private static final String[] WHOLE = {
+    "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
+  };
 
   private final byte[] content;
 

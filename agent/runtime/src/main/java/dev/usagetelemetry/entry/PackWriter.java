@@ -16,6 +16,9 @@ import java.util.TreeMap;
  */
 public final class PackWriter {
 
+  /** A start on an old JVM needs many of them, and they are small. */
+  private static final String BACKPORTS = "dev/usagetelemetry/java8/";
+
   private PackWriter() {}
 
   /**
@@ -27,9 +30,14 @@ public final class PackWriter {
   public static void main(String[] arguments) throws IOException {
     File layout = new File(arguments[0]);
     Map<String, byte[]> ofAStart = new TreeMap<>();
+    Map<String, byte[]> lowered = new TreeMap<>();
     for (String type : Files.readAllLines(Paths.get(arguments[1]))) {
       String name = type.replace('.', '/') + ".classdata";
       ofAStart.put(name, readAndDelete(new File(layout, "agent/" + name)));
+      lowered.put(name, readAndDelete(new File(layout, "agent/" + Pack.LOWERED + name)));
+    }
+    for (File backport : childrenOf(new File(layout, "agent/" + Pack.LOWERED + BACKPORTS))) {
+      lowered.put(BACKPORTS + backport.getName(), readAndDelete(backport));
     }
     Map<String, Map<String, byte[]>> packs = new TreeMap<>();
     for (File child : childrenOf(new File(layout, "agent"))) {
@@ -38,6 +46,7 @@ public final class PackWriter {
       }
     }
     packs.put(Pack.STARTUP, ofAStart);
+    packs.put(Pack.LOWERED_STARTUP, lowered);
     for (Map.Entry<String, Map<String, byte[]>> pack : packs.entrySet()) {
       Files.write(new File(layout, Pack.entryOf(pack.getKey())).toPath(), packed(pack.getValue()));
     }

@@ -23,6 +23,8 @@ import java.util.zip.ZipEntry;
 final class PackedJar {
 
   private final CodeSource source;
+  private final boolean isOldJvm =
+      Premain.release(System.getProperty("java.specification.version")) < Premain.OF_THE_SOURCE;
 
   /** If the garbage collector drops a pack, the next request reads it again. */
   private final Map<String, Reference<Pack>> packs = new HashMap<>();
@@ -45,15 +47,24 @@ final class PackedJar {
    * folders.
    */
   byte[] readPacked(String name) throws IOException {
-    Pack ofAStart = pack(Pack.STARTUP);
-    byte[] file = ofAStart == null ? null : ofAStart.file(name);
+    byte[] file = isOldJvm ? fromPack(Pack.LOWERED_STARTUP, name) : null;
+    if (file == null && isOldJvm && name.endsWith(".classdata")) {
+      file = fromItsFolder(Pack.LOWERED.concat(name));
+    }
+    if (file == null) {
+      file = fromPack(Pack.STARTUP, name);
+    }
     return file == null ? fromItsFolder(name) : file;
+  }
+
+  private byte[] fromPack(String named, String name) throws IOException {
+    Pack pack = pack(named);
+    return pack == null ? null : pack.file(name);
   }
 
   private byte[] fromItsFolder(String name) throws IOException {
     int end = Pack.endOfFolder(name);
-    Pack pack = end < 0 ? null : pack(name.substring(0, end));
-    return pack == null ? null : pack.file(name.substring(end + 1));
+    return end < 0 ? null : fromPack(name.substring(0, end), name.substring(end + 1));
   }
 
   private Pack pack(String named) throws IOException {
@@ -77,7 +88,9 @@ final class PackedJar {
    * keeps a soft reference for some minutes, unless memory is short.
    */
   private static Reference<Pack> held(Pack pack, String named) {
-    return named.equals(Pack.STARTUP) ? new SoftReference<>(pack) : new WeakReference<>(pack);
+    return named.equals(Pack.STARTUP) || named.equals(Pack.LOWERED_STARTUP)
+        ? new SoftReference<>(pack)
+        : new WeakReference<>(pack);
   }
 
   private byte[] entry(String name) throws IOException {

@@ -9,11 +9,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * The agent's entry point. An exception from {@code premain} aborts the whole JVM, so this class
  * catches everything: the worst that can happen to a host is one line on its standard error.
  *
- * <p>The agent stays off if it is switched off, if Java is older than 17, or if another copy has
+ * <p>The agent stays off if it is switched off, if Java is older than 8, or if another copy has
  * already seen a server. If not, only {@link Dormant} runs until it recognizes a server.
  *
- * <p>The classes that {@link IsolatedLoader} loads are Java 17. This package is Java 8, so that the
- * version check can print its message before anything newer is linked.
+ * <p>This package is Java 8. This class and what it needs to refuse a JVM are Java 7, so that it
+ * can print its message before anything newer is linked.
  */
 public final class Premain {
 
@@ -25,7 +25,10 @@ public final class Premain {
   static final String DISABLED = "USAGE_TELEMETRY_DISABLED";
 
   /** The oldest Java release that the agent supports. */
-  static final int OLDEST = 17;
+  static final int OLDEST = 8;
+
+  /** The release that the command line needs. Older JVMs get the lowered classes of the runtime. */
+  static final int OF_THE_SOURCE = 17;
 
   /**
    * The class that marks a JVM in which a copy has seen a server. A static flag would not do: two
@@ -95,18 +98,23 @@ public final class Premain {
     return value != null && Typed.saysYes(value);
   }
 
+  /** An unreadable version counts as too old. */
+  static boolean isTooOld(String specification) {
+    return release(specification) < OLDEST;
+  }
+
   /**
-   * Parses the version itself, since {@code Runtime.version()} came with Java 9. An unreadable
-   * version counts as too old.
+   * Parses the version itself, since {@code Runtime.version()} came with Java 9.
    *
    * @param specification such as {@code 1.8} or {@code 11}
+   * @return 0 if it is unreadable
    */
-  static boolean isTooOld(String specification) {
+  static int release(String specification) {
     try {
-      // Java 8 and older say 1.8, which is not an integer.
-      return Integer.parseInt(specification) < OLDEST;
-    } catch (NumberFormatException olderOrUnheardOf) {
-      return true;
+      boolean isOldStyle = specification != null && specification.startsWith("1.");
+      return Integer.parseInt(isOldStyle ? specification.substring(2) : specification);
+    } catch (NumberFormatException unheardOf) {
+      return 0;
     }
   }
 

@@ -12,7 +12,7 @@ final class SteppingAside {
 
   private SteppingAside() {}
 
-  /** The rest of the agent is Java 17. An older JVM gets one line and is left alone. */
+  /** An older JVM gets one line and is left alone. */
   static String tooOld(String specification) {
     return "Usage telemetry stays off: it needs Java "
         + Premain.OLDEST
@@ -20,6 +20,16 @@ final class SteppingAside {
         + specification
         + ". "
         + SILENCED;
+  }
+
+  static String tooOldForCommands(String specification) {
+    return "The commands of this jar need Java "
+        + Premain.OF_THE_SOURCE
+        + " or newer and this is Java "
+        + specification
+        + ". As an agent, it runs on Java "
+        + Premain.OLDEST
+        + " and newer.";
   }
 
   /** Two copies must not report twice. */

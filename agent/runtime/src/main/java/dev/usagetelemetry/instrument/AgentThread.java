@@ -1,5 +1,7 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.java8.AsWritten;
+import dev.usagetelemetry.java8.InheritedLocals;
 import java.security.PrivilegedAction;
 
 /**
@@ -14,12 +16,27 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
 
   private volatile boolean cancelled;
 
-  @SuppressWarnings("ThreadPriorityCheck") // Only a hint: the server goes first.
+  @AsWritten
   private AgentThread(String name, Runnable work) {
     super(root(), work, name, 0, false);
-    setDaemon(true);
-    setPriority(Thread.MIN_PRIORITY);
-    setContextClassLoader(null);
+  }
+
+  private AgentThread(Runnable work, String name) {
+    super(root(), work, name, 0);
+  }
+
+  /** Java 8 lacks the constructor that passes on no thread locals. */
+  @SuppressWarnings("try") // The resource works by being open.
+  private static AgentThread withoutLocals(String name, Runnable work) {
+    try {
+      return new AgentThread(name, work);
+    } catch (NoSuchMethodError java8) {
+      try (var hidden = InheritedLocals.hide()) {
+        return new AgentThread(work, name);
+      } catch (ReflectiveOperationException anotherJvm) {
+        return new AgentThread(work, name);
+      }
+    }
   }
 
   /** A thread that has not been started yet. */
@@ -39,8 +56,12 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
     }
 
     @Override
+    @SuppressWarnings("ThreadPriorityCheck") // Only a hint: the server goes first.
     public AgentThread run() {
-      var thread = new AgentThread(name, work);
+      var thread = withoutLocals(name, work);
+      thread.setDaemon(true);
+      thread.setPriority(Thread.MIN_PRIORITY);
+      thread.setContextClassLoader(null);
       thread.setUncaughtExceptionHandler(thread);
       return thread;
     }

@@ -37,7 +37,9 @@ final class JvmProperties implements UnaryOperator<@Nullable String> {
   private Properties defaults() {
     var defaults = new Properties();
     try {
-      var file = new File(javaHome, "conf/net.properties");
+      // Java 8 has no folder "conf".
+      var folder = new File(javaHome, "conf").isDirectory() ? "conf" : "lib";
+      var file = new File(javaHome, folder + "/net.properties");
       defaults.load(new StringReader(SystemFile.text(file)));
     } catch (IOException | IllegalArgumentException noDefaults) {
       // The JVM ignores such a file too.

@@ -11,7 +11,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.random.RandomGenerator;
+import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
 /**
@@ -34,7 +34,7 @@ final class RetryAfter {
    * Adds a random delay of up to a quarter, or up to half a minute if that is longer, so that an
    * endpoint that was down does not hear from all servers in the same second.
    */
-  static long addJitter(long seconds, RandomGenerator random) {
+  static long addJitter(long seconds, SplittableRandom random) {
     var most = Math.max(LEAST_SPREAD, seconds / 4);
     return seconds > FAR ? seconds : seconds + random.nextLong(most + 1);
   }

@@ -10,18 +10,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StartChecksTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"17", "21", "25", "100"})
-  void java_17_and_newer_passes(String version) {
+  @ValueSource(strings = {"1.8", "9", "11", "16", "17", "21", "25", "100"})
+  void java_8_and_newer_passes(String version) {
     assertThat(Premain.isTooOld(version)).isFalse();
   }
 
   @ParameterizedTest
   @NullSource
-  @ValueSource(strings = {"1.8", "9", "11", "16", "", "twelve", "17.0.1"})
+  @ValueSource(strings = {"1.7", "1.6", "1.", "", "twelve", "17.0.1"})
   void rejects_older_and_unknown_versions_with_advice(String version) {
     assertThat(Premain.isTooOld(version)).isTrue();
     assertThat(SteppingAside.tooOld(version))
-        .contains("Java 17 or newer")
+        .contains("Java 8 or newer")
         .contains("USAGE_TELEMETRY_DISABLED=true")
         .doesNotContain("\n")
         .doesNotContain("WARNING");

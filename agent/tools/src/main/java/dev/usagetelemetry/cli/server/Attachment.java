@@ -80,8 +80,20 @@ final class Attachment {
     try {
       ByteBuddyAgent.attach(jar.toFile(), pid, argument);
     } catch (RuntimeException refused) {
-      throwIfUnreachable(AttachFailure.reasonAfterAttaching(pid, jar));
+      if (!isSuccessOfJava8(refused)) {
+        throwIfUnreachable(AttachFailure.reasonAfterAttaching(pid, jar));
+      }
     }
+  }
+
+  /** Java 8 answers with the bare return code, which a newer JDK takes for an error's message. */
+  private static boolean isSuccessOfJava8(Throwable refused) {
+    for (var cause = refused; cause != null; cause = cause.getCause()) {
+      if (cause.getClass().getSimpleName().equals("AgentLoadException")) {
+        return String.valueOf(cause.getMessage()).matches("(.*: )?0");
+      }
+    }
+    return false;
   }
 
   private void throwIfUnreachable(String problem) {

@@ -1,0 +1,93 @@
+package dev.usagetelemetry.lowering;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * What a lowered class finds on Java 8: the other lowered classes, and the API that {@code javac
+ * --release 8} knows. That comes from {@code ct.sym}, so the build needs no second JDK.
+ */
+final class Java8Api {
+
+  /** The first folder has a character for each release that the class is the same in. */
+  private static final Pattern OF_JAVA_8 = Pattern.compile("[^/]*8[^/]*/[^/]+/(.*)\\.sig");
+
+  private final Map<String, ClassNode> lowered;
+  private final Map<String, ClassNode> jdk = new HashMap<>();
+
+  Java8Api(Map<String, ClassNode> lowered) throws IOException {
+    this.lowered = lowered;
+    try (var symbols = new ZipFile(new File(System.getProperty("java.home"), "lib/ct.sym"))) {
+      for (var entry : Collections.list(symbols.entries())) {
+        var name = OF_JAVA_8.matcher(entry.getName());
+        if (name.matches()) {
+          try (var in = symbols.getInputStream(entry)) {
+            var type = new ClassNode();
+            new ClassReader(in).accept(type, ClassReader.SKIP_CODE);
+            jdk.put(name.group(1), type);
+          }
+        }
+      }
+    }
+  }
+
+  /** Whether a class is one of today's JDK and none of Java 8. */
+  boolean lacks(String type) {
+    return find(type) == null
+        && ClassLoader.getPlatformClassLoader().getResource(type + ".class") != null;
+  }
+
+  /** Whether a class lacks a method or a field. If a supertype is a library's, it may have it. */
+  boolean lacks(String owner, String name, String descriptor) {
+    for (var each : name.equals("<init>") ? Set.of(owner) : withSupertypes(owner)) {
+      var type = find(each);
+      if (type == null ? !lacks(each) : declares(type, name, descriptor)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean declares(ClassNode type, String name, String descriptor) {
+    // The descriptor of a call through a handle is that of its arguments.
+    return (type.name.equals("java/lang/invoke/MethodHandle") && name.matches("invoke(Exact)?"))
+        || Calls.declared(type, name, descriptor).isPresent()
+        || type.fields.stream().anyMatch(field -> field.name.equals(name));
+  }
+
+  /** Whether one of the lowered classes has that method itself. */
+  boolean isOverriddenIn(String owner, Handle call) {
+    var type = lowered.get(owner);
+    return type != null && Calls.declared(type, call.getName(), call.getDesc()).isPresent();
+  }
+
+  /** A class and all its supertypes, the nearest first. */
+  Set<String> withSupertypes(String name) {
+    var all = new ArrayList<>(List.of(name));
+    for (var i = 0; i < all.size(); i++) {
+      var type = find(all.get(i));
+      if (type != null && type.superName != null) {
+        all.add(type.superName);
+        all.addAll(type.interfaces);
+      }
+    }
+    return new LinkedHashSet<>(all);
+  }
+
+  private @Nullable ClassNode find(String name) {
+    return lowered.getOrDefault(name, jdk.get(name));
+  }
+}

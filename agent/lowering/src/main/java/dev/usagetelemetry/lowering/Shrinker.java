@@ -1,0 +1,37 @@
+package dev.usagetelemetry.lowering;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * Removes the names of local variables from libraries. They cost metaspace, and no stack trace
+ * shows them.
+ */
+public final class Shrinker {
+
+  private Shrinker() {}
+
+  /**
+   * Changes the files in place.
+   *
+   * @param folders with {@code .classdata} files at any depth
+   */
+  public static void main(String[] folders) throws IOException {
+    for (var folder : folders) {
+      try (var files = Files.walk(Path.of(folder))) {
+        for (var file : files.filter(each -> each.toString().endsWith(".classdata")).toList()) {
+          var type = new ClassNode();
+          new ClassReader(Files.readAllBytes(file)).accept(type, 0);
+          type.methods.forEach(method -> method.localVariables = null);
+          var writer = new ClassWriter(0);
+          type.accept(writer);
+          Files.write(file, writer.toByteArray());
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package dev.usagetelemetry.java8;
+
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Collections that cannot be changed and refuse null, and their small helpers. */
+public final class CollectionBackports {
+
+  private CollectionBackports() {}
+
+  /** For {@link List}. */
+  @Backport(of = List.class)
+  public static final class OfList {
+    private OfList() {}
+
+    public static List<Object> of(Object[] elements) {
+      var copy = new ArrayList<Object>(elements.length);
+      for (var element : elements) {
+        copy.add(Objects.requireNonNull(element));
+      }
+      return Collections.unmodifiableList(copy);
+    }
+
+    public static List<Object> copyOf(Collection<?> elements) {
+      return of(elements.toArray());
+    }
+  }
+
+  /** For {@link Set}. */
+  @Backport(of = Set.class)
+  public static final class OfSet {
+    private OfSet() {}
+
+    public static Set<Object> of(Object[] elements) {
+      var set = copyOf(Arrays.asList(elements));
+      if (set.size() < elements.length) {
+        throw new IllegalArgumentException("duplicate element");
+      }
+      return set;
+    }
+
+    public static Set<Object> copyOf(Collection<?> elements) {
+      return Collections.unmodifiableSet(new LinkedHashSet<>(OfList.copyOf(elements)));
+    }
+  }
+
+  /** For {@link Map}. */
+  @Backport(of = Map.class)
+  public static final class OfMap {
+    private OfMap() {}
+
+    public static Map<Object, Object> of(Object[] keysAndValues) {
+      var map = new LinkedHashMap<Object, Object>();
+      for (var i = 0; i < keysAndValues.length; i += 2) {
+        put(map, keysAndValues[i], keysAndValues[i + 1]);
+      }
+      return Collections.unmodifiableMap(map);
+    }
+
+    public static Map<Object, Object> ofEntries(Map.Entry<?, ?>[] entries) {
+      var map = new LinkedHashMap<Object, Object>();
+      for (var entry : entries) {
+        put(map, entry.getKey(), entry.getValue());
+      }
+      return Collections.unmodifiableMap(map);
+    }
+
+    public static Map<Object, Object> copyOf(Map<?, ?> map) {
+      return ofEntries(map.entrySet().toArray(new Map.Entry<?, ?>[0]));
+    }
+
+    public static Map.Entry<Object, Object> entry(Object key, Object value) {
+      return new AbstractMap.SimpleImmutableEntry<>(
+          Objects.requireNonNull(key), Objects.requireNonNull(value));
+    }
+
+    private static void put(Map<Object, Object> map, Object key, Object value) {
+      if (map.put(Objects.requireNonNull(key), Objects.requireNonNull(value)) != null) {
+        throw new IllegalArgumentException("duplicate key");
+      }
+    }
+  }
+
+  /** For {@link Collection}. */
+  @Backport(of = Collection.class)
+  public static final class OfCollection {
+    private OfCollection() {}
+
+    public static Object[] toArray(Collection<?> elements, IntFunction<Object[]> array) {
+      return elements.toArray(array.apply(0));
+    }
+  }
+
+  /** For {@link Enumeration}. */
+  @Backport(of = Enumeration.class)
+  public static final class OfEnumeration {
+    private OfEnumeration() {}
+
+    public static Iterator<?> asIterator(Enumeration<?> elements) {
+      return new Iterator<Object>() {
+        @Override
+        public boolean hasNext() {
+          return elements.hasMoreElements();
+        }
+
+        @Override
+        public Object next() {
+          return elements.nextElement();
+        }
+      };
+    }
+  }
+
+  /** For {@link Objects}. */
+  @Backport(of = Objects.class)
+  public static final class OfObjects {
+    private OfObjects() {}
+
+    public static int checkIndex(int index, int length) {
+      return checkFromIndexSize(index, 1, length);
+    }
+
+    public static int checkFromIndexSize(int from, int size, int length) {
+      if ((from | size | length) < 0 || size > length - from) {
+        throw new IndexOutOfBoundsException();
+      }
+      return from;
+    }
+
+    public static Object requireNonNullElse(@Nullable Object value, Object otherwise) {
+      return value == null ? Objects.requireNonNull(otherwise) : value;
+    }
+
+    public static Object requireNonNullElseGet(@Nullable Object value, Supplier<?> otherwise) {
+      return value == null ? Objects.requireNonNull(otherwise.get()) : value;
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package dev.usagetelemetry.java8;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.lang.invoke.MethodHandles;
+import java.security.ProtectionDomain;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Java 8 as if it had modules: the two that the agent asks for by name, {@code java.base} for the
+ * rest of the JDK, and one unnamed module for everything else.
+ */
+final class ImitatedModules implements ModuleSystem {
+
+  private enum Part {
+    BASE("java.base", ""),
+    LOGGING("java.logging", "java.util.logging"),
+    MANAGEMENT("java.management", "java.lang.management com.sun.jmx.mbeanserver"),
+    UNNAMED(null, "");
+
+    private final @Nullable String moduleName;
+
+    /** Those that the agent looks into, separated by spaces. */
+    private final String packages;
+
+    Part(@Nullable String moduleName, String packages) {
+      this.moduleName = moduleName;
+      this.packages = packages;
+    }
+  }
+
+  /** An operator may have added other jars to the JDK's extensions. */
+  private static final List<String> OF_THE_JDK = List.of("javax.", "jdk.", "sun.", "com.sun.");
+
+  private static final List<String> EXPORTED =
+      List.of("java.", "javax.", "org.", "com.sun.management", "com.sun.net.httpserver");
+
+  private final Map<String, Part> byPackage = new HashMap<>();
+
+  ImitatedModules() {
+    for (var part : List.of(Part.LOGGING, Part.MANAGEMENT)) {
+      for (var name : packages(part)) {
+        byPackage.put(name, part);
+      }
+    }
+  }
+
+  @Override
+  public Object moduleOf(Class<?> type) {
+    var loader = type.getClassLoader();
+    if (loader == null) {
+      return byPackage.getOrDefault(type.getPackageName(), Part.BASE);
+    }
+    var isExtension = loader.getClass().getName().equals("sun.misc.Launcher$ExtClassLoader");
+    return isExtension && startsWithAny(type.getName(), OF_THE_JDK) ? Part.BASE : Part.UNNAMED;
+  }
+
+  @Override
+  public @Nullable String name(Object module) {
+    return ((Part) module).moduleName;
+  }
+
+  @Override
+  public @Nullable Object layerOf(Object module) {
+    return module == Part.UNNAMED ? null : this;
+  }
+
+  @Override
+  public Set<?> modules(Object layer) {
+    return Set.of(Part.BASE, Part.LOGGING, Part.MANAGEMENT);
+  }
+
+  @Override
+  public Set<String> packages(Object module) {
+    return module == Part.BASE
+        ? packagesOfTheJdk()
+        : Set.of(((Part) module).packages.split(" ", -1));
+  }
+
+  /** Only the reader of profiles asks, and only once. */
+  private static Set<String> packagesOfTheJdk() {
+    var packages = new HashSet<String>();
+    for (var name : List.of("rt.jar", "jsse.jar", "jce.jar", "charsets.jar", "jfr.jar")) {
+      try (var jar = new ZipFile(new File(System.getProperty("java.home"), "lib/" + name))) {
+        for (var entry : Collections.list(jar.entries())) {
+          var end = entry.getName().lastIndexOf('/');
+          if (end > 0) {
+            packages.add(entry.getName().substring(0, end).replace('/', '.'));
+          }
+        }
+      } catch (IOException notInThisJdk) {
+        // The weaver and the reader refuse the JDK's classes by themselves.
+      }
+    }
+    return packages;
+  }
+
+  @Override
+  public boolean isExported(Object module, String packageName) {
+    return module == Part.UNNAMED
+        || (startsWithAny(packageName, EXPORTED) && !packageName.contains(".internal"));
+  }
+
+  private static boolean startsWithAny(String name, List<String> beginnings) {
+    for (var beginning : beginnings) {
+      if (name.startsWith(beginning)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean isOpen(Object module, String packageName, Object to) {
+    return true;
+  }
+
+  @Override
+  public void open(Instrumentation instrumentation, Object module, Set<String> packages) {}
+
+  @Override
+  public MethodHandles.Lookup lookupIn(Class<?> type, MethodHandles.Lookup caller) {
+    return caller.in(type);
+  }
+
+  /** The only other way on Java 8 is a jar on the boot path, which would have to be a file. */
+  @Override
+  @AsWritten
+  public Class<?> define(MethodHandles.Lookup lookup, byte[] classFile)
+      throws ReflectiveOperationException {
+    var unsafe = Class.forName("sun.misc.Unsafe");
+    var instance = unsafe.getDeclaredField("theUnsafe");
+    instance.setAccessible(true);
+    var define =
+        unsafe.getMethod(
+            "defineClass",
+            String.class,
+            byte[].class,
+            int.class,
+            int.class,
+            ClassLoader.class,
+            ProtectionDomain.class);
+    var loader = lookup.lookupClass().getClassLoader();
+    return (Class<?>)
+        define.invoke(instance.get(null), null, classFile, 0, classFile.length, loader, null);
+  }
+}

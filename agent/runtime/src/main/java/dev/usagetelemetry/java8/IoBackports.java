@@ -1,0 +1,100 @@
+package dev.usagetelemetry.java8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.Buffer;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+
+/** Streams of bytes, files and buffers. */
+public final class IoBackports {
+
+  private static final int BUFFER = 8192;
+
+  private IoBackports() {}
+
+  /** For {@link InputStream}. */
+  @Backport(of = InputStream.class)
+  public static final class OfInputStream {
+    private OfInputStream() {}
+
+    public static byte[] readAllBytes(InputStream in) throws IOException {
+      return readNBytes(in, Integer.MAX_VALUE);
+    }
+
+    public static byte[] readNBytes(InputStream in, int most) throws IOException {
+      var all = new ByteArrayOutputStream();
+      var buffer = new byte[BUFFER];
+      while (all.size() < most) {
+        var read = in.read(buffer, 0, Math.min(buffer.length, most - all.size()));
+        if (read < 0) {
+          break;
+        }
+        all.write(buffer, 0, read);
+      }
+      return all.toByteArray();
+    }
+  }
+
+  /** For {@link ByteArrayOutputStream}. */
+  @Backport(of = ByteArrayOutputStream.class)
+  public static final class OfByteArrayOutputStream {
+    private OfByteArrayOutputStream() {}
+
+    public static String toString(ByteArrayOutputStream bytes, Charset charset) {
+      return new String(bytes.toByteArray(), charset);
+    }
+
+    public static void writeBytes(ByteArrayOutputStream bytes, byte[] more) {
+      bytes.write(more, 0, more.length);
+    }
+  }
+
+  /** For {@link Path}. */
+  @Backport(of = Path.class)
+  public static final class OfPath {
+    private OfPath() {}
+
+    public static Path of(String first, String[] more) {
+      return Paths.get(first, more);
+    }
+  }
+
+  /** For {@link Files}. */
+  @Backport(of = Files.class)
+  public static final class OfFiles {
+    private OfFiles() {}
+
+    /** Like the JDK's, it refuses bytes that are not UTF-8. */
+    public static String readString(Path file) throws IOException {
+      return StandardCharsets.UTF_8
+          .newDecoder()
+          .decode(ByteBuffer.wrap(Files.readAllBytes(file)))
+          .toString();
+    }
+
+    public static Path writeString(Path file, CharSequence text, OpenOption[] options)
+        throws IOException {
+      return Files.write(file, text.toString().getBytes(StandardCharsets.UTF_8), options);
+    }
+  }
+
+  /** For {@link ByteBuffer}. */
+  @Backport(of = ByteBuffer.class)
+  public static final class OfByteBuffer {
+    private OfByteBuffer() {}
+
+    /** On Java 8, it returns a {@code Buffer}. */
+    public static ByteBuffer flip(ByteBuffer bytes) {
+      Buffer buffer = bytes;
+      buffer.flip();
+      return bytes;
+    }
+  }
+}

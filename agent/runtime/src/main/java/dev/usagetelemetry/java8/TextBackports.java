@@ -1,0 +1,153 @@
+package dev.usagetelemetry.java8;
+
+import java.io.BufferedReader;
+import java.io.StringReader;
+import java.io.UnsupportedEncodingException;
+import java.net.URLDecoder;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Strings, patterns and encodings. */
+public final class TextBackports {
+
+  private TextBackports() {}
+
+  /** For {@link String}. */
+  @Backport(of = String.class)
+  public static final class OfString {
+    private OfString() {}
+
+    @SuppressWarnings("AnnotateFormatMethod") // Only the build writes calls of it.
+    public static String formatted(String format, Object[] arguments) {
+      return String.format(format, arguments);
+    }
+
+    public static boolean isBlank(String text) {
+      return stripLeading(text).isEmpty();
+    }
+
+    public static String strip(String text) {
+      return stripLeading(stripTrailing(text));
+    }
+
+    public static String stripLeading(String text) {
+      var begin = 0;
+      while (begin < text.length() && Character.isWhitespace(text.charAt(begin))) {
+        begin++;
+      }
+      return text.substring(begin);
+    }
+
+    public static String stripTrailing(String text) {
+      var end = text.length();
+      while (end > 0 && Character.isWhitespace(text.charAt(end - 1))) {
+        end--;
+      }
+      return text.substring(0, end);
+    }
+
+    public static Stream<String> lines(String text) {
+      return new BufferedReader(new StringReader(text)).lines();
+    }
+
+    public static String repeat(String text, int times) {
+      return String.join("", Collections.nCopies(times, text));
+    }
+  }
+
+  /** For {@link CharSequence}. */
+  @Backport(of = CharSequence.class)
+  public static final class OfCharSequence {
+    private OfCharSequence() {}
+
+    public static boolean isEmpty(CharSequence text) {
+      return text.length() == 0;
+    }
+  }
+
+  /** For {@link Matcher}. */
+  @Backport(of = Matcher.class)
+  public static final class OfMatcher {
+    private OfMatcher() {}
+
+    public static Stream<MatchResult> results(Matcher matcher) {
+      var results = new ArrayList<MatchResult>();
+      while (matcher.find()) {
+        results.add(matcher.toMatchResult());
+      }
+      return results.stream();
+    }
+
+    @SuppressWarnings("JdkObsolete") // Java 8 takes no StringBuilder here.
+    public static String replaceAll(Matcher matcher, Function<MatchResult, String> replacement) {
+      var text = new StringBuffer();
+      matcher.reset();
+      while (matcher.find()) {
+        matcher.appendReplacement(text, replacement.apply(matcher));
+      }
+      return matcher.appendTail(text).toString();
+    }
+  }
+
+  /** For {@link URLDecoder}. */
+  @Backport(of = URLDecoder.class)
+  public static final class OfURLDecoder {
+    private OfURLDecoder() {}
+
+    public static String decode(String text, Charset charset) throws UnsupportedEncodingException {
+      return URLDecoder.decode(text, charset.name());
+    }
+  }
+
+  /** For {@link HexFormat}. */
+  @Backport(of = HexFormat.class, as = Object.class)
+  public static final class OfHexFormat {
+    private OfHexFormat() {}
+
+    /** There is only the default format, so it needs no state. */
+    public static Object of() {
+      return OfHexFormat.class;
+    }
+
+    public static String formatHex(Object format, byte[] bytes) {
+      return formatHex(format, bytes, 0, bytes.length);
+    }
+
+    public static String formatHex(Object format, byte[] bytes, int from, int to) {
+      var text = new StringBuilder();
+      for (var i = from; i < to; i++) {
+        text.append(Character.forDigit((bytes[i] >> 4) & 0xF, 16))
+            .append(Character.forDigit(bytes[i] & 0xF, 16));
+      }
+      return text.toString();
+    }
+  }
+
+  /** For {@link Pattern}. */
+  @Backport(of = Pattern.class)
+  public static final class OfPattern {
+    private OfPattern() {}
+
+    public static Predicate<String> asMatchPredicate(Pattern pattern) {
+      return text -> pattern.matcher(text).matches();
+    }
+  }
+
+  /** For {@link Integer}. */
+  @Backport(of = Integer.class)
+  public static final class OfInteger {
+    private OfInteger() {}
+
+    public static int parseInt(CharSequence text, int from, int to, int radix) {
+      return Integer.parseInt(text.subSequence(from, to).toString(), radix);
+    }
+  }
+}
