@@ -20,6 +20,8 @@
     <error-prone.options>-Xep:UnusedVariable:OFF -Xep:UnusedMethod:OFF -Xep:DoNotCallSuggester:OFF</error-prone.options>
     <!-- The JDK of the forked JVMs: -Dit.jdk=HOME; by default the one that runs Maven. -->
     <it.jdk>${java.home}</it.jdk>
+    <!-- The JDKs before 17 that OldJavaIT and OldJavaServersIT run on. -->
+    <it.old-jdks>8,11</it.old-jdks>
     <!-- Short enough for a newcomer: the agent, a stand-in server, Kafka, Tomcat. -->
     <it.tests>dev/usagetelemetry/it/*IT.java</it.tests>
     <!-- Whether -Pservers runs every version of a server, not only the newest. -->
@@ -205,6 +207,7 @@
             <it.target>${project.build.directory}</it.target>
             <it.module>${project.basedir}</it.module>
             <it.jdk>${it.jdk}</it.jdk>
+            <it.old-jdks>${it.old-jdks}</it.old-jdks>
             <it.write-pages>${it.write-pages}</it.write-pages>
             <it.all-versions>${it.all-versions}</it.all-versions>
             <it.maven.home>${maven.home}</it.maven.home>

@@ -2,6 +2,7 @@ package com.example.program;
 
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Iterator;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the log of a running server drop lines at INFO, as an operator could in its configuration.
  * It changes every logging framework that the server has loaded, through that framework's own API.
+ *
+ * <p>It also runs on Java 8, so it uses no newer method, and no {@code +} for strings.
  */
 public final class QuietLogAgent {
 
@@ -108,7 +111,8 @@ public final class QuietLogAgent {
       var library = name.substring(0, Math.max(0, name.indexOf("org.apache.logging.")));
       var filters =
           sibling(
-              root.getClass(), library + "org.apache.logging.log4j.core.filter.ThresholdFilter");
+              root.getClass(),
+              library.concat("org.apache.logging.log4j.core.filter.ThresholdFilter"));
       for (var appender : ((Map<?, ?>) call(root, "getAppenders")).values()) {
         call(appender, "addFilter", call(filters, "createFilter", of(levels, "WARN"), null, null));
       }
@@ -119,7 +123,7 @@ public final class QuietLogAgent {
   /** Asks the manager, since {@code Logger.getLogger} has other loggers for the boot class path. */
   private void jdk() {
     var manager = LogManager.getLogManager();
-    for (var name : List.of("", "usage.telemetry")) {
+    for (var name : Arrays.asList("", "usage.telemetry")) {
       var logger = manager.getClass().getName().contains("log4j") ? null : manager.getLogger(name);
       if (logger != null) {
         KEPT.add(logger);

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +42,53 @@ class ClassArchivesIT {
     assertThat(before.keySet())
         .filteredOn(name -> before.getOrDefault(name, false) && !after.getOrDefault(name, true))
         .containsExactly("org.apache.catalina.core.StandardServer");
+  }
+
+  @Test
+  void as_an_agentlib_it_keeps_a_cache_that_was_made_without_an_agent() throws Exception {
+    var jdk = Jdk.of(WITH_CACHES).orElseThrow();
+    var cache = directory.resolve("cache");
+    var server = new EmbeddedServer(directory);
+    try (var process =
+        server.start(new JavaCommand(directory).on(jdk).option("-XX:AOTCacheOutput=" + cache))) {
+      process.jvm().destroy();
+      process.awaitExit();
+    }
+
+    var loaded = directory.resolve("loaded.txt");
+    try (var receiver = new Receiver();
+        var process =
+            server.start(
+                new JavaCommand(directory)
+                    .on(jdk)
+                    .option(
+                        "-XX:AOTCache=" + cache,
+                        "-XX:AOTMode=on",
+                        "-Xlog:class+load:file=" + loaded)
+                    .option(
+                        "-agentlib:instrument="
+                            + Built.agent()
+                            + "="
+                            + QuickSettings.reportingTo(receiver)))) {
+      receiver.awaitAny();
+
+      assertThat(AgentTool.in(directory).succeed("preview %s", process.pidOfJvm()))
+          .contains("\"javaVersion\": 25");
+      assertThat(Files.readAllLines(loaded))
+          .filteredOn(line -> line.contains(" org.apache.") && line.contains("shared objects file"))
+          .hasSizeGreaterThan(200);
+    }
+  }
+
+  @Test
+  void as_an_agentlib_it_ends_a_program_that_starts_as_a_module() throws Exception {
+    var keytool = new JavaCommand(directory).program(Built.jdk().resolve("bin/keytool"), "-help");
+
+    assertThat(keytool.agent("").run().exit()).isZero();
+    keytool.variable(
+        "JAVA_TOOL_OPTIONS",
+        "-XX:-CreateCoredumpOnCrash '-agentlib:instrument=" + Built.agent() + "'");
+    assertThat(keytool.run().exit()).isNotZero();
   }
 
   /** Does what an image build does: a trial run that saves its classes. */

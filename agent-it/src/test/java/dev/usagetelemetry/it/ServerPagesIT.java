@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.Differences;
 import dev.usagetelemetry.it.process.AgentTool;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,11 +93,24 @@ class ServerPagesIT {
         Tested: %3$s ([expected messages](../../agent-it/src/test/resources/servers/%2$s)).
 
         """
-            .formatted(product, id, String.join(", ", TestedVersions.of(id)))
+            .formatted(product, id, String.join(", ", TestedVersions.of(id)) + oldJava(id))
         + SHARED.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
         + "\n"
         + differences(id)
         + Files.readString(Built.handwrittenPage(id));
+  }
+
+  private static String oldJava(String id) throws IOException {
+    return OldJava.of(id)
+        .map(
+            old ->
+                "; %s on Java %s"
+                    .formatted(
+                        old.version(),
+                        old.releases().stream()
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(" and "))))
+        .orElse("");
   }
 
   /** Returns a section, or an empty text. */

@@ -77,6 +77,8 @@ public final class ProfileResolves {
     try (var open = Files.list(files)) {
       return open.map(ProfileResolves::target)
           .filter(file -> file.endsWith(".jar"))
+          // Java 8 has its own classes in jars.
+          .filter(file -> !file.contains("/jre/lib/"))
           .filter(file -> !file.equals(Built.agent().toString()))
           .distinct()
           .collect(Collectors.joining(":"));

@@ -22,13 +22,16 @@ public final class QuietLog {
    */
   public static void assertAllSentIsShown(RealServer server, JavaProcess process, Receiver receiver)
       throws Exception {
-    var agent = AgentJar.attachable("com.example.program.QuietLogAgent").toString();
+    var agent = AgentJar.attachableFromJava8On("com.example.program.QuietLogAgent").toString();
     for (var how : List.of("level", "threshold")) {
       var jvm = VirtualMachine.attach(process.pidOfJvm());
       try {
         jvm.loadAgent(agent, how);
       } catch (Exception failed) {
-        throw new AssertionError(process.err(), failed);
+        // That is how Java 8 reports success.
+        if (!String.valueOf(failed.getMessage()).matches("(.*: )?0")) {
+          throw new AssertionError(process.err(), failed);
+        }
       } finally {
         jvm.detach();
       }

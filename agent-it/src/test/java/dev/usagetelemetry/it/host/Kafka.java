@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it.host;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
@@ -25,6 +26,7 @@ public final class Kafka implements RealServer {
   private final List<String> jvmOptions = new ArrayList<>();
   private final Map<String, String> environment = new LinkedHashMap<>();
   private final int port;
+  private Path jdk = Built.jdk();
   private boolean standalone;
   private boolean warningsOnly;
 
@@ -104,6 +106,12 @@ public final class Kafka implements RealServer {
     set("group.initial.rebalance.delay.ms", "0");
   }
 
+  /** Runs the server on a JDK other than the one under test. */
+  public Kafka on(Path home) {
+    jdk = home;
+    return this;
+  }
+
   public Kafka set(String property, String value) {
     properties.put(property, value);
     return this;
@@ -171,6 +179,7 @@ public final class Kafka implements RealServer {
     }
     var command =
         new JavaCommand(directory)
+            .on(jdk)
             .option("-Xmx300m", "-Dkafka.logs.dir=" + directory.resolve("logs"))
             .option("-Dlog4j2.configurationFile=" + logging())
             .option(jvmOptions.toArray(String[]::new))

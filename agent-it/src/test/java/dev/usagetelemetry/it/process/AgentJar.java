@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.process;
 
 import dev.usagetelemetry.it.artifact.Built;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 
 /** Packs one of the example programs into an agent jar. */
 public final class AgentJar {
+
+  private static final int MAJOR_VERSION = 6;
+  private static final short JAVA_8 = 52;
 
   private AgentJar() {}
 
@@ -60,6 +64,27 @@ public final class AgentJar {
     }
     // Another test may be starting a JVM with the same jar.
     return Files.move(jar, directory.resolve(agentClass + ".jar"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** The same for an agent of one class that needs nothing of a newer Java. */
+  public static Path attachableFromJava8On(String agentClass) throws IOException {
+    var original = attachable(agentClass);
+    var name = agentClass.replace('.', '/') + ".class";
+    var jar = Files.createTempFile(original.getParent(), "java8", ".jar");
+    try (var agent = new JarFile(original.toFile());
+        var programs = new JarFile(Built.jar("example-programs.jar").toFile())) {
+      var manifest = new Manifest(agent.getManifest());
+      manifest.getMainAttributes().remove(Attributes.Name.CLASS_PATH);
+      if (manifest.getMainAttributes().getValue("Boot-Class-Path") != null) {
+        manifest.getMainAttributes().putValue("Boot-Class-Path", jar.getFileName().toString());
+      }
+      var bytes = programs.getInputStream(programs.getJarEntry(name)).readAllBytes();
+      try (var to = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+        to.putNextEntry(new JarEntry(name));
+        to.write(ByteBuffer.wrap(bytes).putShort(MAJOR_VERSION, JAVA_8).array());
+      }
+    }
+    return jar;
   }
 
   /** A copy of the built agent in which one of the example programs starts first. */

@@ -9,6 +9,7 @@ import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
@@ -58,10 +59,12 @@ final class BuiltApplication extends LoggedServer {
 
   /** The jar of a Spring Boot application. */
   static Path springBoot(String version, String stack, String webServer) throws IOException {
-    return Applications.build(
-            "spring-boot",
-            Map.of("boot.version", version, "web.stack", stack, "web.server", webServer))
-        .resolve("application.jar");
+    var properties =
+        new HashMap<>(Map.of("boot.version", version, "web.stack", stack, "web.server", webServer));
+    if (version.startsWith("2.")) {
+      properties.put("maven.compiler.release", "8");
+    }
+    return Applications.build("spring-boot", properties).resolve("application.jar");
   }
 
   /** Sets properties of the framework; the last value of a name counts. */

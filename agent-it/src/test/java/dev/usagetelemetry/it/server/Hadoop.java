@@ -60,7 +60,10 @@ final class Hadoop extends LoggedServer {
       format(classPath);
     }
     return java(TO_FILE)
-        .option("-Xmx200m", "--add-opens=java.base/java.lang=ALL-UNNAMED")
+        .option(
+            "-Xmx200m",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED")
         .option("-Dlog4j.configuration=" + Resource.file("/servers/log4j.properties").toUri())
         .main(classPath, "org.apache.hadoop." + mainClass);
   }

@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Test;
 class KafkaVersionsIT extends ServerTrial<Kafka> {
 
   KafkaVersionsIT() {
-    super("kafka", "alone", 3, (run, directory) -> Kafka.alone(run.version(), directory));
+    super(
+        "kafka",
+        "alone",
+        3,
+        (run, directory) -> Kafka.alone(run.version(), directory).on(run.jdk()));
   }
 
   @Override

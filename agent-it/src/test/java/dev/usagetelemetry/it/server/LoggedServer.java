@@ -112,7 +112,8 @@ abstract class LoggedServer implements RealServer {
    */
   final JavaCommand withStockOptions(JavaCommand command) {
     var name = "/servers/" + id + "/jvm.options";
-    return getClass().getResource(name) == null
+    // They open modules, and Java 8 reads no file of options.
+    return getClass().getResource(name) == null || run.feature() == 8
         ? command.on(run.jdk())
         : command.on(run.jdk()).option("@" + Resource.file(name));
   }

@@ -59,6 +59,10 @@ abstract class ServerTrial<S extends RealServer> {
     S of(Run run, Path directory) throws IOException;
   }
 
+  final String id() {
+    return id;
+  }
+
   /** A single server that is ready to start. */
   final S server(Run run, Path directory) throws IOException {
     return setup.of(run, directory);
@@ -89,11 +93,21 @@ abstract class ServerTrial<S extends RealServer> {
 
   /** Tests one server from its start to its end. */
   void assertFollowsItsUsers(S server) throws Exception {
+    assertFollowsItsUsers(server, records());
+  }
+
+  /** The same for an old version, whose log may have another format. */
+  final void assertFollowsItsUsersOn(Run run, Path directory) throws Exception {
+    this.directory = directory;
+    assertFollowsItsUsers(server(run, directory), List.of());
+  }
+
+  private void assertFollowsItsUsers(S server, List<String> records) throws Exception {
     try (var node = RunningServer.start(server)) {
       node.awaitRole(role);
       use(node);
       node.assertPromisesKept();
-      for (var record : records()) {
+      for (var record : records) {
         assertThat(server.log(node.process())).containsPattern(record);
       }
       QuietLog.assertAllSentIsShown(server, node.process(), node.receiver());

@@ -101,7 +101,7 @@ public class Application implements ApplicationRunner {
   /** Frameworks do this for a part of an application. */
   @GetMapping("/child")
   String openAndCloseChild() {
-    var child = new GenericApplicationContext(context);
+    GenericApplicationContext child = new GenericApplicationContext(context);
     child.refresh();
     child.close();
     return "ok";
@@ -109,7 +109,7 @@ public class Application implements ApplicationRunner {
 
   @GetMapping("/restart")
   String restart() {
-    var thread = new Thread(this::closeAndRun, "restarting");
+    Thread thread = new Thread(this::closeAndRun, "restarting");
     thread.setDaemon(false); // or the JVM would end with the last thread of the old server
     thread.start();
     return "ok";

@@ -5,13 +5,14 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** A tool that prints a line and ends. */
 @EnableAutoConfiguration
 public class Tool implements CommandLineRunner {
 
   public static void main(String... arguments) {
-    var context =
+    ConfigurableApplicationContext context =
         new SpringApplicationBuilder(Tool.class).web(WebApplicationType.NONE).run(arguments);
     System.exit(SpringApplication.exit(context, () -> 42));
   }
