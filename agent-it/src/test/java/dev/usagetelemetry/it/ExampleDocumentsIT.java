@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The examples in docs/examples match the output of the jar: for Apache Kafka as built in, and for
- * a vendor's jar with its own facts. {@code -Dit.write-pages=true} rewrites them.
+ * The documents that the jar writes match those that are kept: for Apache Kafka as built in, and
+ * for the vendor's jar in docs/examples. {@code -Dit.write-pages=true} rewrites them.
  */
 @Tag("full")
 @Tag("any-jdk")
@@ -27,7 +27,8 @@ class ExampleDocumentsIT {
 
   @Test
   void the_kafka_documents_are_up_to_date() throws Exception {
-    assertUpToDate(Built.agent(), "kafka");
+    var kept = Built.documents().resolveSibling("agent-it/src/test/resources/documents/kafka");
+    assertUpToDate(Built.agent(), "kafka", kept);
   }
 
   @Test
@@ -41,17 +42,17 @@ class ExampleDocumentsIT {
                 + " --set endpoint=https://telemetry.example.com/hsqldb"
                 + " --set more-information=https://example.com/telemetry",
             jar, example.resolve("hsqldb.json"), example.resolve("facts.json"), "Example Ltd");
-    assertUpToDate(jar, "hsqldb");
+    assertUpToDate(jar, "hsqldb", example);
     compare(
         example.resolve("manifest.json"), new AgentTool(directory, jar).succeed("manifest hsqldb"));
     assertThat(Files.readString(example.resolve("review.md")))
         .doesNotContain("not specified", "WARNING");
   }
 
-  private void assertUpToDate(Path jar, String profile) throws IOException {
+  private void assertUpToDate(Path jar, String profile, Path kept) throws IOException {
     for (var paper : PAPERS.entrySet()) {
       compare(
-          examples().resolve(profile).resolve(paper.getValue()),
+          kept.resolve(paper.getValue()),
           new AgentTool(directory, jar)
               .succeed("dictionary %s --format %s", profile, paper.getKey()));
     }

@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/operators.md lists every line that the agent can print, and no other. */
+/** The manual lists every line that the agent can print, and no other. */
 class OperatorsGuideTest {
 
-  private static final Path GUIDE = Path.of("../docs/operators.md");
+  private static final Path GUIDE = Path.of("../docs/log.md");
+  private static final Path CONSENT = Path.of("../docs/consent.md");
   private static final Path TRANSMIT =
       Path.of("../agent/runtime/src/main/java/dev/usagetelemetry/transmit");
 
@@ -52,7 +53,7 @@ class OperatorsGuideTest {
   }
 
   private static List<String> documented() throws IOException {
-    return first(DOCUMENTED, Files.readString(GUIDE));
+    return first(DOCUMENTED, Files.readString(GUIDE) + Files.readString(CONSENT));
   }
 
   /** Leaves out the command line, whose output is for its user and not for a server's operator. */

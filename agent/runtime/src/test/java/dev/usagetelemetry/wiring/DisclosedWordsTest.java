@@ -143,7 +143,7 @@ class DisclosedWordsTest {
   /** Checks both the disclosure and the guide. */
   private void assertDisclosed(String words) throws Exception {
     assertThat(jvm.disclosure("kafka")).contains(words);
-    assertThat(Files.readString(Path.of("../../docs/operators.md")))
+    assertThat(Files.readString(Path.of("../../docs/consent.md")))
         .contains(words.replace(jvm.fields("kafka").name(), "3f1c09d27ab64e58").strip());
   }
 }
