@@ -31,10 +31,12 @@ public final class CollectorJar implements AutoCloseable {
   }
 
   /** Starts a collector; returns when it listens. */
-  public static CollectorJar start(Path directory) throws IOException {
+  public static CollectorJar start(Path directory, String... options) throws IOException {
     // Shows even a fleet of a few nodes.
     return started(
-        LISTENING, directory, "run", "--port=0", "--min-group=1", "--data", messages(directory));
+        LISTENING,
+        directory,
+        words(options, "run", "--port=0", "--min-group=1", "--data", messages(directory)));
   }
 
   /** Starts a collector that stores nothing, and puts messages into a topic. */
