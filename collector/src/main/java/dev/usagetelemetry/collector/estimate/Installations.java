@@ -33,8 +33,9 @@ public final class Installations {
       Connection connection, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
       throws SQLException {
     this.data = data;
-    this.fewest = new NamelessNodes(connection, identity, identity.share().least(), data);
-    this.most = new NamelessNodes(connection, identity, identity.share().most(), data);
+    var nameless = NamelessNodes.read(connection, identity, data);
+    this.fewest = nameless.fewest();
+    this.most = nameless.most();
     for (var who : Population.values()) {
       named.put(who, new JoinedIds());
     }

@@ -7,7 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the nodes that no id tells apart after a restart, as parts of installations. Only how long
@@ -15,14 +17,16 @@ import java.util.Map;
  */
 final class NamelessNodes {
 
+  /** For each day, the reports by age, in the least and in the most that their shares can be. */
   private static final String DAYS =
       """
-      SELECT day, sum(part), sum(if(age = 0, part, 0)), sum(if(age = 1, part, 0)),
-        sum(if(age = 2, part, 0))
-      FROM (SELECT day, %s AS part, uptime // 86400 AS age
-        FROM days WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
-      GROUP BY 1
-      """;
+    SELECT day,
+      sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
+      sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0))
+    FROM (SELECT day, %s AS low, %s AS high, uptime // 86400 AS age
+      FROM days WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
+    GROUP BY 1
+    """;
 
   /**
    * The first report takes an hour. So a restart after a report gives a second one on that day only
@@ -47,23 +51,27 @@ final class NamelessNodes {
   private final Map<LocalDate, Ages> days = new HashMap<>();
   private final Ages total;
 
-  /**
-   * Reads the messages.
-   *
-   * @param share of an installation that a node is, as SQL
-   */
-  NamelessNodes(Connection connection, NodeIdentity identity, String share, DaySpan data)
+  /** The same nodes, with the least and with the most that each can be of an installation. */
+  record Bounds(NamelessNodes fewest, NamelessNodes most) {}
+
+  /** Reads the messages once for both. */
+  static Bounds read(Connection connection, NodeIdentity identity, DaySpan data)
       throws SQLException {
     var rows =
         Rows.of(
             connection,
             DAYS.formatted(
-                share,
+                identity.share().least(),
+                identity.share().most(),
                 identity.isNamed(),
                 DuckDb.quoteLiteral(data.from()),
                 DuckDb.quoteLiteral(data.to())));
+    return new Bounds(new NamelessNodes(rows, 1), new NamelessNodes(rows, 5));
+  }
+
+  private NamelessNodes(List<List<@Nullable Object>> rows, int firstColumn) {
     for (var row : rows) {
-      var sums = row.stream().skip(1).mapToDouble(Rows::real).toArray();
+      var sums = row.stream().skip(firstColumn).mapToDouble(Rows::real).toArray();
       days.put(
           LocalDate.parse(String.valueOf(row.get(0))),
           new Ages(sums[0], sums[1], sums[2], sums[3]));

@@ -44,7 +44,10 @@ final class DailySums {
       statement.execute(
           "CREATE OR REPLACE VIEW lately AS FROM days WHERE day BETWEEN DATE %s AND DATE %s"
               .formatted(DuckDb.quoteLiteral(span.from()), DuckDb.quoteLiteral(span.to())));
-      statement.execute(VIEW.formatted(TestRuns.isInUse("lately")));
+      statement.execute(
+          "CREATE OR REPLACE TEMP TABLE seen_lately AS " + TestRuns.seenAgain("lately"));
+      statement.execute(
+          VIEW.formatted("NOT " + TestRuns.IS_YOUNG + " OR node IN (FROM seen_lately)"));
       if (policy.withTests() || span.days() == 1 || isEverybodyATest(connection)) {
         statement.execute(VIEW.formatted("true"));
       }
@@ -53,8 +56,9 @@ final class DailySums {
         fields.stream()
             .map(field -> sql(field, identity.rounding()))
             .collect(Collectors.joining(", "));
-    var sql =
-        "SELECT day, sum(%s), %s FROM counting GROUP BY 1".formatted(identity.share().most(), sums);
+    // Shares read the members of each cluster, which is slow, and lasting ids need no factor.
+    var share = counts.estimates().areNamed() ? "0" : identity.share().most();
+    var sql = "SELECT day, sum(%s), %s FROM counting GROUP BY 1".formatted(share, sums);
     for (var row : Rows.of(connection, sql)) {
       var day = LocalDate.parse(String.valueOf(row.get(0)));
       var factor = factor(counts, day, Rows.real(row.get(1)));
@@ -89,9 +93,7 @@ final class DailySums {
    */
   private static double factor(InstallationCounts counts, LocalDate day, double counted) {
     var estimated = counts.estimates().in(DaySpan.day(day), counts.counted()).atMost();
-    return counts.estimates().areNamed() || counted < 1 || Math.abs(estimated - counted) < 1
-        ? 1
-        : estimated / counted;
+    return counted < 1 || Math.abs(estimated - counted) < 1 ? 1 : estimated / counted;
   }
 
   Optional<RoundedSum> on(LocalDate day, SchemaField field) {

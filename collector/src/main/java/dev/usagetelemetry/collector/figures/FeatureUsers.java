@@ -65,7 +65,9 @@ final class FeatureUsers {
         week.byIds().stream()
             .reduce((one, later) -> later.days() < one.days() ? one : later)
             .orElse(week);
-    var named = "SELECT avg(%s::INTEGER) FROM %s".formatted(identity.isNamed(), during(linked));
+    var named =
+        "SELECT avg(%s::INTEGER) FROM %s"
+            .formatted(identity.isNamed(), during(DaySpan.day(linked.to())));
     this.areInstallations = Rows.real(Rows.of(connection, named).get(0).get(0)) >= NAMED;
     this.days = areInstallations ? linked : DaySpan.day(week.to());
     var units = new ArrayList<String>();

@@ -19,12 +19,9 @@ public final class TestRuns {
 
   private TestRuns() {}
 
-  /** Whether a row of a view is no test. Cheaper than {@link #IS_TEST}, and blind to other days. */
-  public static String isInUse(String view) {
-    return """
-      (NOT %1$s OR node IN (SELECT node FROM %2$s
-        WHERE node IN (SELECT node FROM %2$s WHERE %1$s) GROUP BY 1 HAVING count(*) > 1))
-      """
+  /** A query for the nodes of a view that look like tests on one day, but were seen on another. */
+  public static String seenAgain(String view) {
+    return "SELECT node FROM %2$s WHERE node IN (SELECT node FROM %2$s WHERE %1$s) GROUP BY 1 HAVING count(*) > 1"
         .formatted(IS_YOUNG, view);
   }
 }
