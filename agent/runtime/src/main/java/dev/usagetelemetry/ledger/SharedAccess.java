@@ -36,8 +36,10 @@ final class SharedAccess {
       if (!now.isRegularFile() || now.size() > 0) {
         return;
       }
-      if (!now.group().equals(wanted.group())) {
-        view.setGroup(wanted.group());
+      // By its number: the group's name would be looked up, maybe in a directory service.
+      var group = Files.getAttribute(model, "unix:gid");
+      if (!group.equals(Files.getAttribute(file, "unix:gid", NOFOLLOW_LINKS))) {
+        Files.setAttribute(file, "unix:gid", group, NOFOLLOW_LINKS);
       }
       // This user may write to the model through its group, but owns the new file.
       var permissions = new HashSet<>(wanted.permissions());
