@@ -9,10 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 
-/**
- * Collects a table row from each server test, and prints the table when all are done. The page
- * about servers shows it.
- */
+/** Collects a table row from each server test, and prints the table when all are done. */
 public final class ServerTable {
 
   private static final String HEAD =
