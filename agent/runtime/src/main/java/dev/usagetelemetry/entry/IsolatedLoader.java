@@ -48,6 +48,10 @@ final class IsolatedLoader extends ClassLoader {
   private final ClassLoader platform;
   private final ProtectionDomain domain;
 
+  /** Read in premain: a SecurityManager that the server installs later may forbid it. */
+  private final boolean isOldJvm =
+      Premain.release(System.getProperty("java.specification.version")) < Premain.OF_THE_SOURCE;
+
   private PackedJar jar;
 
   /**
@@ -156,7 +160,7 @@ final class IsolatedLoader extends ClassLoader {
   private PackedJar jar() {
     PackedJar known = jar;
     if (known == null) {
-      known = new PackedJar(source);
+      known = new PackedJar(source, isOldJvm);
       jar = known;
     }
     return known;

@@ -23,8 +23,7 @@ import java.util.zip.ZipEntry;
 final class PackedJar {
 
   private final CodeSource source;
-  private final boolean isOldJvm =
-      Premain.release(System.getProperty("java.specification.version")) < Premain.OF_THE_SOURCE;
+  private final boolean isOldJvm;
 
   /** If the garbage collector drops a pack, the next request reads it again. */
   private final Map<String, Reference<Pack>> packs = new HashMap<>();
@@ -32,8 +31,9 @@ final class PackedJar {
   private JarFile jar;
   private boolean isChanged;
 
-  PackedJar(CodeSource source) {
+  PackedJar(CodeSource source, boolean isOldJvm) {
     this.source = source;
+    this.isOldJvm = isOldJvm;
   }
 
   /** An unpacked file wins over a packed one: a vendor's jar has added it. */
