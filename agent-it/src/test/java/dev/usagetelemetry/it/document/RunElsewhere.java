@@ -25,6 +25,7 @@ public final class RunElsewhere {
           entry("mvn -Prelease", ".ci/dry-release, without the upload"),
           entry("mvn -Pbenchmark verify", BY_HAND),
           entry("mvn -Preadings verify", BY_HAND),
+          entry("mvn -Pcounters verify", BY_HAND),
           entry("mvn -pl collector -am verify", BY_HAND),
           entry(
               "java -jar collector/target/usage-telemetry-collector.jar run --data messages\n",
