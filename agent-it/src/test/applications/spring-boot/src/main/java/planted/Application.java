@@ -67,7 +67,7 @@ public class Application implements ApplicationRunner {
   @GetMapping("/others")
   String openOrCloseOthers() throws InterruptedException {
     // On a request's thread, a second Tomcat would take the first one's class loader for its own.
-    var thread = new Thread(this::toggleOthers, "others");
+    Thread thread = new Thread(this::toggleOthers, "others");
     thread.setContextClassLoader(Application.class.getClassLoader());
     thread.start();
     thread.join();
