@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.assertion.PrintedSchema;
@@ -37,7 +36,6 @@ class AskedFactsIT {
 
   @Test
   void the_facts_fit_the_schema_and_need_no_program_and_no_other_connection() throws Exception {
-    assumeTrue(Files.exists(Path.of("/proc/uptime")));
     SystemCalls.assertStraceIsAvailable();
     var profile =
         profile(

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.endpoint.Receiver;
@@ -12,15 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server as a service runs it: without a locale, and as a user of its own. */
 @Tag("full")
-@EnabledOnOs(OS.LINUX)
 class ServiceIT {
 
   private static final int GROUP = 31_000;
@@ -54,7 +50,9 @@ class ServiceIT {
 
   @Test
   void two_users_record_in_a_ledger_of_their_group() throws Exception {
-    assumeTrue(System.getProperty("user.name").equals("root"), "only root can be other users");
+    assertThat(System.getProperty("user.name"))
+        .as("only root can be other users")
+        .isEqualTo("root");
     var shared = Files.createDirectories(directory.resolve("shared"));
     var ledger = Files.createFile(shared.resolve("ledger.jsonl"));
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

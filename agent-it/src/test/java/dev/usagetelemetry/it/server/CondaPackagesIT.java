@@ -7,42 +7,20 @@ import dev.usagetelemetry.it.artifact.Conda;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.Planted;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
-import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
-import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Spark and Flink from conda-forge, by their own scripts and with their stock configuration, in a
  * network of their own. The agent is attached as their pages say.
  */
-class CondaPackagesIT {
-
-  @TempDir Path directory;
-
-  private Network network;
-  private Receiver receiver;
-
-  @BeforeEach
-  void createNetwork() throws IOException {
-    network = Network.createIsolated(directory).orElseThrow();
-    receiver = Receiver.within(network, directory);
-  }
-
-  @AfterEach
-  void removeNetwork() {
-    receiver.close();
-    network.close();
-  }
+class CondaPackagesIT extends PackageTrial {
 
   @Test
   void the_master_of_spark_reports_and_its_tools_are_silent() throws IOException {

@@ -6,18 +6,13 @@ import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.Planted;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
-import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
-import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -25,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * pages say. Each has its own network, processes and copy of the package's folders, so the machine
  * stays as it is. {@code .ci/missing} installs the packages.
  */
-class DebianPackagesIT {
+class DebianPackagesIT extends PackageTrial {
 
   /** Its arguments are the package, and the folder that gets its logs. */
   private static final String SANDBOX =
@@ -50,23 +45,6 @@ class DebianPackagesIT {
       echo 'JAVA_OPTS="$JAVA_OPTS AGENT"' >> /etc/zookeeper/conf/environment
       /etc/init.d/zookeeper start
       """;
-
-  @TempDir Path directory;
-
-  private Network network;
-  private Receiver receiver;
-
-  @BeforeEach
-  void createNetwork() throws IOException {
-    network = Network.createIsolated(directory).orElseThrow();
-    receiver = Receiver.within(network, directory);
-  }
-
-  @AfterEach
-  void removeNetwork() {
-    receiver.close();
-    network.close();
-  }
 
   @Test
   void tomcat_shows_and_sends_its_messages() throws IOException {

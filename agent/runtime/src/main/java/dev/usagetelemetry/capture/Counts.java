@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ public final class Counts {
   private final Map<String, Counted> byName;
   private final @Nullable Duration period;
   private final Predicate<String> isInThisVersion;
+
+  /** Finding that out may read a class file, so it is done once for a report. */
+  private final Map<String, Boolean> present = new ConcurrentHashMap<>();
 
   private Counts(
       Map<String, Counted> byName, @Nullable Duration period, Predicate<String> isInThisVersion) {
@@ -53,7 +57,7 @@ public final class Counts {
 
   /** The time that these counts cover; null if this version has none of the counters. */
   @Nullable Duration period() {
-    return byName.keySet().stream().anyMatch(isInThisVersion) ? period : null;
+    return byName.keySet().stream().anyMatch(this::isPresent) ? period : null;
   }
 
   /** Whether a capture is a counter. */
@@ -63,6 +67,16 @@ public final class Counts {
 
   /** Null if it is absent. */
   @Nullable Counted of(String name) {
-    return has(name) && isInThisVersion.test(name) ? byName.get(name) : null;
+    return has(name) && isPresent(name) ? byName.get(name) : null;
+  }
+
+  /** Not {@code computeIfAbsent}: a class loader that hangs must not hold up other readers. */
+  private boolean isPresent(String name) {
+    var known = present.get(name);
+    if (known == null) {
+      known = isInThisVersion.test(name);
+      present.put(name, known);
+    }
+    return known;
   }
 }

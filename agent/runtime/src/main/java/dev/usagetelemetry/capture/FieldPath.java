@@ -35,7 +35,7 @@ final class FieldPath {
       if (at == null) {
         return null;
       }
-      at = Members.get(step.fieldOf(at.getClass()), at);
+      at = Members.orSource(Members.get(step.fieldOf(at.getClass()), at), at, step.name);
       at = at instanceof Enum<?> || at instanceof String ? at : Unwrapping.unwrapJdk(at, members);
     }
     return at;

@@ -53,9 +53,12 @@ final class Members {
   }
 
   @Nullable Object field(Object target, String name) {
-    var value = field(target.getClass(), target, name);
-    // The one field of a JDK class that can be read: a listener learns from it whose event it is.
-    return value == null && name.equals("source") && target instanceof EventObject event
+    return orSource(field(target.getClass(), target, name), target, name);
+  }
+
+  /** The one field of a JDK class that can be read: a listener learns from it whose event it is. */
+  static @Nullable Object orSource(@Nullable Object value, Object target, String name) {
+    return value == null && target instanceof EventObject event && name.equals("source")
         ? event.getSource()
         : value;
   }

@@ -113,23 +113,12 @@ public record Profile(
 
   /** The same readings for another product. */
   public Profile with(Head other) {
-    return new Profile(
-        other,
-        hooks,
-        lets,
-        pseudonymKey,
-        dataDirectory,
-        facts,
-        leaders,
-        optOut,
-        slow,
-        purposes,
-        message);
+    return with(other, message);
   }
 
-  private Profile with(Map<String, Entry> otherMessage) {
+  private Profile with(Head otherHead, Map<String, Entry> otherMessage) {
     return new Profile(
-        head,
+        otherHead,
         hooks,
         lets,
         pseudonymKey,
@@ -166,6 +155,6 @@ public record Profile(
         new Field(
             new Field.Kind.Version(), new Field.Alternatives(List.copyOf(expressions)), about));
     message.forEach(complete::putIfAbsent);
-    return with(complete);
+    return with(head, complete);
   }
 }

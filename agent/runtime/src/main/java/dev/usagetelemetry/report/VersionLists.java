@@ -13,11 +13,7 @@ final class VersionLists {
 
   /** A client can call itself anything, so four numbers count as an address here. */
   static Optional<String> find(String text) {
-    return VersionText.find(text).filter(version -> !mayHoldAddress(version));
-  }
-
-  private static boolean mayHoldAddress(String version) {
-    return VersionText.mayBeAddress(version.split("[-+_]", 2)[0]);
+    return VersionText.find(text).filter(version -> !VersionText.beginsWithAddress(version));
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.usagetelemetry.settings;
 import dev.usagetelemetry.file.Presence;
 import dev.usagetelemetry.model.Policy;
 import java.io.File;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,36 +28,23 @@ final class PolicyFile {
    * Reads the policy in effect, if there is one.
    *
    * @param notes receives what can match nothing
+   * @param sources receives each file that was read
    */
-  static Optional<Policy> read(ProcessValues process, List<BadSetting> notes) throws BadSetting {
+  static Optional<Policy> read(ProcessValues process, List<BadSetting> notes, List<File> sources)
+      throws BadSetting {
     if (process.property(Key.POLICY_PROPERTY) != null) {
       throw new BadSetting(
           "policy",
           Origin.of(Origin.Kind.PROPERTIES),
           "works only as the variable ".concat(VARIABLE));
     }
-    return read(standardPlaces(process), process.variable(VARIABLE), notes);
-  }
-
-  /** The files from which a policy has been read. */
-  static List<File> inUse(ProcessValues process) {
-    var files = new ArrayList<File>();
-    for (File place : standardPlaces(process)) {
-      if (place.exists()) {
-        files.add(place);
-      }
-    }
-    var named = process.variable(VARIABLE);
-    if (files.isEmpty() && named != null) {
-      files.add(new File(named.strip()));
-    }
-    return files;
-  }
-
-  private static File[] standardPlaces(ProcessValues process) {
     // Not by os.name: the host can change a property before the agent reads the policy.
     var isMac = new File("/System/Library/CoreServices").isDirectory();
-    return standardPlaces(File.separatorChar, isMac, process);
+    return read(
+        standardPlaces(File.separatorChar, isMac, process),
+        process.variable(VARIABLE),
+        notes,
+        sources);
   }
 
   /**
@@ -82,12 +68,14 @@ final class PolicyFile {
     };
   }
 
-  static Optional<Policy> read(File[] standard, @Nullable String named, List<BadSetting> notes)
+  static Optional<Policy> read(
+      File[] standard, @Nullable String named, List<BadSetting> notes, List<File> sources)
       throws BadSetting {
     Optional<Policy> policy = Optional.empty();
     for (File place : standard) {
       Presence presence = Presence.of(place);
       if (presence == Presence.THERE) {
+        sources.add(place);
         Policy found = PolicyReader.read(place, Origin.of(Origin.Kind.POLICY_LOCATION), notes);
         policy = Optional.of(policy.isEmpty() ? found : policy.get().and(found));
       } else if (presence != Presence.NOT_THERE) {
@@ -99,8 +87,9 @@ final class PolicyFile {
     if (named == null || named.isBlank() || (policy.isPresent() && File.separatorChar != '\\')) {
       return policy;
     }
-    Policy other =
-        PolicyReader.read(new File(named.strip()), Origin.of(Origin.Kind.ENVIRONMENT), notes);
+    File file = new File(named.strip());
+    sources.add(file);
+    Policy other = PolicyReader.read(file, Origin.of(Origin.Kind.ENVIRONMENT), notes);
     return Optional.of(policy.isEmpty() ? other : policy.get().and(other));
   }
 }

@@ -11,6 +11,7 @@ import dev.usagetelemetry.model.Precision;
 import java.io.File;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class Settings {
   private final @Nullable String rotation;
   private final @Nullable File ledger;
   private final @Nullable Policy policy;
-  private final List<File> grantingFiles;
+  private final List<File> policyFiles = new ArrayList<>(0);
   private @Nullable Boolean isPolicyUntrusted;
   private final ConsoleMode console;
   private final @Nullable File debug;
@@ -65,8 +66,7 @@ public final class Settings {
     precision = reader.precision();
     rotation = reader.text(Key.ROTATION).orElse(null);
     ledger = reader.file(Key.LEDGER).orElse(null);
-    policy = PolicyFile.read(process, said.notes()).orElse(null);
-    grantingFiles = policy != null && policy.grants() ? PolicyFile.inUse(process) : List.of();
+    policy = PolicyFile.read(process, said.notes(), policyFiles).orElse(null);
     console = reader.console();
     debug = reader.file(Key.DEBUG).orElse(null);
     ids = reader.ids();
@@ -176,9 +176,11 @@ public final class Settings {
 
   /** Whether the policy would redirect or say yes, but any local user could have written it. */
   public synchronized boolean hasUntrustedPolicy() {
-    if (isPolicyUntrusted == null) {
+    if (policy == null || !policy.grants()) {
+      return false;
+    } else if (isPolicyUntrusted == null) {
       isPolicyUntrusted = false;
-      for (File file : grantingFiles) {
+      for (File file : policyFiles) {
         isPolicyUntrusted |= FileWriters.mayBeAnybody(file);
       }
     }

@@ -36,6 +36,7 @@ class VersionListsTest {
           new Thing("payroll", "5.3.1"),
           new Thing("payroll", "5.3.1-SNAPSHOT"),
           new Thing("payroll", "192.168.0.1-SNAPSHOT"),
+          new Thing("payroll", "192.168.0.2.Final"),
           new Thing("payroll", "johns-laptop"));
 
   @Test

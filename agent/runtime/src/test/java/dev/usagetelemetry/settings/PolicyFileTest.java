@@ -21,9 +21,20 @@ class PolicyFileTest {
 
   private final List<BadSetting> notes = new ArrayList<>();
 
+  /** Whoever has planted a policy could remove it before the agent asks who may write it. */
+  @Test
+  void names_the_file_that_it_has_read_and_not_the_one_that_it_has_ignored() throws Exception {
+    var planted = Files.writeString(folder.resolve("planted"), "mode=log-only").toFile();
+    var sources = new ArrayList<File>();
+    assertThat(PolicyFile.read(new File[] {planted}, "ignored", notes, sources)).isPresent();
+    assertThat(sources).containsExactly(planted);
+  }
+
   @Test
   void without_a_file_there_is_no_policy() throws Exception {
-    assertThat(PolicyFile.read(new File[] {folder.resolve("none").toFile()}, null, notes))
+    assertThat(
+            PolicyFile.read(
+                new File[] {folder.resolve("none").toFile()}, null, notes, new ArrayList<>()))
         .isEmpty();
   }
 
@@ -39,7 +50,9 @@ class PolicyFileTest {
   void the_standard_location_overrides_the_variable() throws Exception {
     var standard = Files.writeString(folder.resolve("standard"), "mode=off");
     var named = Files.writeString(folder.resolve("named"), "mode=log-only");
-    assertThat(PolicyFile.read(new File[] {standard.toFile()}, named.toString(), notes))
+    assertThat(
+            PolicyFile.read(
+                new File[] {standard.toFile()}, named.toString(), notes, new ArrayList<>()))
         .contains(new Policy(Policy.Mode.OFF, null));
   }
 
@@ -99,7 +112,8 @@ class PolicyFileTest {
                 PolicyFile.read(
                     new File[] {folder.resolve("none").toFile()},
                     folder.resolve("gone").toString(),
-                    notes))
+                    notes,
+                    new ArrayList<>()))
         .withMessage("setting policy in the environment names a file that does not exist");
   }
 
@@ -137,19 +151,23 @@ class PolicyFileTest {
       throws Exception {
     var usual = Files.writeString(folder.resolve("usual"), first.replace(';', '\n'));
     var added = Files.writeString(folder.resolve("added"), second.replace(';', '\n'));
-    assertThat(PolicyFile.read(new File[] {usual.toFile(), added.toFile()}, null, notes))
+    assertThat(
+            PolicyFile.read(
+                new File[] {usual.toFile(), added.toFile()}, null, notes, new ArrayList<>()))
         .hasValueSatisfying(policy -> assertThat(policy.mode()).isEqualTo(mode));
   }
 
   private void assertRejected(Path standard, String problem) {
     assertThatExceptionOfType(BadSetting.class)
-        .isThrownBy(() -> PolicyFile.read(new File[] {standard.toFile()}, null, notes))
+        .isThrownBy(
+            () -> PolicyFile.read(new File[] {standard.toFile()}, null, notes, new ArrayList<>()))
         .withMessage("setting policy in the standard location " + problem);
   }
 
   private Policy readPolicy(String content) throws Exception {
     var file = Files.writeString(folder.resolve("policy"), content);
-    return PolicyFile.read(new File[] {folder.resolve("none").toFile()}, file.toString(), notes)
+    return PolicyFile.read(
+            new File[] {folder.resolve("none").toFile()}, file.toString(), notes, new ArrayList<>())
         .orElseThrow();
   }
 }

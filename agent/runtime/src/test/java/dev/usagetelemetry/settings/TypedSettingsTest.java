@@ -251,7 +251,7 @@ class TypedSettingsTest {
   private Policy policy(String text) throws Exception {
     var file = Files.writeString(folder.resolve("policy"), text);
     var nowhere = new File[] {folder.resolve("none").toFile()};
-    return PolicyFile.read(nowhere, file.toString(), notes).orElseThrow();
+    return PolicyFile.read(nowhere, file.toString(), notes, new ArrayList<>()).orElseThrow();
   }
 
   private Settings config(String text) throws Exception {
