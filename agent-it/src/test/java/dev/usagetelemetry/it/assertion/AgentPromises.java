@@ -42,14 +42,21 @@ public final class AgentPromises {
           .as("messages that are in the log and also on standard error")
           .isEmpty();
     }
-    assertThat(OurLines.complaints(log + process.console())).isEmpty();
-    Planted.assertNotInMessages(sent);
+    assertNothingLeftOutOrLeaked(server, process, receiver);
     var schema = PrintedSchema.of(server.id());
     schema.assertValid(sent);
-    Planted.assertNotIn(String.join("\n", OurLines.in(log + process.console())));
     assertLedgerIsComplete(process, sent.size());
     assertNothingPlantedShown(server, process.pidOfJvm(), schema);
     ProfileResolves.assertResolves(server, process);
+  }
+
+  /** Checks that the agent had no complaint, and that it sent and logged no planted name. */
+  public static void assertNothingLeftOutOrLeaked(
+      RealServer server, JavaProcess process, Receiver receiver) throws IOException {
+    var output = server.log(process) + process.console();
+    assertThat(OurLines.complaints(output)).isEmpty();
+    Planted.assertNotInMessages(receiver.bodies());
+    Planted.assertNotIn(String.join("\n", OurLines.in(output)));
   }
 
   /** Checks that every message is in the ledger, unchanged, and that nothing planted is. */

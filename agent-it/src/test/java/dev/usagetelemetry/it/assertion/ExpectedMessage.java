@@ -87,6 +87,9 @@ public final class ExpectedMessage {
   List<String> differences(JsonNode message) {
     var differences = new ArrayList<String>();
     compare("", expected, message, message, differences);
+    if (differences.isEmpty()) {
+      SeenValues.note("", expected, message);
+    }
     return differences;
   }
 
@@ -119,7 +122,7 @@ public final class ExpectedMessage {
     }
   }
 
-  private static String withoutMark(String key) {
+  static String withoutMark(String key) {
     return key.endsWith("?") ? key.substring(0, key.length() - 1) : key;
   }
 

@@ -7,6 +7,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Json;
 import dev.usagetelemetry.it.process.AgentTool;
 import java.io.IOException;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.List;
 public final class PrintedSchema {
 
   private final Schema schema;
+  private final String printed;
 
   public PrintedSchema(String printed) {
+    this.printed = printed;
     schema =
         SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
             .getSchema(printed, InputFormat.JSON);
@@ -32,6 +35,11 @@ public final class PrintedSchema {
         AgentTool.in(Built.target().resolve("dictionary"))
             .succeed("dictionary %s --format json-schema", profile);
     return new PrintedSchema(printed);
+  }
+
+  /** The values of its flags and tokens. */
+  public List<FieldValue> values() {
+    return FieldValue.allowedBy(Json.unquoted(printed));
   }
 
   /** Checks that every message is valid. */

@@ -63,6 +63,11 @@ record RunningServer<S extends RealServer>(S server, JavaProcess process, Receiv
     AgentPromises.assertPromisesKept(server, process, receiver);
   }
 
+  /** The part of the promises that depends on a server's settings. */
+  void assertNothingLeftOutOrLeaked() throws IOException {
+    AgentPromises.assertNothingLeftOutOrLeaked(server, process, receiver);
+  }
+
   /** Also ends the server. */
   void assertPromisesKeptToTheEnd() throws IOException {
     assertPromisesKept();

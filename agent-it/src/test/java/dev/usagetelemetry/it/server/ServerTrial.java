@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
+import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.assertion.QuietLog;
+import dev.usagetelemetry.it.assertion.SeenValues;
 import dev.usagetelemetry.it.assertion.Silence;
 import dev.usagetelemetry.it.cost.Footprint;
 import dev.usagetelemetry.it.host.RealServer;
@@ -16,10 +18,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,9 +33,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The tests that every server needs: its first message is as expected, its counts follow its users,
  * the agent keeps its promises, also with a quiet log, and the server's tools stay silent. A
- * subclass says how to start the server and how to use it, and adds tests of a cluster.
+ * subclass says how to start the server and how to use it, and adds tests of a cluster and of
+ * flipped settings.
  */
 @TestInstance(Lifecycle.PER_CLASS) // so that each server can list its own versions
+@TestMethodOrder(OrderAnnotation.class)
 abstract class ServerTrial<S extends RealServer> {
 
   @TempDir Path directory;
@@ -113,6 +121,30 @@ abstract class ServerTrial<S extends RealServer> {
       QuietLog.assertAllSentIsShown(server, node.process(), node.receiver());
       AgentPromises.assertEndsCleanly(node.process());
     }
+  }
+
+  /**
+   * Starts a server with other settings than its stock ones, and checks its message.
+   *
+   * @param part as for {@link ExpectedMessage#part}
+   */
+  static void assertReports(RealServer server, String part) throws IOException {
+    try (var node = RunningServer.start(server)) {
+      node.receiver().awaitMatch(ExpectedMessage.part(part));
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @BeforeAll
+  static void forgetTheValuesOfOtherServers() {
+    SeenValues.forget();
+  }
+
+  /** Runs last, and needs all other tests of its class. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void every_flag_and_token_was_seen_or_is_listed_as_unseen() throws Exception {
+    SeenValues.assertTheRestIsListed(id);
   }
 
   /** The command lines of its tools, and of starts that fail, are in {@code tools.txt}. */
