@@ -1,5 +1,9 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.process.Network;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 /** H2's TCP server, its tools, and H2 as a library in a program that is not a server. */
 class H2IT extends ServerTrial<H2> {
 
@@ -11,6 +15,10 @@ class H2IT extends ServerTrial<H2> {
   void use(RunningServer<H2> node) throws Exception {
     var server = node.server();
     try (var client = server.client("H2Client")) {
+      for (var database : List.of("PLANTED-one", "PLANTED-two")) {
+        client.execute("connect " + server.embeddedUrl(database));
+        client.execute("close");
+      }
       client.execute("connect " + server.url("PLANTED-one"));
       client.execute("CREATE TABLE PLANTED_T(id INT)");
       client.execute("CREATE VIEW PLANTED_V AS SELECT * FROM PLANTED_T");
@@ -26,6 +34,20 @@ class H2IT extends ServerTrial<H2> {
       node.awaitNext("{databases: {count: 1}, tables: {count: 0}}");
       client.execute("close");
       node.awaitNext("{connections: {count: 0}}");
+    }
+  }
+
+  @Test
+  void it_reports_tls_and_its_other_servers() throws Exception {
+    try (var network = Network.createIsolated(directory).orElseThrow()) {
+      assertReports(
+          server(newest(), directory)
+              .with("-tcpSSL", "-tcpAllowOthers", "-ifNotExists", "-pg", "-web")
+              .within(network),
+          """
+          {configuration: {insecure: false, allowOthers: true, createMissing: true,
+             enablePgProtocol: true, enableWebConsole: true}}
+          """);
     }
   }
 }

@@ -51,7 +51,7 @@ class KeycloakIT extends ServerTrial<Keycloak> {
 
   @Test
   void two_nodes_agree_and_the_other_follows_the_coordinator_that_is_killed() throws Exception {
-    var shared = new H2(Run.newest("h2"), directory.resolve("database"));
+    var shared = new H2(Run.newest("h2"), directory.resolve("database")).with("-ifNotExists");
     try (var database = shared.command().start()) {
       shared.awaitUp(database);
       var one = Keycloak.unpacked(newest(), directory).clustered(shared.url("PLANTED-database"));
