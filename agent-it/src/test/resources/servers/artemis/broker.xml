@@ -1,8 +1,5 @@
 <configuration xmlns="urn:activemq"><core xmlns="urn:activemq:core">
   <name>PLANTED-broker</name>
-  <persistence-enabled>true</persistence-enabled>
-  <security-enabled>false</security-enabled>
-  <journal-type>NIO</journal-type>
   <journal-directory>${data}/journal</journal-directory>
   <bindings-directory>${data}/bindings</bindings-directory>
   <paging-directory>${data}/paging</paging-directory>
@@ -13,9 +10,17 @@
     ${other}
   </connectors>
   <acceptors>
-    <acceptor name="PLANTED-acceptor">tcp://127.0.0.1:${port}?protocols=CORE,STOMP</acceptor>
+    <acceptor name="PLANTED-acceptor">tcp://127.0.0.1:${port}?${acceptor}</acceptor>
   </acceptors>
   ${special}
+  <security-settings><security-setting match="#">
+    <permission type="createAddress" roles="PLANTED-role"/>
+    <permission type="deleteAddress" roles="PLANTED-role"/>
+    <permission type="createDurableQueue" roles="PLANTED-role"/>
+    <permission type="deleteDurableQueue" roles="PLANTED-role"/>
+    <permission type="send" roles="PLANTED-role"/>
+    <permission type="consume" roles="PLANTED-role"/>
+  </security-setting></security-settings>
   <address-settings><address-setting match="#">
     <config-delete-diverts>FORCE</config-delete-diverts>
   </address-setting></address-settings>

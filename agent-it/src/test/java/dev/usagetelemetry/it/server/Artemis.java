@@ -20,6 +20,7 @@ final class Artemis extends LoggedServer {
       """
       <bridges><bridge name="PLANTED-bridge">
         <queue-name>PLANTED-from</queue-name><forwarding-address>PLANTED-to</forwarding-address>
+        <user>PLANTED-user</user><password>PLANTED-password</password>
         <static-connectors><connector-ref>PLANTED-connector</connector-ref></static-connectors>
       </bridge></bridges>
       """;
@@ -31,8 +32,19 @@ final class Artemis extends LoggedServer {
       </divert></diverts>
       """;
 
+  private static final String CLUSTER =
+      """
+      <cluster-user>PLANTED-cluster-user</cluster-user>
+      <cluster-password>PLANTED-cluster-password</cluster-password>
+      <cluster-connections><cluster-connection name="PLANTED-cluster">
+        <connector-ref>PLANTED-connector</connector-ref>
+        <static-connectors><connector-ref>PLANTED-other</connector-ref></static-connectors>
+      </cluster-connection></cluster-connections>
+      """;
+
   private final Path data;
   private final int port;
+  private String acceptor = "protocols=CORE,STOMP";
   private String other = "";
   private String special = "";
 
@@ -55,28 +67,42 @@ final class Artemis extends LoggedServer {
     var ports = Ports.free(2);
     var store = directory.resolve("PLANTED-store");
     var primary = new Artemis(run, directory.resolve("one"), store, ports.get(0));
-    primary.inPair("primary", ports.get(1));
     var backup = new Artemis(run, directory.resolve("two"), store, ports.get(1));
-    backup.inPair("backup", ports.get(0));
-    return List.of(primary, backup);
+    return List.of(primary.inPair("primary", backup), backup.inPair("backup", primary));
   }
 
-  private void inPair(String role, int portOfOther) {
-    other =
-        "<connector name=\"PLANTED-other\">tcp://127.0.0.1:%d</connector>".formatted(portOfOther);
-    special =
+  private Artemis inPair(String role, Artemis partner) {
+    return inCluster(
+        partner.port,
         """
+        <security-enabled>false</security-enabled>
         <ha-policy><shared-store><%1$s>
           <failover-on-shutdown>true</failover-on-shutdown>
         </%1$s></shared-store></ha-policy>
-        <cluster-user>PLANTED-cluster-user</cluster-user>
-        <cluster-password>PLANTED-cluster-password</cluster-password>
-        <cluster-connections><cluster-connection name="PLANTED-cluster">
-          <connector-ref>PLANTED-connector</connector-ref>
-          <static-connectors><connector-ref>PLANTED-other</connector-ref></static-connectors>
-        </cluster-connection></cluster-connections>
         """
-            .formatted(role);
+            .formatted(role));
+  }
+
+  /**
+   * The first broker of a cluster.
+   *
+   * @param settings further elements of its {@code broker.xml}
+   */
+  Artemis inCluster(String settings) {
+    return inCluster(port, settings);
+  }
+
+  private Artemis inCluster(int portOfOther, String settings) {
+    other =
+        "<connector name=\"PLANTED-other\">tcp://127.0.0.1:%d</connector>".formatted(portOfOther);
+    special = settings + CLUSTER;
+    return this;
+  }
+
+  /** Replaces the options of its acceptor, which are separated by semicolons. */
+  Artemis accepting(String options) {
+    acceptor = options;
+    return this;
   }
 
   Stomp client() throws IOException {
@@ -87,6 +113,7 @@ final class Artemis extends LoggedServer {
   public JavaCommand command() throws IOException {
     writeConfiguration();
     var command = java(TO_FILE_AND_CONSOLE).option("-Xmx256m", "-Dartemis.instance=" + directory());
+    command.option("-Djava.security.auth.login.config=" + resource("login.config"));
     return hasDistribution(version()) ? fromDistribution(command) : embedded(command);
   }
 
@@ -138,7 +165,9 @@ final class Artemis extends LoggedServer {
 
   private void writeConfiguration() throws IOException {
     configure(
-        "etc/broker.xml", Map.of("data", data, "port", port, "other", other, "special", special));
+        "etc/broker.xml",
+        Map.of(
+            "data", data, "port", port, "acceptor", acceptor, "other", other, "special", special));
   }
 
   /** Adds a divert to the configuration, which the broker reloads when it changes. */

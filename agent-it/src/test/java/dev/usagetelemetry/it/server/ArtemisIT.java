@@ -3,8 +3,11 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Apache ActiveMQ Artemis: from the distribution, embedded, and a pair with a shared store. */
 class ArtemisIT extends ServerTrial<Artemis> {
@@ -61,5 +64,44 @@ class ArtemisIT extends ServerTrial<Artemis> {
       assertThat(active.at("/cluster/nodeId")).isEqualTo(waiting.at("/cluster/nodeId"));
       backup.assertPromisesKeptToTheEnd();
     }
+  }
+
+  @Test
+  void a_broker_without_a_journal_reports_tls_and_the_protocols_of_its_acceptor() throws Exception {
+    var tls =
+        "sslEnabled=TRUE;keyStorePath=%s;keyStorePassword=%s"
+            .formatted(Certificate.createIn(directory), Certificate.PASSWORD);
+    var server =
+        server(Run.of(Artemis.DISTRIBUTED), directory)
+            .accepting("protocols=CORE,AMQP,HORNETQ,MQTT,OPENWIRE;" + tls)
+            .inCluster(
+                """
+                <persistence-enabled>false</persistence-enabled>
+                <security-enabled>false</security-enabled>
+                """);
+    try (var node = RunningServer.start(server)) {
+      var message =
+          node.awaitNext(
+              """
+              {cluster: {nodeState: 'Alive'}, gossip: '<members Alive>',
+               configuration: {security: false, insecure: false, enableAmqp: true,
+                 enableHornetQ: true, enableMqtt: true, enableOpenWire: true, enableStomp: false,
+                 persistence: false}}
+              """);
+      assertThat(message.at("/configuration").has("journalType")).isFalse();
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<replication><primary/></replication>, Replication",
+    "<shared-store><colocated><primary/><backup/></colocated></shared-store>, Colocated"
+  })
+  void it_reports_how_a_backup_would_get_its_data(String policy, String token) throws Exception {
+    var settings = "<journal-type>MAPPED</journal-type><ha-policy>" + policy + "</ha-policy>";
+    assertReports(
+        server(newest(), directory).inCluster(settings),
+        "{configuration: {highAvailability: '%s', journalType: 'Mapped'}}".formatted(token));
   }
 }
