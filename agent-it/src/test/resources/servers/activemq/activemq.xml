@@ -3,10 +3,8 @@
     xsi:schemaLocation="http://www.springframework.org/schema/beans http://www.springframework.org/schema/beans/spring-beans.xsd
         http://activemq.apache.org/schema/core http://activemq.apache.org/schema/core/activemq-core.xsd">
   <broker xmlns="http://activemq.apache.org/schema/core" brokerName="${name}" dataDirectory="${store}"
-      useJmx="false">
-    <transportConnectors>
-      <transportConnector name="PLANTED-openwire" uri="tcp://127.0.0.1:${port}"/>
-      <transportConnector name="PLANTED-stomp" uri="stomp://127.0.0.1:${stomp}"/>
-    </transportConnectors>
+      ${attributes}>
+    ${elements}
+    <transportConnectors>${connectors}</transportConnectors>
   </broker>
 </beans>

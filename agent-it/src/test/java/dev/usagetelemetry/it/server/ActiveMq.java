@@ -22,6 +22,9 @@ final class ActiveMq extends LoggedServer {
   private final String name;
   private final String network;
   private final List<Integer> ports = Ports.free(2);
+  private List<String> connectors = List.of("tcp://127.0.0.1:PORT", "stomp://127.0.0.1:PORT");
+  private String attributes = "";
+  private String elements = "";
 
   private ActiveMq(Run run, Path directory, Path store, String name, String network) {
     super("activemq", run, directory, "For help or more information please see");
@@ -46,6 +49,19 @@ final class ActiveMq extends LoggedServer {
     return new ActiveMq(run(), directory, data, "PLANTED-connected", network);
   }
 
+  /** Replaces the one or two connectors of the distribution; each gets a port for PORT. */
+  ActiveMq listeningOn(String... uris) {
+    connectors = List.of(uris);
+    return this;
+  }
+
+  /** Sets further attributes and children of the element {@code broker} of the distribution. */
+  ActiveMq with(String attributes, String elements) {
+    this.attributes = attributes;
+    this.elements = elements;
+    return this;
+  }
+
   Stomp client() throws IOException {
     return new Stomp(ports.get(1), "PLANTED-client");
   }
@@ -67,7 +83,7 @@ final class ActiveMq extends LoggedServer {
             classPath(),
             "org.apache.activemq.console.command.ShellCommand",
             "start",
-            "broker:(tcp://127.0.0.1:%d,stomp://127.0.0.1:%d%s)/%s?persistent=true&useJmx=false&dataDirectory=%s"
+            "broker:(tcp://127.0.0.1:%d,stomp://127.0.0.1:%d%s)/%s?dataDirectory=%s"
                 .formatted(ports.get(0), ports.get(1), network, name, store));
   }
 
@@ -76,8 +92,20 @@ final class ActiveMq extends LoggedServer {
     var home =
         Artifacts.distribution(
             "org.apache.activemq", "apache-activemq", DISTRIBUTED, "tar.gz", "bin");
-    var values = Map.of("name", name, "store", store, "port", ports.get(0), "stomp", ports.get(1));
-    var file = configure("activemq.xml", values);
+    var transports = new StringBuilder();
+    for (var i = 0; i < connectors.size(); i++) {
+      var uri = connectors.get(i).replace("PORT", ports.get(i).toString());
+      transports.append("<transportConnector name='PLANTED-%d' uri='%s'/>".formatted(i, uri));
+    }
+    var file =
+        configure(
+            "activemq.xml",
+            Map.of(
+                "name", name,
+                "store", store,
+                "connectors", transports,
+                "attributes", attributes,
+                "elements", elements));
     return command
         .option("-Dactivemq.home=" + home, "-Dactivemq.conf=" + directory())
         .jar(home.resolve("bin/activemq.jar"), "start", "xbean:" + file.toUri());

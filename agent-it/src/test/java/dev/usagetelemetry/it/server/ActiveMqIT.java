@@ -3,6 +3,10 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.endpoint.Certificate;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +19,73 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
 
   @Test
   void so_does_a_distribution_whose_jars_are_in_a_class_loader_of_its_own() throws Exception {
-    assertFollowsItsUsers(server(Run.of(ActiveMq.DISTRIBUTED), directory));
+    assertFollowsItsUsers(distribution());
+  }
+
+  private ActiveMq distribution() throws IOException {
+    return server(Run.of(ActiveMq.DISTRIBUTED), directory);
+  }
+
+  @Test
+  void it_reports_tls_and_only_the_protocols_that_a_connector_detects() throws Exception {
+    var keys =
+        "<sslContext><sslContext keyStore='%s' keyStorePassword='%s'/></sslContext>"
+            .formatted(Certificate.createIn(directory).toUri(), Certificate.PASSWORD);
+    assertReports(
+        distribution()
+            .listeningOn("auto+ssl://127.0.0.1:PORT?auto.protocols=amqp")
+            .with("persistent='false' useJmx='false' advisorySupport='false'", keys),
+        """
+        {cluster: {nodeState: 'Single'}, gossip: '<members Single>',
+         configuration: {insecure: false, authentication: false, enableAmqp: true,
+           enableMqtt: false, enableOpenWire: false, enableStomp: false, enableJmx: false,
+           advisories: false, store: 'Memory'}}
+        """);
+  }
+
+  @Test
+  void it_reports_passwords_and_the_protocols_of_a_web_socket() throws Exception {
+    var stores =
+        """
+        <persistenceAdapter><mKahaDB directory='PLANTED-stores'><filteredPersistenceAdapters>
+          <filteredKahaDB><persistenceAdapter><kahaDB/></persistenceAdapter></filteredKahaDB>
+        </filteredPersistenceAdapters></mKahaDB></persistenceAdapter>
+        """;
+    assertReports(
+        distribution()
+            .listeningOn("ws://127.0.0.1:PORT")
+            .with("schedulerSupport='true'", stores + passwords(false)),
+        """
+        {configuration: {insecure: false, authentication: true, enableMqtt: true,
+           enableStomp: true, scheduler: true, store: 'MultiKahaDb'}}
+        """);
+  }
+
+  @Test
+  void a_broker_that_admits_anonymous_clients_is_insecure() throws Exception {
+    var database =
+        """
+        <persistenceAdapter><jdbcPersistenceAdapter useLock='false'><dataSource>
+          <bean xmlns='http://www.springframework.org/schema/beans' class='org.h2.jdbcx.JdbcDataSource'>
+            <property name='URL' value='jdbc:h2:mem:PLANTED;DB_CLOSE_DELAY=-1'/>
+          </bean>
+        </dataSource></jdbcPersistenceAdapter></persistenceAdapter>
+        """;
+    // The distribution loads the jars in the folder lib of its base.
+    Files.createSymbolicLink(
+        directory.resolve("lib"), ServerFiles.of("h2", TestedVersions.newest("h2")));
+    assertReports(
+        distribution().with("", database + passwords(true)),
+        "{configuration: {insecure: true, authentication: false, store: 'Jdbc'}}");
+  }
+
+  private static String passwords(boolean anonymous) {
+    return """
+        <plugins><simpleAuthenticationPlugin anonymousAccessAllowed='%b'><users>
+          <authenticationUser username='PLANTED-user' password='PLANTED-password' groups='users'/>
+        </users></simpleAuthenticationPlugin></plugins>
+        """
+        .formatted(anonymous);
   }
 
   @Override
@@ -74,6 +144,20 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
                gossip: '<members Leader>'}
               """);
       cluster.node(1).assertPromisesKeptToTheEnd();
+    }
+  }
+
+  @Test
+  void a_slave_that_starts_in_the_background_reports_while_it_waits() throws Exception {
+    var store = directory.resolve("PLANTED-store");
+    var slave = ActiveMq.withStore(store, Run.of(ActiveMq.DISTRIBUTED), directory.resolve("two"));
+    try (var master =
+            RunningServer.start(ActiveMq.withStore(store, newest(), directory.resolve("one")));
+        var waiting = RunningServer.launch(slave.with("startAsync='true'", ""))) {
+      waiting.awaitNext("{cluster: {leaderId: '<zero>', nodeState: 'Follower'}}");
+      master.process().kill();
+      waiting.awaitNext("{cluster: {nodeState: 'Leader'}}");
+      waiting.assertNothingLeftOutOrLeaked();
     }
   }
 }
