@@ -4,18 +4,20 @@ import com.sun.net.httpserver.HttpServer;
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
+import io.grpc.ServerCall;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.TlsServerCredentials;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
@@ -26,6 +28,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.security.KeyStore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
@@ -38,7 +41,9 @@ public final class GrpcServer {
       method("Watch", MethodType.SERVER_STREAMING);
 
   private static ManagedChannel channel;
+  private static Server first;
   private static Server secure;
+  private static Server okHttp;
 
   private GrpcServer() {}
 
@@ -59,13 +64,12 @@ public final class GrpcServer {
     }
     int port = Integer.parseInt(arguments[0]);
     try {
-      serve(Grpc.newServerBuilderForPort(port, InsecureServerCredentials.create()));
+      first = serve(NettyServerBuilder.forAddress(loopback(port)));
     } catch (IOException taken) {
       System.out.println(taken.getMessage());
       System.exit(1);
     }
-    HttpServer commands =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 1), 0);
+    HttpServer commands = HttpServer.create(loopback(port + 1), 0);
     commands.createContext(
         "/PLANTED/",
         exchange -> {
@@ -78,11 +82,35 @@ public final class GrpcServer {
   }
 
   private static Server serve(ServerBuilder<?> builder) throws IOException {
-    return builder
-        .addService(service())
+    return builder.addService(service()).build().start();
+  }
+
+  private static InetSocketAddress loopback(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  /** A server with TLS, gRPC's own services, and the kinds of methods that the first lacks. */
+  private static Server serveSecurely(String keys) throws Exception {
+    ServerServiceDefinition.Builder others = ServerServiceDefinition.builder("PLANTED.Service");
+    for (MethodType type : MethodType.values()) {
+      others.addMethod(
+          method(type.name(), type), (call, headers) -> new ServerCall.Listener<>() {});
+    }
+    return io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder.forAddress(
+            loopback(0), credentials(keys))
+        .addService(others.build())
         .addService(new HealthStatusManager().getHealthService())
+        .addService(ProtoReflectionService.newInstance())
         .build()
         .start();
+  }
+
+  /** By reflection, since only one test has this library. */
+  private static ServerBuilder<?> okHttp(ServerCredentials credentials) throws Exception {
+    return (ServerBuilder<?>)
+        Class.forName("io.grpc.okhttp.OkHttpServerBuilder")
+            .getMethod("forPort", SocketAddress.class, ServerCredentials.class)
+            .invoke(null, loopback(0), credentials);
   }
 
   private static boolean does(String path, int port, String[] arguments) {
@@ -96,10 +124,15 @@ public final class GrpcServer {
         case "/PLANTED/leave":
           return channel.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
         case "/PLANTED/tls":
-          secure = serve(Grpc.newServerBuilderForPort(0, credentials(arguments[1])));
+          secure = serveSecurely(arguments[1]);
           return true;
         case "/PLANTED/no-tls":
           return secure.shutdown().awaitTermination(10, TimeUnit.SECONDS);
+        case "/PLANTED/okhttp":
+          okHttp = serve(okHttp(credentials(arguments[1])));
+          return true;
+        case "/PLANTED/no-first":
+          return first.shutdown().awaitTermination(10, TimeUnit.SECONDS);
         default:
           return false;
       }

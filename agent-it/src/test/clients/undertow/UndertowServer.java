@@ -31,15 +31,18 @@ public final class UndertowServer {
   private static final ServletContainer CONTAINER = Servlets.defaultContainer();
   private static final Deque<DeploymentManager> DEPLOYED = new ArrayDeque<>();
 
+  private static int port;
+  private static String keys;
   private static Undertow server;
+  private static Undertow second;
 
   private UndertowServer() {}
 
   /**
    * Starts the program.
    *
-   * @param arguments {@code tool} to serve nothing; or a port, a key store, and optionally {@code
-   *     tls}; AJP and TLS have the next ports
+   * @param arguments {@code tool} to serve nothing; or a port and a key store. A second server has
+   *     the next port
    */
   public static void main(String[] arguments) throws Exception {
     if (arguments[0].equals("tool")) {
@@ -47,25 +50,34 @@ public final class UndertowServer {
       System.out.println("The answer is 42");
       return;
     }
-    int port = Integer.parseInt(arguments[0]);
+    port = Integer.parseInt(arguments[0]);
+    keys = arguments.length > 1 ? arguments[1] : "";
     PATHS.addPrefixPath("/PLANTED", UndertowServer::does);
-    Undertow.Builder builder =
+    // Most programs keep the server, to stop it later. The agent forgets one that nobody keeps.
+    server =
         Undertow.builder()
-            .setServerOption(UndertowOptions.ENABLE_STATISTICS, true)
             .setIoThreads(2)
             .setWorkerThreads(7)
             .addHttpListener(port, "127.0.0.1")
-            .addAjpListener(port + 1, "127.0.0.1")
-            .setHandler(PATHS);
-    if (arguments.length > 2) {
-      builder
-          .setServerOption(UndertowOptions.ENABLE_HTTP2, true)
-          .addHttpsListener(port + 2, "127.0.0.1", tls(arguments[1]));
-    }
-    // Most programs keep the server, to stop it later. The agent forgets one that nobody keeps.
-    server = builder.build();
+            .setHandler(PATHS)
+            .build();
     server.start();
     System.out.println("UndertowServer is up");
+  }
+
+  /** Has all that the first lacks, and shares its threads. */
+  private static void startSecond() throws Exception {
+    second =
+        Undertow.builder()
+            .setWorker(server.getWorker())
+            .setServerOption(UndertowOptions.ENABLE_STATISTICS, true)
+            .setServerOption(UndertowOptions.ENABLE_HTTP2, true)
+            .addHttpListener(port + 1, "127.0.0.1")
+            .addAjpListener(0, "127.0.0.1")
+            .addHttpsListener(0, "127.0.0.1", tls(keys))
+            .setHandler(PATHS)
+            .build();
+    second.start();
   }
 
   private static SSLContext tls(String file) throws Exception {
@@ -102,6 +114,8 @@ public final class UndertowServer {
         last.stop();
         last.undeploy();
       }
+      case "/second" -> startSecond();
+      case "/no-second" -> second.stop();
       default -> exchange.setStatusCode(404);
     }
   }

@@ -24,6 +24,7 @@ public final class VertxServer {
   private static NetServer tcp;
   private static HttpServer secure;
   private static String deployed;
+  private static Vertx second;
 
   private VertxServer() {}
 
@@ -53,12 +54,12 @@ public final class VertxServer {
     }
   }
 
-  /** A node that listens on loopback, whoever manages the cluster. */
+  /** A node with failover that listens on loopback, natively if it has the library for that. */
   private static Vertx clustered(VertxOptions options) throws Exception {
     System.setProperty("java.net.preferIPv4Stack", "true");
     System.setProperty("jgroups.bind.address", "127.0.0.1");
     System.setProperty("hazelcast.local.localAddress", "127.0.0.1");
-    return done(Vertx.clusteredVertx(options));
+    return done(Vertx.clusteredVertx(options.setHAEnabled(true).setPreferNativeTransport(true)));
   }
 
   private static <T> T done(Future<T> future) throws Exception {
@@ -116,6 +117,12 @@ public final class VertxServer {
         return secure.listen(0, "127.0.0.1");
       case "/PLANTED/no-tls":
         return secure.close();
+      case "/PLANTED/second":
+        second = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(3));
+        return second.createNetServer().connectHandler(socket -> {}).listen(0, "127.0.0.1");
+      case "/PLANTED/no-second":
+        second.close(); // Its future may complete on a thread that has ended.
+        return Future.succeededFuture();
       default:
         return Future.succeededFuture();
     }
