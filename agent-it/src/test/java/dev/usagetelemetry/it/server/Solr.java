@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Ports;
@@ -24,6 +25,8 @@ final class Solr extends LoggedServer {
   private final int port;
   private final HttpUser user;
   private final List<String> options = new ArrayList<>();
+  private final List<String> jettyFiles = new ArrayList<>();
+  private boolean servesAnybody = true;
 
   private Solr(Run run, Path directory, int port) {
     super("solr", run, directory, "");
@@ -45,6 +48,27 @@ final class Solr extends LoggedServer {
     var second = new Solr(run, directory.resolve("two"), ports.get(1));
     second.options.add("-DzkHost=127.0.0.1:" + ports.get(2));
     return List.of(first, second);
+  }
+
+  /** Adds system properties, each as {@code key=value}. */
+  Solr with(String... properties) {
+    Stream.of(properties).map("-D"::concat).forEach(options::add);
+    return this;
+  }
+
+  Solr withTls() throws IOException {
+    var values =
+        Map.of("keys", Certificate.createIn(directory()), "password", Certificate.PASSWORD);
+    jettyFiles.add(configure("jetty-ssl.xml", values).toString());
+    servesAnybody = false;
+    return this;
+  }
+
+  /** Gives a standalone Solr users, permissions and an audit log. */
+  Solr withSecurity() throws IOException {
+    configure("PLANTED-home/security.json", Map.of());
+    servesAnybody = false;
+    return this;
   }
 
   HttpUser user() {
@@ -83,7 +107,8 @@ final class Solr extends LoggedServer {
         .option("-Dlog4j2.configurationFile=" + resource("log4j2.xml"))
         .option("-Dsolr.jetty.host=127.0.0.1", "-Djetty.port=" + port)
         .option(options.toArray(String[]::new))
-        .main(jettyClassPath(), "org.eclipse.jetty.xml.XmlConfiguration", jetty.toString());
+        .main(jettyClassPath(), "org.eclipse.jetty.xml.XmlConfiguration", jetty.toString())
+        .argument(jettyFiles.toArray(String[]::new));
   }
 
   /** Jetty's class path. In the distribution, the logging is in a folder next to Jetty's own. */
@@ -117,10 +142,10 @@ final class Solr extends LoggedServer {
         "-org.slf4j:slf4j-api");
   }
 
-  /** Asks, since the log does not say it. */
+  /** Asks if it can, since the log only says that Jetty is up. */
   @Override
   boolean isUp(JavaProcess process) {
-    return user.isServed("/info/system");
+    return servesAnybody ? user.isServed("/info/system") : log(process).contains("Started Server@");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Run;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -55,5 +56,31 @@ class SolrIT extends ServerTrial<Solr> {
           """);
       first.assertPromisesKeptToTheEnd();
     }
+  }
+
+  @Test
+  void tls_alone_makes_it_secure() throws Exception {
+    assertReports(
+        server(newest(), directory).withTls(),
+        "{configuration: {insecure: false, authentication: false}}");
+  }
+
+  @Test
+  void with_users_permissions_and_an_audit_log_it_says_so() throws Exception {
+    assertReports(
+        server(newest(), directory).withSecurity().with("solr.max.booleanClauses=77"),
+        """
+        {configuration: {insecure: false, authentication: true, authorization: true, auditLog: true,
+          maxBooleanClauses: 77}}
+        """);
+  }
+
+  @Test
+  void a_cloud_reports_distributed_updates_and_a_port_for_tls_is_no_tls() throws Exception {
+    assertReports(
+        Solr.cloud(newest(), directory)
+            .get(0)
+            .with("distributedClusterStateUpdates=TRUE", "solr.jetty.https.port=8983"),
+        "{configuration: {distributedStateUpdates: true, insecure: true}}");
   }
 }
