@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.KafkaClients;
 import java.io.IOException;
@@ -64,6 +65,7 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
     try (var quorum = Cluster.start(Kafka.quorum(newest().version(), directory, 3))) {
       quorum.awaitAll("{configuration: {clusterSize: 3}, gossip: '<members Leader Alive Alive>'}");
       var leader = quorum.awaitLeader();
+      quorum.without(leader).awaitAll("{cluster: {nodeState: 'Follower'}}");
       var before = leader.lastMessage();
       for (var node : quorum.nodes()) {
         assertThat(node.lastMessage().at("/cluster/leaderId"))
@@ -80,6 +82,47 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         assertThat(node.lastMessage().at("/database/epochNumber").asInt())
             .isGreaterThan(before.at("/database/epochNumber").asInt());
         node.assertPromisesKept();
+      }
+    }
+  }
+
+  @Test
+  void a_controller_and_a_broker_report_their_own_roles_and_settings() throws Exception {
+    var keys = Certificate.createIn(directory).toString();
+    var servers = Kafka.apart(newest().version(), directory);
+    var controller =
+        servers
+            .get(0)
+            .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+            .set("super.users", "User:ANONYMOUS")
+            .set("remote.log.storage.system.enable", "TRUE");
+    var broker =
+        servers
+            .get(1)
+            .protocol("SSL")
+            .set("inter.broker.listener.name", "SSL")
+            .set("auto.create.topics.enable", "False");
+    for (var store : List.of("ssl.keystore", "ssl.truststore")) {
+      broker.set(store + ".location", keys).set(store + ".password", Certificate.PASSWORD);
+    }
+    try (var cluster = Cluster.start(List.of(controller, broker))) {
+      // An authorizer does not make a client prove who it is.
+      cluster
+          .node(0)
+          .awaitNext(
+              """
+              {configuration: {insecure: true, authorizer: true, brokerRole: false,
+                 tieredStorage: true}}
+              """);
+      cluster
+          .node(1)
+          .awaitNext(
+              """
+              {cluster: {nodeState: 'ReadOnlyReplica'},
+               configuration: {insecure: false, controllerRole: false, autoCreateTopics: false}}
+              """);
+      for (var node : cluster.nodes()) {
+        node.assertNothingLeftOutOrLeaked();
       }
     }
   }
