@@ -15,7 +15,6 @@
       <tcp-ip enabled="true"><member-list>${members}</member-list></tcp-ip>
     </join>
     <interfaces enabled="true"><interface>127.0.0.1</interface></interfaces>
-    <rest-api enabled="true"/>
   </network>
   <member-attributes>
     <attribute name="PLANTED-attribute">PLANTED-value</attribute>

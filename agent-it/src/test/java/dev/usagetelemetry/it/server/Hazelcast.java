@@ -1,15 +1,25 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A member of a Hazelcast cluster, started like in the distribution. */
 final class Hazelcast extends LoggedServer {
@@ -18,6 +28,9 @@ final class Hazelcast extends LoggedServer {
 
   private final int port;
   private final List<Integer> ports;
+  private final int restPort = Ports.free(1).get(0);
+  private String file = "hazelcast.xml";
+  private Optional<Network> network = Optional.empty();
 
   private Hazelcast(Run run, Path directory, int port, List<Integer> ports) {
     super("hazelcast", run, directory, " is STARTED");
@@ -36,6 +49,34 @@ final class Hazelcast extends LoggedServer {
     return ports.stream()
         .map(port -> new Hazelcast(run, directory.resolve("member" + port), port, ports))
         .toList();
+  }
+
+  /** Uses another of the configurations next to the list of its versions. */
+  Hazelcast configuredBy(String name) {
+    file = name;
+    return this;
+  }
+
+  /** For a member that looks for others by multicast. */
+  Hazelcast within(Network isolated) {
+    network = Optional.of(isolated);
+    return this;
+  }
+
+  @Override
+  public Receiver receiver() throws IOException {
+    return network.isPresent() ? Receiver.within(network.get(), directory()) : new Receiver();
+  }
+
+  /** Does what {@code hz-cluster-admin} does; needs a REST endpoint. */
+  void changeClusterState(String state) throws IOException, InterruptedException {
+    var url = "http://127.0.0.1:" + restPort + "/hazelcast/rest/management/cluster/changeState";
+    var request =
+        HttpRequest.newBuilder(URI.create(url))
+            .version(HttpClient.Version.HTTP_1_1)
+            .POST(BodyPublishers.ofString(CLUSTER + "&&" + state));
+    var answer = HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString());
+    assertThat(answer.body()).contains("success");
   }
 
   ClientProgram client() throws IOException {
@@ -60,10 +101,15 @@ final class Hazelcast extends LoggedServer {
   public JavaCommand command() throws IOException {
     var members = new StringBuilder();
     ports.forEach(each -> members.append("<member>127.0.0.1:" + each + "</member>"));
-    var configuration = configure("hazelcast.xml", Map.of("port", port, "members", members));
-    return java(TO_FILE_AND_CONSOLE)
-        .option("-Xmx200m", "-Dhazelcast.config=" + configuration)
-        .main(classPath(), "com.hazelcast.core.server.HazelcastMemberStarter");
+    var memcache = Ports.free(1).get(0);
+    var configuration =
+        configure(
+            file, Map.of("port", port, "members", members, "rest", restPort, "memcache", memcache));
+    var command =
+        java(TO_FILE_AND_CONSOLE)
+            .option("-Xmx200m", "-Dhazelcast.config=" + configuration)
+            .main(classPath(), "com.hazelcast.core.server.HazelcastMemberStarter");
+    return network.map(isolated -> isolated.join(command)).orElse(command);
   }
 
   @Override

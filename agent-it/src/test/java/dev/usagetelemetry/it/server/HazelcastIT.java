@@ -1,7 +1,10 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.process.Network;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,5 +70,39 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
   void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
     OwnSwitch.assertOptsOut(
         server(run, directory), "hazelcast.phone.home.enabled or HZ_PHONE_HOME_ENABLED");
+  }
+
+  @Test
+  void a_member_reports_its_endpoints_and_follows_the_state_of_its_cluster() throws Exception {
+    try (var node = RunningServer.start(server(newest(), directory).configuredBy("advanced.xml"))) {
+      node.awaitNext(
+          """
+          {configuration: {advancedNetwork: true, multicastJoin: false, enableRestApi: true,
+             enableMemcacheProtocol: true, jetResourceUpload: true, userCodeDeployment: true}}
+          """);
+      node.server().changeClusterState("no_migration");
+      node.awaitNext("{cluster: {clusterState: 'NoMigration'}}");
+      node.server().changeClusterState("frozen");
+      node.awaitNext("{cluster: {clusterState: 'Frozen'}}");
+      node.server().changeClusterState("passive");
+      node.awaitNext("{cluster: {clusterState: 'Passive'}}");
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void a_lite_member_reports_multicast_and_its_text_protocols() throws Exception {
+    try (var network = Network.createIsolated(directory).orElseThrow();
+        var node =
+            RunningServer.start(
+                server(newest(), directory).configuredBy("lite.xml").within(network))) {
+      assertThat(node.process().console()).contains("Using Multicast discovery");
+      node.awaitNext(
+          """
+          {configuration: {liteMember: true, liteMemberCount: 1, multicastJoin: true, jet: false,
+             enableRestApi: true, enableMemcacheProtocol: true}}
+          """);
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 }
