@@ -9,6 +9,7 @@ import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -17,37 +18,43 @@ final class Ignite extends LoggedServer {
 
   private final List<Integer> discoveryPorts;
   private final int discoveryPort;
-  private final boolean persistent;
+  private final List<String> settings = new ArrayList<>();
   private final int communicationPort = Ports.free(1).get(0);
   private final int clientPort = Ports.free(1).get(0);
 
-  private Ignite(
-      Run run,
-      Path directory,
-      List<Integer> discoveryPorts,
-      int discoveryPort,
-      boolean persistent) {
+  private Ignite(Run run, Path directory, List<Integer> discoveryPorts, int discoveryPort) {
     super("ignite", run, directory, "");
     this.discoveryPorts = discoveryPorts;
     this.discoveryPort = discoveryPort;
-    this.persistent = persistent;
   }
 
   static Ignite alone(Run run, Path directory) {
     var ports = Ports.free(1);
-    return new Ignite(run, directory, ports, ports.get(0), false);
+    return new Ignite(run, directory, ports, ports.get(0));
   }
 
   /** A node with its data on disk, which starts inactive. */
   static Ignite persistent(Run run, Path directory) {
-    var ports = Ports.free(1);
-    return new Ignite(run, directory, ports, ports.get(0), true);
+    return alone(run, directory).with("region.persistenceEnabled=true");
+  }
+
+  /** A client node of this one, with the same settings. */
+  Ignite clientNode(Path directory) {
+    var node = new Ignite(run(), directory, discoveryPorts, Ports.free(1).get(0));
+    node.settings.addAll(settings);
+    return node.with("node.clientMode=true");
+  }
+
+  /** Sets properties of the beans in {@code ignite.xml}, each as {@code bean.property=value}. */
+  Ignite with(String... properties) {
+    settings.addAll(List.of(properties));
+    return this;
   }
 
   static List<Ignite> cluster(Run run, Path directory, int size) {
     var ports = Ports.free(size);
     return ports.stream()
-        .map(port -> new Ignite(run, directory.resolve("node" + port), ports, port, false))
+        .map(port -> new Ignite(run, directory.resolve("node" + port), ports, port))
         .toList();
   }
 
@@ -59,12 +66,20 @@ final class Ignite extends LoggedServer {
         configure(
             "ignite.xml",
             Map.of(
-                "logging", resource("log4j2.xml"),
-                "persistent", persistent,
-                "discovery", discoveryPort,
-                "nodes", nodes,
-                "communication", communicationPort,
-                "client", clientPort));
+                "logging",
+                resource("log4j2.xml"),
+                "settings",
+                String.join("\n", settings),
+                "rest",
+                Ports.free(1).get(0),
+                "discovery",
+                discoveryPort,
+                "nodes",
+                nodes,
+                "communication",
+                communicationPort,
+                "client",
+                clientPort));
     return java()
         .option("-Xmx256m", "-Djava.net.preferIPv4Stack=true", "-DIGNITE_HOME=" + directory())
         .option("-DIGNITE_UPDATE_NOTIFIER=false", "-DIGNITE_NO_ASCII=true")

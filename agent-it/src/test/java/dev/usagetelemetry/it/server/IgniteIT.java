@@ -58,6 +58,8 @@ class IgniteIT extends ServerTrial<Ignite> {
           .assertSameResults(
               List.of(activate, "--state", "--baseline", "--system-view nodes"),
               node.server()::tool);
+      node.server().tool(new JavaCommand(directory), "--set-state ACTIVE_READ_ONLY --yes").run();
+      node.awaitNext("{cluster: {clusterState: 'ActiveReadOnly'}}");
       node.assertPromisesKeptToTheEnd();
     }
   }
@@ -77,5 +79,44 @@ class IgniteIT extends ServerTrial<Ignite> {
       }
       others.nodes().forEach(node -> AgentPromises.assertEndsCleanly(node.process()));
     }
+  }
+
+  @Test
+  void a_client_node_with_the_settings_of_its_server_stores_nothing_and_serves_no_rest()
+      throws Exception {
+    var server =
+        Ignite.persistent(newest(), directory.resolve("server"))
+            .with("storage.walMode=FSYNC", "region.cdcEnabled=true")
+            .with("node.peerClassLoadingEnabled=true", "connector.thinClientEnabled=false")
+            .with("connector.jdbcEnabled=false", "connector.odbcEnabled=false");
+    var client = server.clientNode(directory.resolve("client"));
+    try (var cluster = Cluster.start(List.of(server, client))) {
+      cluster
+          .node(0)
+          .awaitNext(
+              """
+              {configuration: {enableThinClients: false, enableJdbc: false, enableOdbc: false,
+                 peerClassLoading: true, walMode: 'Fsync', changeDataCapture: true}}
+              """);
+      cluster
+          .node(1)
+          .awaitNext(
+              """
+              {cluster: {nodeState: 'Client'},
+               configuration: {enableRestConnector: false, persistence: false,
+                 changeDataCapture: false}}
+              """);
+      for (var node : cluster.nodes()) {
+        node.assertNothingLeftOutOrLeaked();
+      }
+    }
+  }
+
+  @Test
+  void a_node_that_demands_passwords_is_not_insecure() throws Exception {
+    assertReports(
+        Ignite.persistent(newest(), directory)
+            .with("node.authenticationEnabled=true", "storage.walMode=BACKGROUND"),
+        "{configuration: {insecure: false, walMode: 'Background'}}");
   }
 }
