@@ -1,3 +1,4 @@
 <configuration>
   <property><name>fs.defaultFS</name><value>hdfs://localhost:${port}</value></property>
+  ${settings}
 </configuration>

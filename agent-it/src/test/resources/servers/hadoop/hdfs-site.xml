@@ -9,5 +9,8 @@
   <property><name>dfs.journalnode.edits.dir</name><value>${directory}/PLANTED-edits</value></property>
   <property><name>dfs.journalnode.rpc-address</name><value>localhost:0</value></property>
   <property><name>dfs.journalnode.http-address</name><value>localhost:0</value></property>
-  <property><name>dfs.replication</name><value>1</value></property>
+  <!-- A data node that is killed is missed after 11 seconds. -->
+  <property><name>dfs.heartbeat.interval</name><value>1</value></property>
+  <property><name>dfs.namenode.heartbeat.recheck-interval</name><value>500</value></property>
+  ${settings}
 </configuration>

@@ -16,4 +16,5 @@
   <property><name>hbase.regionserver.ipc.address</name><value>127.0.0.1</value></property>
   <property><name>hbase.regionserver.info.port</name><value>-1</value></property>
   <property><name>hbase.regionserver.port</name><value>${regionserver}</value></property>
+  ${settings}
 </configuration>

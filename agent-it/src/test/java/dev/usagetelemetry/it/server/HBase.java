@@ -5,7 +5,10 @@ import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** A standalone HBase, or a server that joins it. */
@@ -15,6 +18,8 @@ final class HBase extends LoggedServer {
   private final int zooKeeper;
   private final Path data;
   private final boolean joins;
+  private final SiteSettings settings = new SiteSettings();
+  private final List<String> options = new ArrayList<>();
 
   private HBase(Run run, Path directory, String mainClass, String up, int zooKeeper, Path data) {
     super("hbase", run, directory, up);
@@ -43,6 +48,27 @@ final class HBase extends LoggedServer {
     return new HBase(run(), directory, "master.HMaster", up, zooKeeper, data);
   }
 
+  /** Adds settings, one {@code key=value} in each line. */
+  HBase with(String lines) {
+    settings.add(lines);
+    return this;
+  }
+
+  /** Makes it log in, and demand the same of its users. */
+  HBase with(Kerberos kerberos) {
+    options.add(kerberos.option());
+    return with(
+        """
+        hadoop.security.authentication=KERBEROS
+        hbase.security.authentication=KERBEROS
+        hbase.master.keytab.file=%1$s
+        hbase.master.kerberos.principal=%2$s
+        hbase.regionserver.keytab.file=%1$s
+        hbase.regionserver.kerberos.principal=%2$s
+        """
+            .formatted(kerberos.keytab(), Kerberos.PRINCIPAL));
+  }
+
   @Override
   public JavaCommand command() throws IOException {
     var ports = Ports.free(2);
@@ -50,13 +76,23 @@ final class HBase extends LoggedServer {
         configure(
             "conf/hbase-site.xml",
             Map.of(
-                "distributed", joins,
-                "data", data,
-                "zookeeper", zooKeeper,
-                "master", ports.get(0),
-                "regionserver", ports.get(1)));
+                "distributed",
+                joins,
+                "data",
+                data,
+                "settings",
+                settings.asXml(),
+                "zookeeper",
+                zooKeeper,
+                "master",
+                ports.get(0),
+                "regionserver",
+                ports.get(1)));
+    // Hadoop's classes look here for the way to log in.
+    Files.copy(configuration, configuration.resolveSibling("core-site.xml"));
     return java(TO_FILE)
         .option("-Xmx400m")
+        .option(options.toArray(String[]::new))
         .main(
             configuration.getParent() + ":" + classPath(),
             "org.apache.hadoop.hbase." + mainClass,

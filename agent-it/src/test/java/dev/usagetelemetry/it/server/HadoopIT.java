@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 /** Runs unmodified Apache Hadoop from its published artifacts. */
 class HadoopIT extends ServerTrial<Hadoop> {
 
+  private static final String SCHEDULER =
+      "yarn.resourcemanager.scheduler.class=org.apache.hadoop.yarn.server.resourcemanager.scheduler.";
+
   HadoopIT() {
     super("hadoop", "name-node", 2, Hadoop::nameNode);
   }
@@ -33,6 +36,9 @@ class HadoopIT extends ServerTrial<Hadoop> {
       client.execute("delete /PLANTED-a");
       node.awaitNext("{files: {count: 2}}");
       data.assertPromisesKept();
+      node.awaitNext("{gossip: '<members Alive>'}");
+      data.process().kill();
+      node.awaitNext("{configuration: {clusterSize: 0}, gossip: '<members Dead>'}");
     }
   }
 
@@ -56,5 +62,63 @@ class HadoopIT extends ServerTrial<Hadoop> {
       manager.awaitRole("resource-manager");
       manager.assertPromisesKept();
     }
+  }
+
+  @Test
+  void a_standby_name_node_with_kerberos_is_secure_and_encrypts_blocks_with_sasl()
+      throws Exception {
+    try (var kerberos = new Kerberos(directory.resolve("kerberos"))) {
+      assertReports(
+          server(newest(), directory)
+              .asOneOfAPair()
+              .with(kerberos)
+              .with("dfs.data.transfer.protection=Privacy"),
+          """
+          {cluster: {nodeState: 'Candidate'},
+           configuration: {highAvailability: true, insecure: false, encryptDataTransfer: true}}
+          """);
+    }
+  }
+
+  @Test
+  void an_observer_is_a_read_only_replica() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .asOneOfAPair()
+            .with("dfs.namenode.observer.enabled=true")
+            .with("dfs.encrypt.data.transfer=TRUE"),
+        """
+        {cluster: {nodeState: 'ReadOnlyReplica'},
+         configuration: {insecure: true, encryptDataTransfer: true}}
+        """);
+  }
+
+  @Test
+  void a_standby_resource_manager_with_the_fair_scheduler_says_so() throws Exception {
+    assertReports(
+        Hadoop.resourceManager(newest(), directory)
+            .with(SCHEDULER + "fair.FairScheduler")
+            .with(
+                """
+                yarn.resourcemanager.ha.enabled=true
+                yarn.resourcemanager.ha.automatic-failover.enabled=false
+                yarn.resourcemanager.ha.rm-ids=one,two
+                yarn.resourcemanager.ha.id=one
+                yarn.resourcemanager.hostname.one=localhost
+                yarn.resourcemanager.hostname.two=localhost
+                yarn.resourcemanager.admin.address.one=localhost:0
+                yarn.resourcemanager.webapp.address.one=localhost:0
+                """),
+        """
+        {cluster: {nodeState: 'Candidate'},
+         configuration: {highAvailability: true, scheduler: 'Fair'}}
+        """);
+  }
+
+  @Test
+  void a_resource_manager_with_the_fifo_scheduler_says_so() throws Exception {
+    assertReports(
+        Hadoop.resourceManager(newest(), directory).with(SCHEDULER + "fifo.FifoScheduler"),
+        "{configuration: {scheduler: 'Fifo'}}");
   }
 }
