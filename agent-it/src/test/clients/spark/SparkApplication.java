@@ -3,7 +3,7 @@ import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
 
 /** Runs one job and keeps its executor until it is killed. Argument: the URL of the master. */
-class SparkApplication {
+public class SparkApplication {
 
   public static void main(String[] arguments) throws Exception {
     var configuration =

@@ -1,14 +1,8 @@
 jobmanager.rpc.address: localhost
 jobmanager.bind-host: localhost
-jobmanager.rpc.port: ${rpc}
 rest.address: localhost
-rest.bind-address: localhost
-rest.port: ${rest}
-blob.server.port: ${blob}
 taskmanager.host: localhost
 taskmanager.bind-host: localhost
-taskmanager.numberOfTaskSlots: 2
-io.tmp.dirs: ${directory}/PLANTED-tmp
 # What Flink's own scripts calculate from a size, and its classes demand.
 taskmanager.cpu.cores: 1.0
 taskmanager.memory.framework.heap.size: 64m

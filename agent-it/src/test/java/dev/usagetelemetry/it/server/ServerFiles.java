@@ -23,6 +23,7 @@ final class ServerFiles {
       case "artemis" -> Artemis.files(version);
       case "elasticsearch", "opensearch" ->
           zip("org." + server + ".distribution.integ-test-zip", server, version);
+      case "flink" -> Flink.jars(version);
       case "glassfish" ->
           zip("org.glassfish.main.distributions", "glassfish", version).resolve("glassfish");
       case "infinispan" -> Infinispan.jars(version);
@@ -32,6 +33,7 @@ final class ServerFiles {
       case "keycloak" -> zip("org.keycloak", "keycloak-quarkus-dist", version);
       case "open-liberty" -> zip("io.openliberty", "openliberty-runtime", version);
       case "quarkus" -> BuiltApplication.quarkus(version);
+      case "spark" -> Spark.jars(version);
       case "spring-boot" -> BuiltApplication.springBoot(version, "web", "tomcat");
       case "tomcat" -> Tomcat.home(version);
       case "wildfly" -> zip("org.wildfly", "wildfly-dist", version);

@@ -3,7 +3,6 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.artifact.Conda;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.QuietLog;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
@@ -35,7 +34,7 @@ class SparkShellsIT {
   @ParameterizedTest
   @CsvSource({"spark-shell", "python session.py"})
   void what_is_sent_stands_on_standard_error(String line) throws IOException {
-    var spark = Conda.environment("pyspark", "4.1.2");
+    var spark = CondaPackage.SPARK.environment();
     Files.writeString(directory.resolve("session.py"), SESSION);
     try (var receiver = new Receiver()) {
       // Attached as the page of Spark says.

@@ -122,4 +122,9 @@ final class ZooKeeper extends LoggedServer {
   public String log(JavaProcess process) {
     return process.out();
   }
+
+  /** Where clients connect, as {@code host:port}. */
+  String address() {
+    return "127.0.0.1:" + port;
+  }
 }
