@@ -1,6 +1,8 @@
 package planted;
 
+import java.io.File;
 import java.util.Scanner;
+import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
@@ -9,13 +11,16 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.ContextHandler;
 import org.eclipse.jetty.server.handler.ContextHandlerCollection;
 import org.eclipse.jetty.server.handler.DefaultHandler;
+import org.eclipse.jetty.session.CachingSessionDataStore;
+import org.eclipse.jetty.session.DefaultSessionCache;
+import org.eclipse.jetty.session.FileSessionDataStore;
+import org.eclipse.jetty.session.NullSessionDataStore;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * Two Jetty servers in one program: an application often has one for its users and one for its
- * administrators. Commands on standard input: {@code deploy} a context, {@code stop} the other
- * server. The second argument is a key store.
+ * A program with a Jetty. Commands on standard input: {@code deploy} a context with a session
+ * store, start or stop a {@code second} server. The second argument is a key store.
  */
 public class EmbeddedJetty {
 
@@ -23,7 +28,6 @@ public class EmbeddedJetty {
     System.setProperty("org.eclipse.jetty.logging.appender.MESSAGE_ESCAPE", "false");
     var other = new Server(new QueuedThreadPool(8));
     other.addConnector(on(other, new ServerConnector(other)));
-    other.start();
 
     var server = new Server(new QueuedThreadPool(50));
     server.addConnector(on(server, new ServerConnector(server)));
@@ -37,13 +41,28 @@ public class EmbeddedJetty {
     var lines = new Scanner(System.in);
     while (lines.hasNextLine()) {
       if (lines.nextLine().equals("deploy")) {
-        var context = new ContextHandler(new DefaultHandler(), "/PLANTED-second");
+        var context = withSessionStore();
         contexts.addHandler(context);
         context.start();
-      } else {
+      } else if (other.isStarted()) {
         other.stop();
+        System.out.println("The second has stopped");
+      } else {
+        other.start();
+        System.out.println("The second has started");
       }
     }
+  }
+
+  /** The server itself knows nothing of this store. */
+  private static ContextHandler withSessionStore() {
+    var context = new ServletContextHandler("/PLANTED-second", ServletContextHandler.SESSIONS);
+    var files = new FileSessionDataStore();
+    files.setStoreDir(new File("sessions"));
+    var cache = new DefaultSessionCache(context.getSessionHandler());
+    cache.setSessionDataStore(new CachingSessionDataStore(new NullSessionDataStore(), files));
+    context.getSessionHandler().setSessionCache(cache);
+    return context;
   }
 
   private static ServerConnector secure(Server server, String keyStore) {

@@ -15,6 +15,7 @@ final class Jetty extends LoggedServer {
 
   private final Path base;
   private final String[] arguments;
+  private String modules = "";
   private final int port = Ports.free(1).get(0);
 
   /**
@@ -26,6 +27,23 @@ final class Jetty extends LoggedServer {
     super("jetty", run, directory, "oejs.Server:main: Started");
     this.base = directory.resolve("PLANTED-base");
     this.arguments = arguments;
+  }
+
+  /** Adds modules, separated by commas. */
+  Jetty withModules(String names) {
+    modules = names + ",";
+    return this;
+  }
+
+  /** Adds the jars in a folder to its class path. */
+  Jetty withLibraries(Path folder) throws IOException {
+    var extensions = Files.createDirectories(base.resolve("lib/ext"));
+    try (var jars = Files.list(folder)) {
+      for (var jar : jars.toList()) {
+        Files.copy(jar, extensions.resolve(jar.getFileName()));
+      }
+    }
+    return this;
   }
 
   HttpUser user() {
@@ -55,9 +73,9 @@ final class Jetty extends LoggedServer {
         .option("-Xmx256m")
         .argument("jetty.http.host=127.0.0.1", "jetty.http.port=" + port)
         .argument("jetty.deploy.scanInterval=1", "jetty.session.file.storeDir=sessions")
+        .argument(arguments)
         // Comes last: everything after a module of an environment belongs to that environment.
-        .argument("--module=server,http,http2c,session-store-file,resources,ext," + deployment())
-        .argument(arguments);
+        .argument("--module=server,http,resources,ext," + modules + deployment());
   }
 
   private JavaCommand start(JavaCommand command, String... arguments) throws IOException {

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 /** A Payara Micro: its jar alone, or embedded in a program that deploys while it runs. */
 final class PayaraMicro extends LoggedServer {
 
-  private static final String ON_LOOPBACK =
-      "set configs.config.server-config.network-config.network-listeners"
-          + ".network-listener.http-listener.address=127.0.0.1\n";
+  private static final String LISTENER = "network-config.network-listeners.network-listener.";
 
   private final int port = Ports.free(1).get(0);
   private final List<Integer> gridPorts;
-  private final List<String> deployed = new ArrayList<>();
+  private final List<String> arguments = new ArrayList<>();
+  private final StringBuilder bootCommands = new StringBuilder();
+  private String withoutOthers = "--nocluster";
 
   /**
    * @param gridPorts of all members of the data grid, this one first; empty for a single server
@@ -29,24 +29,47 @@ final class PayaraMicro extends LoggedServer {
   private PayaraMicro(Run run, Path directory, List<Integer> gridPorts) {
     super("payara-micro", run, directory, ") ready in ");
     this.gridPorts = gridPorts;
+    set(LISTENER + "http-listener.address=127.0.0.1");
   }
 
   static PayaraMicro alone(Run run, Path directory) {
     return new PayaraMicro(run, directory, List.of());
   }
 
-  /** Two embedded servers that know each other. */
+  /** Two embedded servers that know each other; the second keeps no data of the grid. */
   static List<PayaraMicro> pair(Run run, Path directory) {
     var ports = Ports.free(2);
     var reversed = List.of(ports.get(1), ports.get(0));
     return List.of(
         new PayaraMicro(run, directory.resolve("one"), ports),
-        new PayaraMicro(run, directory.resolve("two"), reversed));
+        new PayaraMicro(run, directory.resolve("two"), reversed).lite());
   }
 
   /** Deploys an application at its start. */
   PayaraMicro deploy(String name, WebArchive application) throws IOException {
-    deployed.addAll(List.of("--deploy", application(name, application)));
+    arguments.addAll(List.of("--deploy", application(name, application)));
+    return this;
+  }
+
+  /** Sets an attribute of its configuration before the boot, without an option of its own. */
+  PayaraMicro set(String attribute) {
+    bootCommands.append("set configs.config.server-config.").append(attribute).append('\n');
+    return this;
+  }
+
+  /** Adds a listener with the certificate that comes with it. */
+  PayaraMicro withTls() {
+    arguments.addAll(List.of("--sslport", Ports.free(1).get(0).toString()));
+    return set(LISTENER + "https-listener.address=127.0.0.1");
+  }
+
+  PayaraMicro withoutDataGrid() {
+    withoutOthers = "--nohazelcast";
+    return this;
+  }
+
+  private PayaraMicro lite() {
+    arguments.add("--lite");
     return this;
   }
 
@@ -62,19 +85,19 @@ final class PayaraMicro extends LoggedServer {
   @Override
   public JavaCommand command() throws IOException {
     var commands = Files.createDirectories(directory()).resolve("boot");
-    Files.writeString(commands, ON_LOOPBACK);
+    Files.writeString(commands, bootCommands);
     var command = java().option("-Xmx384m", "-Dhazelcast.socket.bind.any=false");
     return (gridPorts.isEmpty() ? standalone(command) : embedded(command))
         .argument("--port", Integer.toString(port))
         .argument("--prebootcommandfile", commands.toString())
         .argument("--name", "PLANTED-instance", "--instancegroup", "PLANTED-group")
-        .argument(deployed.toArray(String[]::new))
+        .argument(arguments.toArray(String[]::new))
         // Payara Micro would call home.
         .argument("--disablephonehome");
   }
 
   private JavaCommand standalone(JavaCommand command) throws IOException {
-    return command.jar(jar()).argument("--nocluster");
+    return command.jar(jar()).argument(withoutOthers);
   }
 
   private JavaCommand embedded(JavaCommand command) throws IOException {
@@ -101,7 +124,7 @@ final class PayaraMicro extends LoggedServer {
     return new HttpUser("http://127.0.0.1:" + port);
   }
 
-  /** Writes an application that can be named on the command line or be deployed. */
+  /** Writes an application that can be named on the command line or be arguments. */
   String application(String name, WebArchive application) throws IOException {
     return application
         .write(Files.createDirectories(directory()).resolve(name + ".war"))
