@@ -3,11 +3,14 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the unmodified community edition of Neo4j from its published artifacts. */
 class Neo4jIT extends ServerTrial<Neo4j> {
+
+  private static final String OPEN = "dbms.security.auth_enabled=false";
 
   Neo4jIT() {
     super("neo4j", "alone", 1, Neo4j::new);
@@ -16,6 +19,7 @@ class Neo4jIT extends ServerTrial<Neo4j> {
   @Override
   void use(RunningServer<Neo4j> node) throws Exception {
     var server = node.server();
+    server.changePassword();
     var before = node.lastMessage().at("/database/transactionNumber").asLong();
     server.query("CREATE INDEX PLANTED_range FOR (n:PLANTED_label) ON (n.PLANTED_name)");
     server.query("CREATE CONSTRAINT PLANTED_key FOR (n:PLANTED_label) REQUIRE n.id IS UNIQUE");
@@ -38,5 +42,40 @@ class Neo4jIT extends ServerTrial<Neo4j> {
   @MethodSource("runs")
   void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
     OwnSwitch.assertOptsOut(server(run, directory), "dbms.usage_report.enabled in neo4j.conf");
+  }
+
+  @Test
+  void without_passwords_it_is_insecure_whatever_is_set_for_a_bolt_that_is_off() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .withCertificateFor("bolt")
+            .with(OPEN, "server.bolt.enabled=false", "server.bolt.tls_level=REQUIRED")
+            .with("db.transaction.concurrent.maximum=77"),
+        """
+        {configuration: {insecure: true, authentication: false, enableBolt: false,
+          maxConcurrentTransactions: 77}}
+        """);
+  }
+
+  @Test
+  void optional_tls_for_bolt_makes_it_secure() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .withCertificateFor("bolt")
+            .with(OPEN, "server.bolt.tls_level=optional"),
+        "{configuration: {insecure: false, boltEncryption: 'Optional'}}");
+  }
+
+  @Test
+  void with_nothing_but_tls_it_says_so() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .withCertificateFor("bolt")
+            .withCertificateFor("https")
+            .with(
+                "server.bolt.tls_level=REQUIRED",
+                "server.https.enabled=TRUE",
+                "server.http.enabled=false"),
+        "{configuration: {boltEncryption: 'Required', enableHttp: false, enableHttps: true}}");
   }
 }
