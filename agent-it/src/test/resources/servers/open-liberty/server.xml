@@ -1,8 +1,5 @@
 <server>
-  <featureManager>
-    <feature>pages-3.1</feature>
-    ${features}
-  </featureManager>
+  <featureManager>${features}</featureManager>
   <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${http}" httpsPort="${https}"/>
   <applicationMonitor pollingRate="500ms"/>
   ${more}

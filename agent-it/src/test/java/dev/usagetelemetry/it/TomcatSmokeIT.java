@@ -22,7 +22,7 @@ class TomcatSmokeIT {
   void reports_connectors_and_deployed_applications() throws Exception {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory)
-            .withAjp()
+            .withoutHttp2()
             .deploy("PLANTED-one", WebArchive.distributable());
     try (var receiver = new Receiver();
         var process = tomcat.start(QuickSettings.reportingTo(receiver))) {

@@ -19,6 +19,10 @@ public final class Tomcat implements RealServer {
   private final Path home;
   private final Path base;
   private final List<Integer> ports = Ports.free(4);
+  private String executor = "";
+  private String connectorAttributes = "";
+  private String connectorContent =
+      "<UpgradeProtocol className=\"org.apache.coyote.http2.Http2Protocol\"/>";
   private String extraConnectors = "";
   private String engineContent = "";
 
@@ -51,10 +55,29 @@ public final class Tomcat implements RealServer {
     return ports.get(3);
   }
 
+  /** Leaves its HTTP connector with HTTP/1.1, as in the distribution. */
+  public Tomcat withoutHttp2() {
+    connectorContent = "";
+    return this;
+  }
+
+  /** Gives its HTTP connector the threads of an executor of the service. */
+  public Tomcat withSharedExecutor(int maxThreads) {
+    executor = "<Executor name=\"PLANTED-pool\" maxThreads=\"%d\"/>".formatted(maxThreads);
+    connectorAttributes = "executor=\"PLANTED-pool\"";
+    return this;
+  }
+
+  /** Gives its HTTP connector virtual threads. */
+  public Tomcat withVirtualThreads() {
+    connectorAttributes = "useVirtualThreads=\"TRUE\"";
+    return this;
+  }
+
   public Tomcat withAjp() {
-    extraConnectors =
+    extraConnectors +=
         "<Connector address=\"127.0.0.1\" protocol=\"AJP/1.3\" port=\"%d\" secretRequired=\"false\"/>"
-            .formatted(ports.get(2));
+            .formatted(Ports.free(1).get(0));
     return this;
   }
 
@@ -64,7 +87,7 @@ public final class Tomcat implements RealServer {
    * @param keyStore PKCS #12
    */
   public Tomcat withTls(Path keyStore, String password) {
-    extraConnectors = TLS.formatted(ports.get(2), keyStore, password);
+    extraConnectors += TLS.formatted(ports.get(2), keyStore, password);
     return this;
   }
 
@@ -184,7 +207,14 @@ public final class Tomcat implements RealServer {
     }
     Files.writeString(
         base.resolve("conf/server.xml"),
-        SERVER.formatted(ports.get(1), ports.get(0), extraConnectors, engineContent));
+        SERVER.formatted(
+            ports.get(1),
+            executor,
+            ports.get(0),
+            connectorAttributes,
+            connectorContent,
+            extraConnectors,
+            engineContent));
   }
 
   private static final String HEAP = "-Xmx256m";
@@ -198,9 +228,8 @@ public final class Tomcat implements RealServer {
               driverClassName="org.h2.Driver" url="jdbc:h2:mem:x"/>
         </GlobalNamingResources>
         <Service name="Catalina">
-          <Connector address="127.0.0.1" port="%d" protocol="HTTP/1.1">
-            <UpgradeProtocol className="org.apache.coyote.http2.Http2Protocol"/>
-          </Connector>
+          %s
+          <Connector address="127.0.0.1" port="%d" protocol="HTTP/1.1" %s>%s</Connector>
           %s
           <Engine name="Catalina" defaultHost="planted-host" jvmRoute="PLANTED-route">
             %s

@@ -17,13 +17,12 @@ final class OpenLiberty extends LoggedServer {
 
   static final String NAME = "PLANTED-server";
 
-  /** TLS, and a data source that does not connect until it is used. */
-  private static final String MORE_FEATURES =
-      "<feature>jdbc-4.3</feature><feature>transportSecurity-1.0</feature>";
+  private static final String KEYS =
+      "<keyStore id=\"defaultKeyStore\" password=\"PLANTED-password\"/>";
 
-  private static final String MORE =
+  /** A data source that does not connect until it is used. */
+  private static final String SOURCE =
       """
-      <keyStore id="defaultKeyStore" password="PLANTED-password"/>
       <library id="PLANTED-library"><fileset dir="%s"/></library>
       <dataSource id="PLANTED-source" jndiName="jdbc/PLANTED">
         <jdbcDriver libraryRef="PLANTED-library"/>
@@ -32,7 +31,9 @@ final class OpenLiberty extends LoggedServer {
       """;
 
   private final List<Integer> ports = Ports.free(2);
-  private String logging = "";
+  private int httpPort = ports.get(0);
+  private String features = "pages-3.1";
+  private String settings = "";
 
   OpenLiberty(Run run, Path directory) {
     super("open-liberty", run, directory, "CWWKF0011I");
@@ -66,26 +67,39 @@ final class OpenLiberty extends LoggedServer {
   /** Writes the files that it starts with. */
   Path prepare() throws IOException {
     Files.createDirectories(server().resolve("dropins"));
-    configure("", logging);
+    configure(features, settings);
     return server();
   }
 
   /** Lets its loggers pass only warnings, by its configuration. */
   OpenLiberty loggingWarningsOnly() {
-    logging = "<logging traceSpecification=\"*=warning\"/>";
+    settings += "<logging traceSpecification=\"*=warning\"/>";
+    return this;
+  }
+
+  /**
+   * Replaces its features, and lets it listen only with TLS.
+   *
+   * @param names separated by white space
+   */
+  OpenLiberty withTlsOnlyAnd(String names) {
+    features = "transportSecurity-1.0 " + names.strip();
+    settings += KEYS;
+    httpPort = -1;
     return this;
   }
 
   /** Changes the configuration of a running server: adds a feature, TLS and a data source. */
   void addFeatures() throws IOException {
     var drivers = Artifacts.folder("h2-driver", "com.h2database:h2:2.4.240");
-    configure(MORE_FEATURES, MORE.formatted(drivers));
+    configure(features + " jdbc-4.3 transportSecurity-1.0", KEYS + SOURCE.formatted(drivers));
   }
 
-  private void configure(String features, String more) throws IOException {
+  private void configure(String names, String more) throws IOException {
+    var elements = names.replaceAll("\\S+", "<feature>$0</feature>");
     configure(
         "PLANTED-usr/servers/" + NAME + "/server.xml",
-        Map.of("features", features, "http", ports.get(0), "https", ports.get(1), "more", more));
+        Map.of("features", elements, "http", httpPort, "https", ports.get(1), "more", more));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Json;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -32,6 +33,8 @@ final class WildFly extends LoggedServer {
   private final Path base;
   private final Map<String, Integer> ports = new HashMap<>();
   private final List<Integer> clusterPorts;
+  private String configuration;
+  private String[] arguments = {};
 
   /**
    * @param clusterPorts of all nodes, this one first; empty for a single server
@@ -40,6 +43,7 @@ final class WildFly extends LoggedServer {
     super("wildfly", run, directory, "WFLYSRV0025");
     this.base = directory.resolve("PLANTED-base");
     this.clusterPorts = clusterPorts;
+    this.configuration = clusterPorts.isEmpty() ? "standalone.xml" : "standalone-full-ha.xml";
   }
 
   /** A server with the default configuration. */
@@ -63,13 +67,14 @@ final class WildFly extends LoggedServer {
         .program(
             files().resolve("bin/standalone.sh"),
             "-c",
-            configuration(),
+            configuration,
             "-b=127.0.0.1",
             "-bmanagement=127.0.0.1",
             "-bprivate=127.0.0.1",
             "-bunsecure=127.0.0.1",
             "-Djboss.server.base.dir=" + base,
             "-Djboss.node.name=PLANTED-node" + clusterPorts.stream().limit(1).toList())
+        .argument(arguments)
         .variable("JAVA_HOME", run().jdk().toString())
         // Makes the script forward the signal that ends the server.
         .variable("LAUNCH_JBOSS_IN_BACKGROUND", "true");
@@ -83,8 +88,16 @@ final class WildFly extends LoggedServer {
         .variable("JAVA_OPTS", "-Djboss.server.base.dir=" + prepare());
   }
 
-  private String configuration() {
-    return clusterPorts.isEmpty() ? "standalone.xml" : "standalone-full-ha.xml";
+  /**
+   * Chooses another configuration.
+   *
+   * @param file one of the distribution's, or else one next to the list of its versions
+   * @param arguments of the start script
+   */
+  WildFly with(String file, String... arguments) {
+    this.configuration = file;
+    this.arguments = arguments;
+    return this;
   }
 
   /** Writes the files that it starts with, unless they are there already. */
@@ -100,9 +113,10 @@ final class WildFly extends LoggedServer {
         Files.copy(file, ours.resolve(file.getFileName()));
       }
     }
-    var xml = Files.readString(theirs.resolve(configuration()));
+    var stock = theirs.resolve(configuration);
+    var xml = Files.readString(Files.exists(stock) ? stock : resource(configuration));
     Files.writeString(
-        ours.resolve(configuration()),
+        ours.resolve(configuration),
         withFreePorts(clusterPorts.isEmpty() ? xml : clusteredOnLoopback(xml))
             // Lets the test manage it without a password, and speeds up the deployment scanner.
             .replace(" http-authentication-factory=\"management-http-authentication\"", "")
@@ -112,7 +126,7 @@ final class WildFly extends LoggedServer {
 
   /** Replaces INFO with WARN, for the root logger and for the console. */
   WildFly loggingWarningsOnly() throws IOException {
-    var file = prepare().resolve("configuration").resolve(configuration());
+    var file = prepare().resolve("configuration").resolve(configuration);
     Files.writeString(
         file, Files.readString(file).replace("<level name=\"INFO\"/>", "<level name=\"WARN\"/>"));
     return this;
@@ -162,8 +176,21 @@ final class WildFly extends LoggedServer {
   }
 
   /** A client of the management interface, which takes operations in JSON. */
-  HttpUser manager() {
+  private HttpUser manager() {
     return new HttpUser("http://127.0.0.1:" + ports.get("management-http") + "/management");
+  }
+
+  /**
+   * Runs a management operation.
+   *
+   * @param address such as {@code subsystem/undertow}; empty for the server
+   * @param operation its name and parameters, as members of a JSON object without quotation marks
+   *     around names
+   */
+  void manage(String address, String operation) throws IOException, InterruptedException {
+    var steps = address.replaceAll("[^/]+", "'$0'").replace('/', ',');
+    var request = Json.unquoted("{address: [%s], %s}".formatted(steps, operation));
+    manager().send("POST", "", request.toString());
   }
 
   /** Deploys an application through the scanner; returns when it is running or has failed. */
