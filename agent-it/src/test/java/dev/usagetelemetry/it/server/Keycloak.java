@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A Keycloak in development mode, started by its own script. */
+/** A Keycloak, started by its own script: in development mode, or as a node in production. */
 final class Keycloak extends LoggedServer {
 
   private static final String PROVIDER = "PlantedListenerFactory";
@@ -27,6 +28,7 @@ final class Keycloak extends LoggedServer {
   private final boolean isBuilt;
   private final int port = Ports.free(1).get(0);
   private final Map<String, String> variables = new LinkedHashMap<>();
+  private String start = "start-dev";
 
   private Keycloak(Run run, Path home, boolean isBuilt) {
     super("keycloak", run, home, "Installed features: [");
@@ -61,13 +63,20 @@ final class Keycloak extends LoggedServer {
   }
 
   /**
-   * Makes it a node of a cluster.
+   * Makes it a node of a cluster in production mode, with TLS and a preview feature.
    *
    * @param database address of the one that all nodes share to find each other
+   * @param keyStore PKCS #12
    */
-  Keycloak clustered(String database) {
+  Keycloak clustered(String database, Path keyStore) {
     var ports = Ports.free(2);
-    variables.put("KC_CACHE", "ispn");
+    start = "start";
+    variables.put("KC_HOSTNAME_STRICT", "false");
+    variables.put("KC_HTTPS_PORT", Ports.free(1).get(0).toString());
+    variables.put("KC_HTTPS_KEY_STORE_FILE", keyStore.toString());
+    variables.put("KC_HTTPS_KEY_STORE_PASSWORD", Certificate.PASSWORD);
+    variables.put("KC_FEATURES", "scripts");
+    variables.put("KC_DB", "dev-file");
     variables.put("KC_DB_URL", database + ";NON_KEYWORDS=VALUE");
     variables.put(
         "JAVA_OPTS_APPEND",
@@ -117,7 +126,7 @@ final class Keycloak extends LoggedServer {
 
   @Override
   public JavaCommand command() {
-    return script(new JavaCommand(home), "kc.sh", "start-dev");
+    return script(new JavaCommand(home), "kc.sh", start);
   }
 
   /** One of its scripts, with the same settings. */
