@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
@@ -16,6 +17,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.jar.JarEntry;
@@ -29,6 +32,7 @@ final class Trino extends LoggedServer {
   private final int port = Ports.free(1).get(0);
   private final String coordinator;
   private final boolean coordinates;
+  private final List<String> settings = new ArrayList<>();
 
   private Trino(Run run, Path directory, String coordinator) throws IOException {
     super("trino", run.within(25, 25), directory, "======== SERVER STARTED ========");
@@ -44,18 +48,31 @@ final class Trino extends LoggedServer {
     return new Trino(run(), directory, coordinator);
   }
 
+  /** Adds settings, each as {@code key=value}. */
+  Trino with(String... more) {
+    settings.addAll(List.of(more));
+    return this;
+  }
+
   @Override
   public JavaCommand command() throws IOException {
     installMemoryConnector();
-    Files.createDirectories(directory().resolve("etc/catalog"));
+    configure("etc/catalog/planted_catalog.properties", Map.of());
+    configure("etc/access-control.properties", Map.of());
     var file =
         configure(
             "etc/config.properties",
             Map.of(
-                "coordinates", coordinates,
-                "coordinator", coordinator,
-                "port", port,
-                "id", UUID.randomUUID()));
+                "coordinates",
+                coordinates,
+                "coordinator",
+                coordinator,
+                "port",
+                port,
+                "settings",
+                String.join("\n", settings),
+                "id",
+                UUID.randomUUID()));
     return java()
         .option("-Xmx700m", "-Dconfig=" + file, "-Djdk.attach.allowAttachSelf=true")
         .option("--add-modules=jdk.incubator.vector", "--enable-native-access=ALL-UNNAMED")
@@ -90,6 +107,18 @@ final class Trino extends LoggedServer {
       services.write("io.trino.plugin.memory.MemoryPlugin\n".getBytes(UTF_8));
       services.closeEntry();
     }
+  }
+
+  /** Asks this node to change its state, such as to {@code DRAINING}. */
+  void enter(String state) throws IOException, InterruptedException {
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/info/state"))
+            .header("X-Trino-User", "PLANTED-user")
+            .header("Content-Type", "application/json")
+            .PUT(BodyPublishers.ofString('"' + state + '"'))
+            .build();
+    var answer = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
   }
 
   /** Runs a statement to its end over the protocol of Trino's clients. */
