@@ -13,26 +13,39 @@ import java.util.List;
 /** An Elasticsearch from the minimal distribution, alone or as a node of a cluster. */
 final class Elasticsearch extends LoggedServer {
 
+  private static final String OPEN = "xpack.security.enabled: false";
+
   private final SearchNode node;
 
   private Elasticsearch(Run run, SearchNode node) throws IOException {
     // Elasticsearch 8 has a SecurityManager, which JDK 24 no longer has.
     super("elasticsearch", run.within(17, 23), node.directory(), "] started");
     this.node = node;
-    node.settings().add("xpack.security.enabled: false");
   }
 
+  /** A node as it is installed: from version 8 on, it demands a login. */
+  static Elasticsearch stock(Run run, Path directory) throws IOException {
+    return new Elasticsearch(run, SearchNode.stock(directory));
+  }
+
+  /** A node without security that stays alone. */
   static Elasticsearch alone(Run run, Path directory) throws IOException {
-    return new Elasticsearch(run, SearchNode.alone(directory));
+    return new Elasticsearch(run, SearchNode.alone(directory)).with(OPEN);
   }
 
   /** Nodes that elect a master. */
   static List<Elasticsearch> cluster(Run run, Path directory, int size) throws IOException {
     var nodes = new ArrayList<Elasticsearch>();
     for (var node : SearchNode.cluster(directory, size, "cluster.initial_master_nodes")) {
-      nodes.add(new Elasticsearch(run, node));
+      nodes.add(new Elasticsearch(run, node).with(OPEN));
     }
     return nodes;
+  }
+
+  /** Adds settings, each as {@code key: value}. */
+  Elasticsearch with(String... settings) {
+    node.settings().addAll(List.of(settings));
+    return this;
   }
 
   SearchNode node() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.AgentTool;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,8 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
          connections: {httpCount: '<positive>'}}
         """);
     user.send("DELETE", "/planted-a,planted-b");
-    node.awaitNext("{indices: {count: 0}}");
+    user.send("POST", "/_license/start_trial?acknowledge=true");
+    node.awaitNext("{indices: {count: 0}, configuration: {license: 'Trial'}}");
   }
 
   @Test
@@ -60,5 +62,47 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
       assertThat(OurLines.in(log)).isEmpty();
       assertThat(node.receiver().bodies()).isEmpty();
     }
+  }
+
+  @Test
+  void a_stock_node_has_users() throws Exception {
+    assertReports(
+        Elasticsearch.stock(newest(), directory),
+        """
+        {configuration: {insecure: false, license: 'Basic', masterRole: true,
+          dataRole: true, ingestRole: true, singleNodeDiscovery: false, memoryLock: false}}
+        """);
+  }
+
+  @Test
+  void a_stock_node_of_version_7_lets_anybody_in_and_says_so() throws Exception {
+    try (var node = RunningServer.start(Elasticsearch.stock(Run.of("7.17.29"), directory))) {
+      node.server().node().user().send("PUT", "/planted-a");
+      node.awaitNext(
+          """
+          {configuration: {insecure: true, httpTls: false}, gossip: '<members Leader>',
+           indices: {count: 1}}
+          """);
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void a_node_with_tls_and_without_roles_says_so() throws Exception {
+    Certificate.export(Certificate.createIn(directory.resolve("config")));
+    assertReports(
+        Elasticsearch.stock(newest(), directory)
+            .with(
+                "node.roles: []",
+                "discovery.initial_state_timeout: 0s",
+                "bootstrap.memory_lock: true")
+            .with("xpack.security.enabled: true", "xpack.security.http.ssl.enabled: true")
+            .with(
+                "xpack.security.http.ssl.key: key.pem",
+                "xpack.security.http.ssl.certificate: authority.pem"),
+        """
+        {configuration: {masterRole: false, dataRole: false, ingestRole: false, memoryLock: true,
+          insecure: false, httpTls: true}}
+        """);
   }
 }

@@ -21,10 +21,15 @@ record SearchNode(Path directory, int httpPort, List<String> settings) {
   /** What the server logs, relative to its directory. */
   static final String LOG = "logs/" + CLUSTER + ".log";
 
-  /** A node that stays alone. */
-  static SearchNode alone(Path directory) {
+  /** A node without settings for discovery, which forms a cluster by itself. */
+  static SearchNode stock(Path directory) {
     var ports = Ports.free(2);
-    var node = of(directory, name(1), ports.get(0), ports.get(1));
+    return of(directory, name(1), ports.get(0), ports.get(1));
+  }
+
+  /** A node that is told to stay alone. */
+  static SearchNode alone(Path directory) {
+    var node = stock(directory);
     node.settings.add("discovery.type: single-node");
     return node;
   }
