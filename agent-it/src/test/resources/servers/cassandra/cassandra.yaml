@@ -1,7 +1,7 @@
 cluster_name: PLANTED cluster
 num_tokens: 4
 auto_bootstrap: false
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+partitioner: org.apache.cassandra.dht.${partitioner}Partitioner
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters: [{seeds: 127.0.0.1}]
@@ -14,6 +14,4 @@ phi_convict_threshold: 5
 commitlog_sync: periodic
 commitlog_sync_period: 10000ms
 auto_snapshot: false
-cdc_enabled: true
-materialized_views_enabled: true
-user_defined_functions_enabled: true
+${settings}

@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
@@ -18,6 +19,8 @@ final class Cassandra extends LoggedServer {
   private final String address;
   private final Ring ring;
   private final int managementPort = Ports.free(1).get(0);
+  private final List<String> settings = new ArrayList<>();
+  private String partitioner = "Murmur3";
 
   /** Ports that all nodes of a cluster share, since each has its own address. */
   private record Ring(int clients, int nodes) {
@@ -48,6 +51,27 @@ final class Cassandra extends LoggedServer {
     return nodes;
   }
 
+  /** Adds lines to its {@code cassandra.yaml}. */
+  Cassandra with(String... lines) {
+    settings.addAll(List.of(lines));
+    return this;
+  }
+
+  /** Uses the partitioner whose class name starts with this. */
+  Cassandra partitionedBy(String name) {
+    partitioner = name;
+    return this;
+  }
+
+  /** Adds a section of options for encryption, with a key store and one more option. */
+  Cassandra withKeys(String section, Path keys, String option) {
+    with(section + ":", "  " + option);
+    for (var store : List.of("keystore", "truststore")) {
+      with("  " + store + ": " + keys, "  " + store + "_password: " + Certificate.PASSWORD);
+    }
+    return this;
+  }
+
   ClientProgram client() throws IOException {
     return ClientProgram.start(
         directory(),
@@ -62,7 +86,12 @@ final class Cassandra extends LoggedServer {
     var configuration =
         configure(
             "cassandra.yaml",
-            Map.of("address", address, "clients", ring.clients(), "nodes", ring.nodes()));
+            Map.of(
+                "address", address,
+                "clients", ring.clients(),
+                "nodes", ring.nodes(),
+                "partitioner", partitioner,
+                "settings", String.join("\n", settings)));
     return java()
         .option("-javaagent:" + jamm(), "-Xmx400m")
         .option("-Djava.security.manager=allow", "-Djava.net.preferIPv4Stack=true")
