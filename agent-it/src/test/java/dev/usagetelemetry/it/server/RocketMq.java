@@ -12,6 +12,8 @@ import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
 
@@ -103,16 +105,23 @@ abstract class RocketMq extends LoggedServer {
     }
   }
 
-  /** A master broker without a slave. */
+  /** A broker, by default a master without a slave. */
   static final class Broker extends RocketMq {
 
     private final NameServer nameServer;
     // The broker also takes the port two below, for the fast lane, and the one above.
     private final int port = Ports.free(4).get(2);
+    private final List<String> settings = new ArrayList<>();
 
     Broker(NameServer nameServer, Path directory) {
       super(nameServer.run(), directory, nameServer.network);
       this.nameServer = nameServer;
+    }
+
+    /** Adds lines to its {@code broker.conf}. */
+    Broker with(String... lines) {
+      settings.addAll(List.of(lines));
+      return this;
     }
 
     ClientProgram client() throws IOException {
@@ -126,10 +135,17 @@ abstract class RocketMq extends LoggedServer {
 
     @Override
     public JavaCommand command() throws IOException {
-      var names = nameServer.address();
-      return run(
-          "org.apache.rocketmq.broker.BrokerStartup",
-          configure("broker.conf", Map.of("port", port, "replication", port + 1, "names", names)));
+      var values =
+          Map.of(
+              "port",
+              port,
+              "replication",
+              port + 1,
+              "names",
+              nameServer.address(),
+              "settings",
+              String.join("\n", settings));
+      return run("org.apache.rocketmq.broker.BrokerStartup", configure("broker.conf", values));
     }
 
     @Override

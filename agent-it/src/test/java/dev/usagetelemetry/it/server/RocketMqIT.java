@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.WarningsOnly;
 import dev.usagetelemetry.it.cost.Footprint;
+import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,50 @@ class RocketMqIT extends ServerTrial<RocketMq.NameServer> {
       broker.awaitNext("{persistentSubscriptions: {count: 0}}");
       broker.assertPromisesKeptToTheEnd();
     }
+  }
+
+  @Test
+  void a_synchronous_master_reports_its_settings() throws Exception {
+    assertReports(
+        broker("brokerRole=SYNC_MASTER", "totalReplicas=2", "inSyncReplicas=2")
+            .with("flushDiskType=SYNC_FLUSH", "timerWheelEnable=false")
+            .with("autoCreateTopicEnable=FALSE", "autoCreateSubscriptionGroup=no")
+            .with("authenticationEnabled=TRUE"),
+        """
+        {configuration: {insecure: false, authentication: true, autoCreateTopics: false,
+           autoCreateGroups: false, synchronousReplication: true, synchronousFlush: true,
+           timerMessages: false}}
+        """);
+  }
+
+  @Test
+  void a_synchronous_master_that_needs_only_itself_in_sync_waits_for_no_replica() throws Exception {
+    assertReports(
+        broker("brokerRole=SYNC_MASTER"),
+        "{cluster: {nodeState: 'Leader'}, configuration: {synchronousReplication: false}}");
+  }
+
+  @Test
+  void a_slave_that_waits_for_a_controller_follows() throws Exception {
+    assertReports(
+        broker("brokerRole=SLAVE", "enableControllerMode=true", "controllerAddr=127.0.0.1:9878"),
+        "{cluster: {nodeState: 'Follower'}, configuration: {controllerMode: true}}");
+  }
+
+  @Test
+  void a_broker_that_dledger_elects_leads() throws Exception {
+    assertReports(
+        broker("enableDLegerCommitLog=true", "dLegerGroup=PLANTED-group", "dLegerSelfId=n0")
+            .with("dLegerPeers=n0-127.0.0.1:40911"),
+        """
+        {cluster: {nodeState: 'Leader'},
+         configuration: {enableDLedger: true, synchronousReplication: true}}
+        """);
+  }
+
+  /** A broker whose name server does not run; it starts all the same. */
+  private RocketMq.Broker broker(String... settings) throws IOException {
+    return new RocketMq.Broker(server(newest(), directory), directory).with(settings);
   }
 
   /** Measures a broker, which does the work. */
