@@ -8,6 +8,7 @@ import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +17,7 @@ final class Pulsar extends LoggedServer {
 
   private final Network network;
   private final List<Integer> ports = Ports.free(3);
+  private final List<String> settings = new ArrayList<>();
 
   Pulsar(Run run, Path directory) throws IOException {
     super("pulsar", run, directory, "messaging service is ready");
@@ -25,6 +27,12 @@ final class Pulsar extends LoggedServer {
   @Override
   public Receiver receiver() throws IOException {
     return Receiver.within(network, directory());
+  }
+
+  /** Adds lines to its {@code standalone.conf}. */
+  Pulsar with(String... lines) {
+    settings.addAll(List.of(lines));
+    return this;
   }
 
   /** A client of its web service. */
@@ -39,7 +47,15 @@ final class Pulsar extends LoggedServer {
   @Override
   public JavaCommand command() throws IOException {
     var configuration =
-        configure("standalone.conf", Map.of("broker", ports.get(0), "web", ports.get(1)));
+        configure(
+            "standalone.conf",
+            Map.of(
+                "broker",
+                ports.get(0),
+                "web",
+                ports.get(1),
+                "settings",
+                String.join("\n", settings)));
     var data = directory().resolve("PLANTED-data");
     return network
         .join(java(TO_FILE_AND_CONSOLE))

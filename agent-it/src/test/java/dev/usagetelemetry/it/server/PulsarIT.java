@@ -1,10 +1,12 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.process.Wait;
+import org.junit.jupiter.api.Test;
 
 /** A standalone Apache Pulsar, in its own network. */
 class PulsarIT extends ServerTrial<Pulsar> {
 
+  private static final String BROKER = "org.apache.pulsar.broker.";
   private static final String TOPIC = "/admin/v2/persistent/public/default/PLANTED-topic";
 
   PulsarIT() {
@@ -27,5 +29,35 @@ class PulsarIT extends ServerTrial<Pulsar> {
       client.execute("DELETE " + TOPIC + "?force=true");
       node.awaitNext("{topics: {count: 0}}");
     }
+  }
+
+  @Test
+  void a_broker_reports_the_settings_that_are_not_its_defaults() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .with("authenticationEnabled=TRUE", "authorizationEnabled=True")
+            .with("authenticationProviders=" + BROKER + "authentication.AuthenticationProviderTls")
+            // The broker is its own client, and has no certificate.
+            .with("anonymousUserRole=PLANTED-role", "superUserRoles=PLANTED-role")
+            .with("allowAutoTopicCreation=false", "allowAutoSubscriptionCreation=false")
+            .with("brokerDeduplicationEnabled=true", "transactionCoordinatorEnabled=true")
+            .with("webSocketServiceEnabled=true")
+            .with("loadManagerClassName=" + BROKER + "loadbalance.impl.SimpleLoadManagerImpl"),
+        """
+        {configuration: {insecure: false, authentication: true, authorization: true,
+           autoCreateTopics: false, autoCreateSubscriptions: false, deduplication: true,
+           transactions: true, enableWebSocket: true, loadManager: 'Simple'}}
+        """);
+  }
+
+  @Test
+  void a_broker_that_the_extensible_load_manager_elects_leads() throws Exception {
+    var manager = BROKER + "loadbalance.extensions.ExtensibleLoadManagerImpl";
+    assertReports(
+        server(newest(), directory).with("loadManagerClassName=" + manager),
+        """
+        {cluster: {leaderId: '<same as /cluster/nodeId>', nodeState: 'Leader'},
+         configuration: {loadManager: 'Extensible'}}
+        """);
   }
 }
