@@ -123,6 +123,14 @@ public final class Kafka implements RealServer {
     return this;
   }
 
+  /** Adds a listener for clients, such as {@code SSL://127.0.0.1:9093}. */
+  public Kafka alsoListening(String listener) {
+    for (var key : List.of("listeners", "advertised.listeners")) {
+      set(key, properties.get(key) + "," + listener);
+    }
+    return this;
+  }
+
   public Kafka option(String... options) {
     jvmOptions.addAll(List.of(options));
     return this;

@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.server;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
@@ -32,7 +33,6 @@ final class KafkaConnect extends LoggedServer {
     configuration.put("bootstrap.servers", bootstrap);
     configuration.put("listeners", "http://127.0.0.1:" + port);
     configuration.put("client.id", "PLANTED-client");
-    configuration.put("plugin.path", directory.resolve("PLANTED-plugins").toString());
     for (var what : List.of("key", "value")) {
       configuration.put(what + ".converter", "org.apache.kafka.connect.storage.StringConverter");
     }
@@ -59,6 +59,7 @@ final class KafkaConnect extends LoggedServer {
 
   private void join(String group) {
     configuration.put("group.id", group);
+    configuration.put("plugin.path", directory().resolve("PLANTED-plugins").toString());
     configuration.put("session.timeout.ms", "6000");
     configuration.put("heartbeat.interval.ms", "1000");
     configuration.put("scheduled.rebalance.max.delay.ms", "0");
@@ -79,10 +80,24 @@ final class KafkaConnect extends LoggedServer {
     return worker;
   }
 
+  KafkaConnect with(String key, String value) {
+    configuration.put(key, value);
+    return this;
+  }
+
+  /** Serves its REST interface with TLS. Kafka accepts the scheme in any letter case. */
+  KafkaConnect withHttps(Path keys) {
+    return with("listeners", "HTTPS://127.0.0.1:" + port)
+        .with("listeners.https.ssl.keystore.location", keys.toString())
+        .with("listeners.https.ssl.keystore.password", Certificate.PASSWORD);
+  }
+
   @Override
   public JavaCommand command() throws IOException {
-    install();
-    var file = directory().resolve("worker.properties");
+    if (configuration.containsKey("plugin.path")) {
+      install();
+    }
+    var file = Files.createDirectories(directory()).resolve("worker.properties");
     Files.write(file, configuration.entrySet().stream().map(Object::toString).toList());
     return java(TO_FILE_AND_CONSOLE)
         .option("-Xmx256m")

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +20,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kafka Connect from its published artifacts, against a real broker. */
 class KafkaConnectIT extends ServerTrial<KafkaConnect> {
+
+  private static final String WITH_SASL = "127.0.0.1:" + Ports.free(1).get(0);
+  private static final String LOGIN =
+      "org.apache.kafka.common.security.plain.PlainLoginModule required"
+          + " username=PLANTED password=PLANTED user_PLANTED=PLANTED;";
 
   private static Kafka broker;
   private static JavaProcess brokerProcess;
@@ -34,6 +41,9 @@ class KafkaConnectIT extends ServerTrial<KafkaConnect> {
   static void start_a_broker(@TempDir Path folder) throws IOException {
     broker =
         Kafka.alone(TestedVersions.newest("kafka"), folder)
+            .alsoListening("SASL_PLAINTEXT://" + WITH_SASL)
+            .set("sasl.enabled.mechanisms", "PLAIN")
+            .set("listener.name.sasl_plaintext.plain.sasl.jaas.config", LOGIN)
             .variable("USAGE_TELEMETRY_DISABLED", "true");
     brokerProcess = broker.start("");
   }
@@ -98,5 +108,34 @@ class KafkaConnectIT extends ServerTrial<KafkaConnect> {
           .isGreaterThan(before.at("/cluster/generation").asInt());
       other.assertPromisesKeptToTheEnd();
     }
+  }
+
+  @Test
+  void a_worker_reports_tls_and_exactly_once_however_they_are_spelled() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .withHttps(Certificate.createIn(directory))
+            .with("security.protocol", "plaintext")
+            .with("connect.protocol", "EAGER")
+            .with("exactly.once.source.support", "Enabled"),
+        """
+        {cluster: {nodeState: 'Leader'},
+         configuration: {insecure: false, kafkaSecurity: false, protocol: 'Eager',
+           exactlyOnceSource: true}}
+        """);
+  }
+
+  @Test
+  void a_worker_that_logs_in_to_kafka_is_still_open_to_its_own_clients() throws Exception {
+    assertReports(
+        KafkaConnect.distributed(newest(), directory, WITH_SASL)
+            .with("security.protocol", "SASL_PLAINTEXT")
+            .with("sasl.mechanism", "PLAIN")
+            .with("sasl.jaas.config", LOGIN)
+            .with("connect.protocol", "compatible"),
+        """
+        {cluster: {nodeState: 'Leader'},
+         configuration: {insecure: true, kafkaSecurity: true, protocol: 'Compatible'}}
+        """);
   }
 }
