@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +24,7 @@ final class ZooKeeper extends LoggedServer {
   private final int port;
   private final int number;
   private final List<String> configuration = new ArrayList<>();
+  private final List<String> options = new ArrayList<>();
 
   private ZooKeeper(Run run, Path directory, int port, int number) {
     super("zookeeper", run, directory, "");
@@ -30,8 +33,8 @@ final class ZooKeeper extends LoggedServer {
     configuration.add("clientPort=" + port);
     configuration.add("clientPortAddress=127.0.0.1");
     configuration.add("dataDir=" + data());
-    // The admin server takes commands over HTTP on all addresses.
-    configuration.add("admin.enableServer=false");
+    configuration.add("admin.serverAddress=127.0.0.1");
+    configuration.add("admin.serverPort=" + Ports.free(1).get(0));
   }
 
   static ZooKeeper alone(Run run, Path directory) {
@@ -41,22 +44,56 @@ final class ZooKeeper extends LoggedServer {
   }
 
   /** Nodes that elect a leader. */
-  static List<ZooKeeper> ensemble(Run run, Path directory, int size) {
+  static List<ZooKeeper> ensemble(Run run, Path directory, int voters, int observers) {
+    var size = voters + observers;
     var ports = Ports.free(3 * size);
     var members = new ArrayList<String>();
     for (var i = 0; i < size; i++) {
+      var role = i < voters ? "participant" : "observer";
       members.add(
-          "server.%d=127.0.0.1:%d:%d".formatted(i + 1, ports.get(3 * i + 1), ports.get(3 * i + 2)));
+          "server.%d=127.0.0.1:%d:%d:%s"
+              .formatted(i + 1, ports.get(3 * i + 1), ports.get(3 * i + 2), role));
     }
     var nodes = new ArrayList<ZooKeeper>();
     for (var i = 0; i < size; i++) {
       var node = new ZooKeeper(run, directory.resolve("node" + (i + 1)), ports.get(3 * i), i + 1);
       node.configuration.addAll(List.of("tickTime=500", "initLimit=20", "syncLimit=10"));
-      node.configuration.add("4lw.commands.whitelist=mntr,srvr");
+      node.with("4lw.commands.whitelist=mntr,srvr", "admin.enableServer=false");
       node.configuration.addAll(members);
       nodes.add(node);
     }
     return nodes;
+  }
+
+  /** Adds lines to its {@code zoo.cfg}. */
+  ZooKeeper with(String... lines) {
+    configuration.addAll(List.of(lines));
+    return this;
+  }
+
+  /** Gives it a certificate for clients and peers, and Netty, which TLS needs. */
+  ZooKeeper withKeys(Path keys) throws IOException, GeneralSecurityException {
+    Certificate.export(keys);
+    for (var prefix : List.of("ssl.", "ssl.quorum.")) {
+      with(
+          prefix + "keyStore.location=" + keys,
+          prefix + "keyStore.password=" + Certificate.PASSWORD);
+      with(prefix + "trustStore.location=" + keys.resolveSibling("authority.pem"));
+    }
+    return with("serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory");
+  }
+
+  /** Turns its port for clients into one for TLS only, where {@link #isUp} gets no answer. */
+  ZooKeeper withoutPlainPort() {
+    configuration.replaceAll(line -> line.replaceFirst("^clientPort", "secureClientPort"));
+    return this;
+  }
+
+  /** Enables SASL among peers, which a further setting makes them use. */
+  ZooKeeper withQuorumSasl() {
+    options.add("-Djava.security.auth.login.config=" + resource("jaas.conf"));
+    // In this mode ZooKeeper refuses DIGEST-MD5.
+    return with("quorum.auth.enableSasl=TRUE", "fips-mode=false");
   }
 
   ClientProgram client() throws IOException {
@@ -74,6 +111,7 @@ final class ZooKeeper extends LoggedServer {
     Files.write(file, configuration);
     return java()
         .option("-Xmx128m")
+        .option(options.toArray(String[]::new))
         .option("-Dlogback.configurationFile=" + resource("logback.xml"))
         .main(classPath(), "org.apache.zookeeper.server.quorum.QuorumPeerMain", file.toString());
   }

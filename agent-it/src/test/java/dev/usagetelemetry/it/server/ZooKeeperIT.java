@@ -1,6 +1,8 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.endpoint.Certificate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,7 +34,7 @@ class ZooKeeperIT extends ServerTrial<ZooKeeper> {
   @ParameterizedTest
   @MethodSource("runs")
   void an_ensemble_elects_loses_and_replaces_its_leader(Run run) throws Exception {
-    try (var ensemble = Cluster.start(ZooKeeper.ensemble(run, directory, 3))) {
+    try (var ensemble = Cluster.start(ZooKeeper.ensemble(run, directory, 3, 0))) {
       var lost = ensemble.awaitLeader();
       var others = ensemble.without(lost);
       lost.awaitRole("leader");
@@ -54,5 +56,41 @@ class ZooKeeperIT extends ServerTrial<ZooKeeper> {
       last.awaitRole("looking");
       last.assertPromisesKeptToTheEnd();
     }
+  }
+
+  @Test
+  void a_leader_and_its_observer_report_how_they_are_protected() throws Exception {
+    var keys = Certificate.createIn(directory);
+    var servers = ZooKeeper.ensemble(newest(), directory, 1, 1);
+    for (var server : servers) {
+      server.withKeys(keys).withQuorumSasl().with("sslQuorum=TRUE", "standaloneEnabled=false");
+      server.with("reconfigEnabled=True", "localSessionsEnabled=TRUE");
+    }
+    servers.get(0).with("quorum.auth.learnerRequireSasl=true");
+    try (var leader = RunningServer.launch(servers.get(0).withoutPlainPort());
+        var observer = RunningServer.launch(servers.get(1).with("client.portUnification=TRUE"))) {
+      observer.awaitNext(
+          """
+          {cluster: {nodeState: 'ReadOnlyReplica'}, gossip: '<members Leader ReadOnlyReplica>',
+           configuration: {insecure: false, plainListener: true, tls: true, quorumSasl: false}}
+          """);
+      leader.awaitNext(
+          """
+          {gossip: '<members Leader ReadOnlyReplica>',
+           configuration: {clusterSize: 1, observerCount: 1, insecure: false, plainListener: false,
+             tls: true, quorumTls: true, quorumSasl: true, reconfiguration: true,
+             localSessions: true, transport: 'Netty'}}
+          """);
+      leader.assertNothingLeftOutOrLeaked();
+      observer.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void a_server_that_demands_authentication_is_not_insecure_without_tls() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .with("enforce.auth.enabled=TRUE", "enforce.auth.schemes=digest"),
+        "{configuration: {insecure: false, tls: false}}");
   }
 }
