@@ -15,7 +15,7 @@
       <FRAG4/>
     </stack>
   </jgroups>
-  <cache-container name="PLANTED-container" statistics="true">
+  <cache-container name="PLANTED-container">
     <transport cluster="PLANTED-cluster" stack="loopback" node-name="PLANTED-node-${node}"/>
   </cache-container>
   <server xmlns="urn:infinispan:server:${schema}">

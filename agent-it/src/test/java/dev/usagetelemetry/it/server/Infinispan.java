@@ -23,6 +23,7 @@ final class Infinispan extends LoggedServer {
   private final int endpoint = Ports.free(1).get(0);
   private final int clusterPort;
   private final List<Integer> clusterPorts;
+  private String file = "infinispan.xml";
 
   private Infinispan(
       Run run, Path directory, boolean loader, int clusterPort, List<Integer> clusterPorts) {
@@ -67,6 +68,12 @@ final class Infinispan extends LoggedServer {
     return "org.infinispan:infinispan-server-runtime:" + version + ":loader";
   }
 
+  /** Uses another of the configurations next to the list of its versions. */
+  Infinispan configuredBy(String name) {
+    file = name;
+    return this;
+  }
+
   ClientProgram client() throws IOException {
     return ClientProgram.start(
         directory(),
@@ -103,8 +110,11 @@ final class Infinispan extends LoggedServer {
     Files.createDirectories(server.resolve("lib"));
     var nodes = clusterPorts.stream().map("127.0.0.1[%d]"::formatted).collect(joining(","));
     configure(
-        "PLANTED-server/conf/infinispan.xml",
+        "PLANTED-server/conf/" + file,
         Map.of("node", clusterPort, "nodes", nodes, "endpoint", endpoint, "schema", schema()));
+    for (var empty : List.of("users.properties", "groups.properties")) {
+      Files.writeString(server.resolve("conf").resolve(empty), "#$REALM_NAME=PLANTED-realm$\n");
+    }
     var command =
         java()
             .option("-Xmx256m", "-Djava.net.preferIPv4Stack=true")
@@ -113,7 +123,7 @@ final class Infinispan extends LoggedServer {
     return (loader
             ? command.main(home(), "org.infinispan.server.loader.Loader", BOOTSTRAP)
             : command.main(classPath(), BOOTSTRAP))
-        .argument("-s", server.toString(), "-c", "infinispan.xml")
+        .argument("-s", server.toString(), "-c", file)
         .argument("-l", resource("log4j2.xml").toString());
   }
 

@@ -63,4 +63,21 @@ class InfinispanIT extends ServerTrial<Infinispan> {
       cluster.replace(leader).assertPromisesKeptToTheEnd();
     }
   }
+
+  @Test
+  void a_server_with_users_and_sites_reports_them_and_its_implicit_connectors() throws Exception {
+    assertReports(
+        server(newest(), directory).configuredBy("secured.xml"),
+        """
+        {configuration: {insecure: false, authorization: true, enableResp: true,
+           enableMemcached: true, crossSite: true, statistics: true}}
+        """);
+  }
+
+  @Test
+  void a_security_realm_without_users_and_keys_protects_nothing() throws Exception {
+    assertReports(
+        server(newest(), directory).configuredBy("empty-realm.xml"),
+        "{configuration: {insecure: true, enableHotRod: false, zeroCapacityNode: true}}");
+  }
 }
