@@ -32,13 +32,28 @@ final class OpenSearch extends LoggedServer {
   }
 
   static OpenSearch alone(Run run, Path directory) throws IOException {
-    return new OpenSearch(run, SearchNode.alone(directory));
+    return new OpenSearch(run, SearchNode.stock(directory));
   }
 
   /** A node with the security plug-in, which requires a login. */
   static OpenSearch secured(Path directory) throws IOException, GeneralSecurityException {
-    var server = alone(Run.of(SecurityPlugin.OPENSEARCH), directory);
-    var plugin = new SecurityPlugin(directory.resolve("config"));
+    return secured(SearchNode.alone(directory));
+  }
+
+  /** A node whose security plug-in has no users, and TLS only between nodes. */
+  static OpenSearch withTransportTlsOnly(Path directory)
+      throws IOException, GeneralSecurityException {
+    var server = secured(SearchNode.stock(directory));
+    server
+        .node
+        .settings()
+        .removeIf(line -> line.startsWith("plugins.") && !line.contains(".transport."));
+    return server.with("plugins.security.ssl_only: true");
+  }
+
+  private static OpenSearch secured(SearchNode node) throws IOException, GeneralSecurityException {
+    var server = new OpenSearch(Run.of(SecurityPlugin.OPENSEARCH), node);
+    var plugin = new SecurityPlugin(node.directory().resolve("config"));
     server.node.settings().addAll(plugin.settings());
     server.security = plugin;
     return server;
@@ -51,6 +66,12 @@ final class OpenSearch extends LoggedServer {
       nodes.add(new OpenSearch(run, node));
     }
     return nodes;
+  }
+
+  /** Adds settings, each as {@code key: value}. */
+  OpenSearch with(String... settings) {
+    node.settings().addAll(List.of(settings));
+    return this;
   }
 
   /** Sets every level in its Log4j configuration to warn. */

@@ -72,4 +72,23 @@ class OpenSearchIT extends ServerTrial<OpenSearch> {
   void with_warnings_only_it_is_shown_on_standard_error_or_not_sent() throws Exception {
     WarningsOnly.assertShownOrNotSent(directory, server(newest(), directory).loggingWarningsOnly());
   }
+
+  @Test
+  void with_the_security_plugin_it_is_secure() throws Exception {
+    assertReports(
+        OpenSearch.secured(directory).with("bootstrap.memory_lock: true"),
+        "{configuration: {insecure: false, singleNodeDiscovery: true, memoryLock: true, pluginCount: 1}}");
+  }
+
+  @Test
+  void tls_between_nodes_alone_is_insecure_and_the_older_keys_for_roles_count() throws Exception {
+    assertReports(
+        OpenSearch.withTransportTlsOnly(directory)
+            .with("node.master: false", "node.data: false", "node.ingest: false")
+            .with("discovery.initial_state_timeout: 0s"),
+        """
+        {configuration: {insecure: true, clusterManagerRole: false, dataRole: false,
+          ingestRole: false, pluginCount: 1}}
+        """);
+  }
 }
