@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.api.Test;
+
 /** A program that serves with Dropwizard, and Dropwizard's tools. */
 class DropwizardIT extends ServerTrial<EmbeddedProgram> {
 
@@ -15,5 +17,19 @@ class DropwizardIT extends ServerTrial<EmbeddedProgram> {
   void use(RunningServer<EmbeddedProgram> node) throws Exception {
     node.server().user(0).send("POST", "/tasks/PLANTED");
     node.awaitNext("{healthChecks: {count: 2}}");
+  }
+
+  @Test
+  void the_first_application_stays_the_server_while_another_comes_and_goes() throws Exception {
+    var server = server(newest().within(21, 25), directory);
+    try (var node = RunningServer.start(server.with(server.resource("simple.yml").toString()))) {
+      SecondInstance.assertIgnored(
+          node,
+          """
+          {configuration: {insecure: false, serverType: 'Simple', maxThreads: 40,
+                           virtualThreads: true}}
+          """);
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 }

@@ -9,6 +9,7 @@ import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,10 +27,17 @@ final class GlassFish extends LoggedServer {
 
   private final Network network;
   private final List<Integer> ports = Ports.free(STOCK_PORTS.size());
+  private final List<String> disabled = new ArrayList<>();
 
   GlassFish(Run run, Path directory) throws IOException {
     super("glassfish", run, directory, UP);
     this.network = Network.createIsolated(directory).orElseThrow();
+  }
+
+  /** Disables listeners of the stock domain. */
+  GlassFish without(String... listeners) {
+    disabled.addAll(List.of(listeners));
+    return this;
   }
 
   @Override
@@ -47,7 +55,7 @@ final class GlassFish extends LoggedServer {
       }
     }
     var settings = domain().resolve("config/domain.xml");
-    Files.writeString(settings, onLoopback(Files.readString(settings)));
+    Files.writeString(settings, withoutDisabled(onLoopback(Files.readString(settings))));
     return tool(
         new JavaCommand(directory()),
         "start-domain --verbose --domaindir " + directory() + " " + DOMAIN);
@@ -68,6 +76,16 @@ final class GlassFish extends LoggedServer {
             .replace("<network-listener port=", "<network-listener address=\"127.0.0.1\" port=");
     for (var i = 0; i < ports.size(); i++) {
       own = own.replace('"' + STOCK_PORTS.get(i) + '"', "\"" + ports.get(i) + '"');
+    }
+    return own;
+  }
+
+  private String withoutDisabled(String settings) {
+    var own = settings;
+    for (var listener : disabled) {
+      own =
+          own.replaceAll(
+              "<network-listener (?=[^>]*name=\"" + listener + "\")", "$0enabled=\"false\" ");
     }
     return own;
   }

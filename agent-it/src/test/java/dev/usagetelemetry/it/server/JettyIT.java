@@ -52,20 +52,44 @@ class JettyIT extends ServerTrial<Jetty> {
   }
 
   @Test
-  void of_two_in_a_program_the_latest_is_read_and_the_stop_of_the_other_is_no_end()
-      throws Exception {
+  void http2_virtual_threads_and_a_session_store_are_reported() throws Exception {
+    assertReports(
+        new Jetty(newest().within(21, 25), directory)
+            .withModules("threadpool-virtual,http2c,session-store-file"),
+        "{configuration: {enableHttp2: true, virtualThreads: true, sessionStore: 'File'}}");
+  }
+
+  @Test
+  void a_database_for_sessions_is_reported() throws Exception {
+    var server =
+        new Jetty(
+            newest(),
+            directory,
+            "db-connection-type=driver",
+            "jetty.session.jdbc.driverClass=org.h2.Driver",
+            "jetty.session.jdbc.driverUrl=jdbc:h2:mem:PLANTED");
+    assertReports(
+        server
+            .withModules("session-store-jdbc")
+            .withLibraries(ServerFiles.of("h2", Run.newest("h2").version())),
+        "{configuration: {sessionStore: 'Jdbc'}}");
+  }
+
+  @Test
+  void the_first_in_a_program_stays_the_server_and_is_followed() throws Exception {
     var libraries =
         Artifacts.folder(
             "jetty-" + EMBEDDED,
-            "org.eclipse.jetty:jetty-server:" + EMBEDDED,
+            "org.eclipse.jetty.ee10:jetty-ee10-servlet:" + EMBEDDED,
             "org.eclipse.jetty:jetty-slf4j-impl:" + EMBEDDED);
     // The classes for web applications are not among them.
     var program = new EmbeddedProgram("jetty", Run.of(EMBEDDED), directory, libraries, false);
     try (var node = RunningServer.start(program)) {
       node.awaitRole("embedded");
-      node.process().say("stop");
+      SecondInstance.assertIgnored(node, "{configuration: {maxThreads: 50}}");
       node.process().say("deploy");
-      node.awaitNext("{webApplications: {runningCount: 2}}");
+      node.awaitNext(
+          "{webApplications: {runningCount: 2}, configuration: {sessionStore: 'Cached'}}");
       node.assertPromisesKeptToTheEnd();
     }
   }

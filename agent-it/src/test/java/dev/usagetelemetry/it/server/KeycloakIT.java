@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -54,9 +55,11 @@ class KeycloakIT extends ServerTrial<Keycloak> {
     var shared = new H2(Run.newest("h2"), directory.resolve("database")).with("-ifNotExists");
     try (var database = shared.command().start()) {
       shared.awaitUp(database);
-      var one = Keycloak.unpacked(newest(), directory).clustered(shared.url("PLANTED-database"));
+      var url = shared.url("PLANTED-database");
+      var keys = Certificate.createIn(directory);
+      var one = Keycloak.unpacked(newest(), directory).clustered(url, keys);
       try (var first = RunningServer.start(one)) {
-        var other = one.sibling(directory).clustered(shared.url("PLANTED-database"));
+        var other = one.sibling(directory).clustered(url, keys);
         try (var second = RunningServer.start(other)) {
           var pair = new Cluster<>(List.of(first, second));
           pair.replace(pair.awaitAgreement()).assertPromisesKeptToTheEnd();

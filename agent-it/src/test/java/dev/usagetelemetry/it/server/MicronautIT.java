@@ -1,6 +1,9 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.endpoint.Certificate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program that serves with Micronaut, and one that uses Micronaut without a server. */
 class MicronautIT extends ServerTrial<EmbeddedProgram> {
@@ -19,6 +22,35 @@ class MicronautIT extends ServerTrial<EmbeddedProgram> {
   void use(RunningServer<EmbeddedProgram> node) throws Exception {
     node.server().user(0).send("GET", "/PLANTED/answer");
     node.awaitNext("{connections: {count: 1}}");
+    SecondInstance.assertIgnored(node, "{configuration: {enableCors: false}}");
+  }
+
+  @Test
+  void settings_are_read_as_micronaut_has_understood_them() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .with(
+                "micronaut.environments=test,cloud",
+                "micronaut.server.ssl.enabled=true",
+                "micronaut.server.ssl.port=0",
+                "micronaut.server.ssl.key-store.path=file:${planted.keys}",
+                "micronaut.server.ssl.key-store.type=PKCS12",
+                "micronaut.server.ssl.key-store.password=" + Certificate.PASSWORD,
+                "micronaut.server.http-version=2.0",
+                "micronaut.server.cors.enabled=yes",
+                "micronaut.server.threadSelection=auto"),
+        """
+        {configuration: {insecure: false, enableHttp2: true, enableCors: true,
+                         threadSelection: 'Auto', cloud: true, test: true}}
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Io", "Blocking"})
+  void the_threads_of_controllers_are_named(String selection) throws Exception {
+    assertReports(
+        server(newest(), directory).with("micronaut.server.thread-selection=" + selection),
+        "{configuration: {threadSelection: '%s'}}".formatted(selection));
   }
 
   @Test

@@ -50,6 +50,38 @@ class OpenLibertyIT extends ServerTrial<OpenLiberty> {
   }
 
   @Test
+  void each_feature_is_reported_in_whatever_case_it_was_written() throws Exception {
+    var features =
+        """
+        ADMINCENTER-1.0 batch-2.1 CDI-4.0 concurrent-3.0 enterpriseBeansLite-4.0 faces-4.0 JDBC-4.3
+        persistence-3.1 ldapregistry-3.0 mail-2.1 messaging-3.1 mpMetrics-5.1 mpconfig-3.1
+        mpHealth-4.0 mpJwt-2.1 mpOpenApi-3.1 openidConnectClient-1.0 mpTelemetry-1.1 restfulws-3.1
+        appSecurity-5.0 sessionCache-1.0 springBoot-3.0 xmlWS-4.0 webSocket-2.1
+        """;
+    assertReports(
+        server(newest(), directory).withTlsOnlyAnd(features),
+        """
+        {features: {adminCenter: true, batch: true, cdi: true, concurrency: true, ejb: true,
+                    faces: true, jdbc: true, jpa: true, ldap: true, mail: true, messaging: true,
+                    metrics: true, microProfileConfig: true, microProfileHealth: true,
+                    microProfileJwt: true, microProfileOpenApi: true, oidc: true,
+                    openTelemetry: true, rest: true, security: true, sessionCache: true,
+                    springBoot: true, webServices: true, webSocket: true}}
+        """);
+  }
+
+  @Test
+  void java_ee_is_told_from_jakarta_ee_and_a_rest_client_from_endpoints() throws Exception {
+    assertReports(
+        server(newest(), directory)
+            .withTlsOnlyAnd("servlet-4.0 jaxrsClient-2.1 sessionDatabase-1.0"),
+        """
+        {configuration: {insecure: false, enableHttp: false, enableJavaEe: true},
+         features: {pages: false, rest: false, sessionDatabase: true}}
+        """);
+  }
+
+  @Test
   void with_warnings_only_it_is_shown_on_standard_error_or_not_sent() throws Exception {
     WarningsOnly.assertShownOrNotSent(directory, server(newest(), directory).loggingWarningsOnly());
   }

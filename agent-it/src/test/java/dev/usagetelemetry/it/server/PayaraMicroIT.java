@@ -48,6 +48,21 @@ class PayaraMicroIT extends ServerTrial<PayaraMicro> {
   }
 
   @Test
+  void services_count_wherever_they_were_turned_on_or_off() throws Exception {
+    assertReports(
+        PayaraMicro.alone(newest(), directory)
+            .withTls()
+            .withoutDataGrid()
+            .set("health-check-service-configuration.enabled=true")
+            .set("request-tracing-service-configuration.enabled=true")
+            .deploy("PLANTED-a", WebArchive.running()),
+        """
+        {configuration: {clustering: false, insecure: false, listenerCount: 2, healthCheck: true,
+                         requestTracing: true}}
+        """);
+  }
+
+  @Test
   void two_in_programs_follow_applications_that_come_and_go_and_each_other() throws Exception {
     try (var pair = Cluster.startAfterFirst(PayaraMicro.pair(newest(), directory))) {
       var first = pair.awaitAgreement();

@@ -3,6 +3,8 @@ package dev.usagetelemetry.it.server;
 import dev.usagetelemetry.it.process.Ports;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Quarkus application that serves, one that cannot start, and one that is a tool. */
 class QuarkusIT extends ServerTrial<BuiltApplication> {
@@ -44,20 +46,24 @@ class QuarkusIT extends ServerTrial<BuiltApplication> {
   }
 
   @Test
-  void an_http_server_with_tls_is_counted_as_one() throws Exception {
+  void tls_is_reported_and_http2_that_is_off() throws Exception {
     var certificate = "quarkus.http.ssl.certificate.key-store-";
     var server =
         server(newest(), directory)
             .withTls(certificate + "file", certificate + "password")
-            .with("quarkus.http.ssl-port=" + Ports.free(1).get(0));
-    try (var node = RunningServer.start(server)) {
-      node.awaitNext("{configuration: {insecure: false}, httpServers: {count: 2, secureCount: 1}}");
-    }
+            .with("quarkus.http.ssl-port=" + Ports.free(1).get(0), "quarkus.http.http2=OFF");
+    assertReports(
+        server,
+        """
+        {configuration: {insecure: false, enableHttp2: false},
+         httpServers: {count: 2, secureCount: 1}}
+        """);
   }
 
-  @Test
-  void an_application_with_a_program_of_its_own_reports_the_same() throws Exception {
-    try (var node = RunningServer.start(server(newest(), directory).as("waiting"))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"waiting", "endless"})
+  void an_application_with_a_program_of_its_own_reports_the_same(String program) throws Exception {
+    try (var node = RunningServer.start(server(newest(), directory).as(program))) {
       node.awaitRole("alone");
       node.assertPromisesKeptToTheEnd();
     }

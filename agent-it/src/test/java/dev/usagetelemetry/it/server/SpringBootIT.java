@@ -103,12 +103,15 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
     }
   }
 
-  @Test
-  void a_flag_is_read_in_each_spelling_that_spring_takes() throws Exception {
-    var server = server(newest(), directory).with("spring.threads.virtual.enabled=On");
-    try (var node = RunningServer.start(server)) {
-      node.awaitNext("{configuration: {virtualThreads: true}}");
-    }
+  @ParameterizedTest
+  @CsvSource({"4, 25, true", "3, 25, true", "4, 17, false"})
+  void virtual_threads_count_only_on_a_java_that_has_them(
+      String generation, int java, boolean active) throws Exception {
+    assertReports(
+        server(newest(generation).within(java, java), directory)
+            .with("spring.threads.virtual.enabled=1", "spring.main.keep-alive=true")
+            .with("spring.main.web-application-type=none"),
+        "{configuration: {web: 'None', virtualThreads: %s}}".formatted(active));
   }
 
   @Test
@@ -157,8 +160,8 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
             .with("server.http2.enabled=" + http2);
     try (var node = RunningServer.start(server)) {
       node.awaitNext(
-          "{configuration: {webServer: '%s', insecure: false, enableHttp2: %s}}"
-              .formatted(name, http2));
+          "{configuration: {web: '%s', webServer: '%s', insecure: false, enableHttp2: %s}}"
+              .formatted(stack.equals("web") ? "Servlet" : "Reactive", name, http2));
       node.assertPromisesKept();
     }
   }

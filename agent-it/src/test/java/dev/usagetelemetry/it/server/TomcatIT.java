@@ -2,6 +2,8 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
@@ -9,6 +11,7 @@ import dev.usagetelemetry.it.assertion.WarningsOnly;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.host.Tomcat;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,13 +32,24 @@ class TomcatIT extends ServerTrial<Tomcat> {
       </Context>
       """;
 
+  private static final String STORE =
+      """
+      <Context>
+        <Manager className="org.apache.catalina.session.PersistentManager">
+          <Store className="org.apache.catalina.session.FileStore"/>
+        </Manager>
+      </Context>
+      """;
+
   TomcatIT() {
     super(
         "tomcat",
         "alone",
         2,
         (run, directory) ->
-            new Tomcat(run, directory).withAjp().deploy("PLANTED-one", WebArchive.distributable()));
+            new Tomcat(run, directory)
+                .withoutHttp2()
+                .deploy("PLANTED-one", WebArchive.distributable()));
   }
 
   @Override
@@ -90,11 +104,45 @@ class TomcatIT extends ServerTrial<Tomcat> {
   }
 
   @Test
-  void a_connector_with_tls_is_seen() throws Exception {
-    var keys = Certificate.createIn(directory);
-    var server = new Tomcat(newest(), directory).withTls(keys, Certificate.PASSWORD);
+  void other_protocols_and_a_session_store_are_reported() throws Exception {
+    assertReports(
+        new Tomcat(newest(), directory)
+            .withTls(Certificate.createIn(directory), Certificate.PASSWORD)
+            .withAjp()
+            .deploy("PLANTED-one", WebArchive.running().with("META-INF/context.xml", STORE)),
+        """
+        {configuration: {connectorCount: 3, insecure: false, enableAjp: true, enableHttp2: true,
+                         sessionReplication: 'Store'}}
+        """);
+  }
+
+  @Test
+  void a_shared_executor_counts_and_tls_that_failed_to_start_does_not() throws Exception {
+    assertReports(
+        new Tomcat(newest(), directory)
+            .withSharedExecutor(37)
+            .withTls(directory.resolve("missing.p12"), Certificate.PASSWORD),
+        "{configuration: {connectorCount: 2, insecure: true, maxThreads: 37}}");
+  }
+
+  @Test
+  void virtual_threads_have_no_maximum() throws Exception {
+    var server = new Tomcat(newest().within(21, 25), directory).withVirtualThreads();
     try (var node = RunningServer.start(server)) {
-      node.awaitNext("{configuration: {insecure: false, connectorCount: 2}}");
+      var message = node.awaitNext("{configuration: {virtualThreads: true}}");
+      assertThat(message.at("/configuration").has("maxThreads")).isFalse();
+    }
+  }
+
+  @Test
+  void the_first_in_a_program_stays_the_server_while_another_comes_and_goes() throws Exception {
+    var libraries =
+        Artifacts.folder(
+            "tomcat-embed", "org.apache.tomcat.embed:tomcat-embed-core:" + EmbeddedServer.VERSION);
+    var run = Run.of(EmbeddedServer.VERSION);
+    try (var node =
+        RunningServer.start(new EmbeddedProgram("tomcat", run, directory, libraries, false))) {
+      SecondInstance.assertIgnored(node, "{configuration: {maxThreads: 50}}");
     }
   }
 

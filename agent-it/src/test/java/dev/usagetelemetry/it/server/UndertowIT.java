@@ -2,8 +2,6 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 /** A program with Undertow that serves, and one that does not. */
 class UndertowIT extends ServerTrial<EmbeddedProgram> {
 
@@ -23,23 +21,19 @@ class UndertowIT extends ServerTrial<EmbeddedProgram> {
     assertThat(user.send("GET", "/PLANTED/deploy-failing")).isEqualTo("failed");
     user.send("GET", "/PLANTED-application-1/");
     node.awaitNext(
-        """
-        {webApplications: {sessionCount: 1, count: 2, runningCount: 2, servletCount: 2},
-         listeners: {connectionCount: '<positive>'}}
-        """);
-
+        "{webApplications: {sessionCount: 1, count: 2, runningCount: 2, servletCount: 2}}");
     user.send("GET", "/PLANTED/undeploy");
     node.awaitNext("{webApplications: {count: 1, runningCount: 1, sessionCount: 0}}");
-  }
 
-  @Test
-  void a_listener_with_tls_is_counted_as_one() throws Exception {
-    try (var node = RunningServer.start(server(newest(), directory).with("tls"))) {
-      node.awaitNext(
-          """
-          {configuration: {insecure: false, enableHttp2: true},
-           listeners: {httpsCount: 1, count: 3}}
-          """);
-    }
+    user.send("GET", "/PLANTED/second");
+    node.server().user(1).send("GET", "/PLANTED-application-0/");
+    node.awaitNext(
+        """
+        {configuration: {insecure: false, enableAjp: true, enableHttp2: true, statistics: true,
+                         ioThreadCount: 2, workerPoolSize: 7},
+         listeners: {count: 4, httpCount: 2, httpsCount: 1, ajpCount: 1, connectionCount: 1}}
+        """);
+    user.send("GET", "/PLANTED/no-second");
+    node.awaitNext("{configuration: {insecure: true, workerPoolSize: 7}, listeners: {count: 1}}");
   }
 }

@@ -3,11 +3,16 @@ package dev.usagetelemetry.it.server;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program with Vert.x that serves, alone and clustered, and one that does not. */
 class VertxIT extends ServerTrial<EmbeddedProgram> {
+
+  /** Of the Netty that the clustered version has; a classifier follows. */
+  private static final String EPOLL = "io.netty:netty-transport-native-epoll:4.2.9.Final:";
 
   VertxIT() {
     super("vertx", "alone", 1, (run, directory) -> new EmbeddedProgram("vertx", run, directory));
@@ -29,21 +34,36 @@ class VertxIT extends ServerTrial<EmbeddedProgram> {
     user.send("GET", "/PLANTED/no-tcp");
     user.send("GET", "/PLANTED/no-tls");
     node.awaitNext("{servers: {count: 1, secureCount: 0}, verticles: {count: 1}}");
+
+    user.send("GET", "/PLANTED/second");
+    node.awaitNext(
+        """
+        {configuration: {instanceCount: 2, eventLoopCount: 3, workerPoolSize: 10},
+         servers: {count: 2}}
+        """);
+    user.send("GET", "/PLANTED/no-second");
+    node.awaitNext("{configuration: {instanceCount: 1, workerPoolSize: 7}, servers: {count: 1}}");
   }
 
   /** Hazelcast would report itself as a framework if it were not a part of Vert.x here. */
   @ParameterizedTest
-  @CsvSource({"vertx-hazelcast, hazelcast", "vertx-infinispan, infinispanEmbedded"})
-  void clustered_it_names_what_makes_it_a_cluster(String manager, String component)
+  @CsvSource({"vertx-hazelcast, hazelcast, true", "vertx-infinispan, infinispanEmbedded, false"})
+  void clustered_it_names_what_makes_it_a_cluster(String manager, String component, boolean epoll)
       throws Exception {
     var version = "5.0.7";
-    var libraries =
-        Artifacts.folder(manager + "-" + version, "io.vertx:" + manager + ":" + version);
+    var artifacts = new ArrayList<>(List.of("io.vertx:" + manager + ":" + version));
+    if (epoll) {
+      artifacts.addAll(List.of(EPOLL + "linux-x86_64", EPOLL + "linux-aarch_64"));
+    }
+    var libraries = Artifacts.folder(manager + "-" + version, artifacts.toArray(String[]::new));
     var program = new EmbeddedProgram("vertx", Run.of(version), directory, libraries, true);
     try (var node = RunningServer.start(program.with("clustered"))) {
       node.awaitNext(
-          "{version: '%s', configuration: {clustered: true}, components: {%s: '<any>'}}"
-              .formatted(version, component));
+          """
+          {version: '%s', components: {%s: '<any>'},
+           configuration: {clustered: true, highAvailability: true, nativeTransport: %s}}
+          """
+              .formatted(version, component, epoll));
       AgentPromises.assertEndsCleanly(node.process());
     }
   }

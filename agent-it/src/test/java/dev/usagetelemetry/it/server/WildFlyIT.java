@@ -1,15 +1,16 @@
 package dev.usagetelemetry.it.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.assertion.Silence;
 import dev.usagetelemetry.it.assertion.WarningsOnly;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * WildFly from the distribution, started by its own scripts: alone, reloaded, and as a pair; also
@@ -42,19 +43,29 @@ class WildFlyIT extends ServerTrial<WildFly> {
 
     server.undeploy("PLANTED-a");
     node.awaitNext("{deployments: {runningCount: 1}}");
-    server.manager().send("POST", "", "{\"operation\": \"reload\"}");
+    server.manage("", "operation: 'reload'");
     node.receiver()
         .awaitNext(
             message ->
                 message.at("/uptime").asString().compareTo(used.at("/uptime").asString()) < 0);
     node.awaitNext("{deployments: {runningCount: 1}, webApplications: {runningCount: 1}}");
 
-    var connects =
-        """
-        {"operation": "test-connection-in-pool",
-         "address": ["subsystem", "datasources", "data-source", "ExampleDS"]}
-        """;
-    assertThat(server.manager().send("POST", "", connects)).contains("success");
+    server.manage(
+        "subsystem/datasources/data-source/ExampleDS", "operation: 'test-connection-in-pool'");
+    disableListeners(node);
+  }
+
+  private static void disableListeners(RunningServer<WildFly> node) throws Exception {
+    var web = "subsystem/undertow/server/default-server/";
+    var off = "operation: 'write-attribute', name: '%s', value: false";
+    node.server().manage(web + "https-listener/https", off.formatted("enabled"));
+    node.awaitNext("{configuration: {insecure: true, listenerCount: 1}}");
+    node.server().manage(web + "http-listener/default", off.formatted("enable-http2"));
+    node.awaitNext("{configuration: {enableHttp2: true, processState: 'ReloadRequired'}}");
+    node.server().manage(web + "http-listener/default", off.formatted("enabled"));
+    node.server().manage("", "operation: 'reload'");
+    node.awaitNext(
+        "{configuration: {enableHttp: false, enableHttp2: false, processState: 'Running'}}");
   }
 
   /** The log still consists of records, and the disclosure is one of them. */
@@ -64,6 +75,60 @@ class WildFlyIT extends ServerTrial<WildFly> {
         "\\A" + RECORD,
         "(?m)^" + RECORD + "\\(usage-telemetry\\) \\nTelemetry\\n---------\\n",
         "(?m)^" + RECORD + "\\(Controller Boot Thread\\) WFLYSRV0025");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, Default", "preview, Preview"})
+  void without_subsystems_it_reports_none(String level, String stability) throws Exception {
+    assertReports(
+        server(newest(), directory).with("bare.xml", "--stability=" + level),
+        """
+        {configuration: {stability: '%s'},
+         subsystems: {count: 0, batch: false, cdi: false, ejb: false, infinispan: false, jpa: false,
+                      jsf: false, mail: false, metrics: false, oidc: false, resourceAdapters: false,
+                      rest: false, transactions: false, web: false, webServices: false}}
+        """
+            .formatted(stability));
+  }
+
+  /** Only for administration, so that no subsystem exports anything. */
+  @Test
+  void subsystems_that_an_administrator_adds_are_reported() throws Exception {
+    var server =
+        server(newest(), directory)
+            .with(
+                "standalone-microprofile.xml",
+                "--start-mode=admin-only",
+                "--stability=experimental");
+    try (var node = RunningServer.start(server)) {
+      for (var name :
+          List.of(
+              "micrometer",
+              "microprofile.reactive-streams-operators-smallrye",
+              "microprofile.reactive-messaging-smallrye")) {
+        server.manage("extension/org.wildfly.extension." + name, "operation: 'add'");
+        server.manage("subsystem/" + name.replace('.', '-'), "operation: 'add'");
+      }
+      server.manage("", "operation: 'server-set-restart-required'");
+      node.awaitNext(
+          """
+          {configuration: {runningMode: 'AdminOnly', processState: 'RestartRequired',
+                           stability: 'Experimental'},
+           subsystems: {microProfileHealth: true, microProfileOpenApi: true, micrometer: true,
+                        microProfileReactiveMessaging: true, openTelemetry: true}}
+          """);
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void a_server_that_stays_open_within_a_tool_says_that_it_is_embedded() throws Exception {
+    var tool = server(newest(), directory).tool(new JavaCommand(directory), "jboss-cli.sh");
+    try (var receiver = new Receiver();
+        var process = tool.agent(QuickSettings.reportingTo(receiver)).start()) {
+      process.say("embed-server");
+      receiver.awaitNext("{configuration: {launchType: 'Embedded'}}");
+    }
   }
 
   @Test
