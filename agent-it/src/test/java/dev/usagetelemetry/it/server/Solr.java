@@ -117,9 +117,11 @@ final class Solr extends LoggedServer {
         .collect(joining(":"));
   }
 
-  /** The jars of the web application itself. */
+  /** The jars of the web application itself: the Jetty around it has the server and its API. */
   private String webappJars() throws IOException {
-    return jarsIn(files()).filter(jar -> !isLogging(jar)).collect(joining(","));
+    return jarsIn(files())
+        .filter(jar -> !isLogging(jar) && !jar.matches(".*/(jetty-server|[^/]*servlet-api)-[^/]*"))
+        .collect(joining(","));
   }
 
   private static boolean isLogging(String jar) {
