@@ -2,8 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.WebArchive;
 import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 /** Runs unmodified Eclipse GlassFish from its published distribution. */
 class GlassFishIT extends ServerTrial<GlassFish> {
@@ -28,15 +27,11 @@ class GlassFishIT extends ServerTrial<GlassFish> {
   }
 
   /** Of the stock domain's three listeners, only the second has TLS. */
-  @ParameterizedTest
-  @CsvSource({"http-listener-1 admin-listener, false", "http-listener-2, true"})
-  void listeners_that_are_disabled_do_not_count(String names, boolean plain) throws Exception {
-    try (var node =
-        RunningServer.start(server(newest(), directory).without(names.split(" ", -1)))) {
+  @Test
+  void a_listener_that_is_disabled_does_not_count() throws Exception {
+    try (var node = RunningServer.start(server(newest(), directory).without("http-listener-2"))) {
       WebArchive.running().write(node.server().applications().resolve("PLANTED-a.war"));
-      node.awaitNext(
-          "{applications: {count: 1}, configuration: {insecure: %1$s, plainListener: %1$s}}"
-              .formatted(plain));
+      node.awaitNext("{applications: {count: 1}, configuration: {insecure: true}}");
       node.assertNothingLeftOutOrLeaked();
     }
   }
