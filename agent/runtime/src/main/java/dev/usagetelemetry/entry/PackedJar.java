@@ -47,12 +47,10 @@ final class PackedJar {
    * folders.
    */
   byte[] readPacked(String name) throws IOException {
-    byte[] file = isOldJvm ? fromPack(Pack.LOWERED_STARTUP, name) : null;
+    // Both packs for a start have the same classes, so no JVM inflates the other one.
+    byte[] file = fromPack(isOldJvm ? Pack.LOWERED_STARTUP : Pack.STARTUP, name);
     if (file == null && isOldJvm && name.endsWith(".classdata")) {
       file = fromItsFolder(Pack.LOWERED.concat(name));
-    }
-    if (file == null) {
-      file = fromPack(Pack.STARTUP, name);
     }
     return file == null ? fromItsFolder(name) : file;
   }
