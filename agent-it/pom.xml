@@ -246,7 +246,6 @@
         <it.tests>dev/usagetelemetry/it/server/*IT.java</it.tests>
         <tests.groups>footprint</tests.groups>
         <tests.excluded/>
-        <it.forks>2</it.forks>
       </properties>
       <build>
         <plugins>
@@ -268,6 +267,10 @@
                     <systemProperty>
                       <key>it.target</key>
                       <value>${project.build.directory}</value>
+                    </systemProperty>
+                    <systemProperty>
+                      <key>it.module</key>
+                      <value>${project.basedir}</value>
                     </systemProperty>
                   </systemProperties>
                 </configuration>
@@ -332,7 +335,7 @@
       <!-- mvn -Pbenchmark verify: compares the cost of agents; see docs/performance.md. -->
       <id>benchmark</id>
       <properties>
-        <benchmark.minutes>12</benchmark.minutes>
+        <benchmark.minutes>9</benchmark.minutes>
         <!-- Limits the comparison, see Selection: tomcat,ours,17. -->
         <benchmark.only/>
       </properties>

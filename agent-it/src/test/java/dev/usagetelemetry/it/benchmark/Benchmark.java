@@ -1,129 +1,97 @@
 package dev.usagetelemetry.it.benchmark;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.cost.Footprint;
-import dev.usagetelemetry.it.cost.KernelAccount;
-import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Network;
-import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Compares the cost of agents in one run: {@code mvn -Pbenchmark verify}.
  *
- * <p>First, all of them run side by side, and their idle JVMs are measured. This warms up the
- * machine; no start is timed yet. Then they take turns as long as there is time. Each start is
- * compared with one of an empty agent in the same round, since the machine is about equally busy
- * then.
+ * <p>First, all of them take turns as long as there is time. Each start is compared with one
+ * without an agent in the same round, since the machine is about equally busy then. After that come
+ * the {@link TransformerPairs}.
  */
 public final class Benchmark {
 
-  /** Releases with long-term support. */
-  private static final List<Integer> FEATURES = List.of(17, 21, 25);
+  /** The release on which everything is measured. */
+  static final int USUAL_JDK = 17;
 
-  /** Some programs keep starting for a while after they say that they are up. */
-  private static final Duration TO_REST = Duration.ofSeconds(5);
+  private static final List<Integer> COMPARED_JDKS = List.of(8, USUAL_JDK, 25);
+  private static final List<Integer> ALL_JDKS = List.of(8, 11, USUAL_JDK, 21, 25);
 
-  private static final Duration COUNTED = Duration.ofSeconds(5);
-
-  private final Selection selection;
-  private final BenchmarkProgress progress;
+  private final Selection selection = Selection.ofThisRun();
+  private final BenchmarkProgress progress = new BenchmarkProgress(selection.atMost());
+  private final PerformancePage page = new PerformancePage(selection);
   private final List<Turns> turns = new ArrayList<>();
+  private final Path directory;
+  private final Optional<Network> network;
 
-  private Benchmark(Selection selection) {
-    this.selection = selection;
-    this.progress = new BenchmarkProgress(selection.atMost());
+  private Benchmark(Path directory) throws IOException {
+    this.directory = directory;
+    this.network = Network.createIsolated(directory);
   }
 
   /** Runs the benchmark. */
   public static void main(String[] unused) throws IOException {
-    new Benchmark(Selection.ofThisRun())
-        .run(Files.createTempDirectory(Built.target(), "benchmark"));
+    var benchmark = new Benchmark(Files.createTempDirectory(Built.target(), "benchmark"));
+    try {
+      benchmark.compareAgents();
+      benchmark.measurePairs();
+    } finally {
+      benchmark.network.ifPresent(Network::close);
+    }
   }
 
-  private void run(Path directory) throws IOException {
+  private void compareAgents() throws IOException {
     progress.say("Fetching servers and agents (once)");
-    var programs =
-        selection.programs(
-            List.of(
-                new HelloProgram(directory),
-                ServerProgram.tomcat(directory),
-                ServerProgram.kafka(directory)));
-    var network = Network.createIsolated(directory);
-    try {
-      for (var feature : selection.features(FEATURES)) {
-        var jdk = Jdk.of(feature);
-        if (jdk.isPresent()) {
-          measureIdleJvms(new Place(feature, jdk.get(), network), programs);
+    for (var place : places(COMPARED_JDKS)) {
+      var folder = folder(place);
+      var tomcat = ServerProgram.tomcat(place, folder);
+      var programs = new ArrayList<>(List.of(HelloProgram.on(place, folder), tomcat));
+      if (place.feature() == USUAL_JDK) {
+        programs.add(ServerProgram.kafka(folder));
+      }
+      for (var program : programs.stream().filter(selection::includes).toList()) {
+        var results = Results.empty(program, place, ComparedAgent.NOTHING);
+        if (program.equals(tomcat) && place.feature() == USUAL_JDK) {
+          results.atRest().putAll(IdleJvms.measure(place, program, selection.agents()));
         }
+        turns.add(new Turns(place, program, results));
       }
-      takeTurns();
-    } finally {
-      network.ifPresent(Network::close);
     }
-    PerformancePage.show(turns.stream().map(Turns::results).toList(), selection.isComplete());
+    takeTurns();
+    page.showComparison(turns.stream().map(Turns::results).toList());
   }
 
-  private void measureIdleJvms(Place place, List<Program> programs) throws IOException {
-    for (var program : programs) {
-      progress.say("Measuring idle JVMs: " + program.title() + ", JDK " + place.feature());
-      var result = Results.empty(program.title(), Jdk.version(place.jdk()));
-      result.atRest().putAll(atRest(place, program));
-      turns.add(new Turns(place, program, result));
+  private void measurePairs() throws IOException {
+    var all = new ArrayList<TransformerPairs>();
+    for (var place : places(ALL_JDKS)) {
+      var program = EmbeddedTomcatProgram.on(place, folder(place));
+      if (selection.includes(program)) {
+        all.add(TransformerPairs.measure(place, program, progress));
+      }
     }
+    page.showPairs(all);
   }
 
-  /** Runs all side by side, which saves minutes: they are idle. */
-  private Map<ComparedAgent, AtRest> atRest(Place place, Program program) throws IOException {
-    var running = new EnumMap<ComparedAgent, JavaProcess>(ComparedAgent.class);
-    try {
-      for (var attached : selection.agents()) {
-        var process = place.command(program, attached).start();
-        running.put(attached, process);
-        process.awaitOnConsole(program.saysWhenUp());
-      }
-      Wait.pause(TO_REST);
-      var before = accounts(running);
-      Wait.pause(COUNTED);
-      var after = accounts(running);
-      var atRest = new EnumMap<ComparedAgent, AtRest>(ComparedAgent.class);
-      for (var each : running.entrySet()) {
-        // After the threads are counted, since querying a JVM starts one.
-        var loaded = Footprint.of(each.getValue());
-        var now = Objects.requireNonNull(after.get(each.getKey()));
-        var earlier = Objects.requireNonNull(before.get(each.getKey()));
-        atRest.put(
-            each.getKey(),
-            new AtRest(
-                loaded.classes(),
-                loaded.metaspaceKb() / 1024,
-                now.wakeUps().size(),
-                (double) now.wakeUpsSince(earlier) / COUNTED.toSeconds()));
-      }
-      return atRest;
-    } finally {
-      running.values().forEach(JavaProcess::close);
+  /** Those of the JDKs that are selected and installed. */
+  private List<Place> places(List<Integer> features) throws IOException {
+    var places = new ArrayList<Place>();
+    for (var feature : features.stream().filter(selection::includes).toList()) {
+      Jdk.of(feature).ifPresent(jdk -> places.add(new Place(feature, jdk, network)));
     }
+    return places;
   }
 
-  private static Map<ComparedAgent, KernelAccount> accounts(Map<ComparedAgent, JavaProcess> running)
-      throws IOException {
-    var accounts = new EnumMap<ComparedAgent, KernelAccount>(ComparedAgent.class);
-    for (var each : running.entrySet()) {
-      accounts.put(each.getKey(), KernelAccount.of(each.getValue()));
-    }
-    return accounts;
+  private Path folder(Place place) {
+    return directory.resolve("on" + place.feature());
   }
 
   /**

@@ -4,7 +4,7 @@ import static java.util.Locale.ROOT;
 
 import java.time.Duration;
 
-/** Shows how far the benchmark is, and how much of its time has passed. */
+/** Shows how far the benchmark is, and keeps the comparison within its time. */
 final class BenchmarkProgress {
 
   private final long begin = System.nanoTime();
@@ -15,7 +15,7 @@ final class BenchmarkProgress {
   }
 
   void say(String what) {
-    System.out.printf("[%s of %s] %s%n", text(elapsed()), text(atMost), what);
+    System.out.printf("[%s] %s%n", text(elapsed()), what);
   }
 
   void say(String where, ComparedAgent attached, StartCost cost) {

@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.benchmark;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.process.AgentJar;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 enum ComparedAgent {
   NOTHING("no agent"),
   EMPTY("an agent that does nothing"),
+  TRANSFORMER("a transformer that changes nothing"),
   OURS("this agent"),
+  AGENTLIB("this agent with `-agentlib`"),
   JMX_EXPORTER("Prometheus jmx_exporter", "io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1"),
   ELASTIC("Elastic APM", "co.elastic.apm:elastic-apm-agent:1.55.1"),
   OPENTELEMETRY("OpenTelemetry", "io.opentelemetry.javaagent:opentelemetry-javaagent:2.34.0");
@@ -47,7 +49,9 @@ enum ComparedAgent {
   String[] options() throws IOException {
     return switch (this) {
       case NOTHING -> new String[0];
-      case EMPTY -> new String[] {"-javaagent:" + Footprint.emptyAgent()};
+      case EMPTY -> new String[] {"-javaagent:" + example("EmptyAgent")};
+      case TRANSFORMER -> new String[] {"-javaagent:" + example("IdleTransformerAgent")};
+      case AGENTLIB -> new String[] {"-agentlib:instrument=" + Built.agent()};
       case OURS -> new String[] {"-javaagent:" + Built.agent()};
       case JMX_EXPORTER -> new String[] {"-javaagent:" + jar() + "=" + address() + ":" + rules()};
       case ELASTIC ->
@@ -56,6 +60,10 @@ enum ComparedAgent {
       case OPENTELEMETRY ->
           options("otel.", "traces.exporter=none", "metrics.exporter=none", "logs.exporter=none");
     };
+  }
+
+  private static Path example(String name) throws IOException {
+    return AgentJar.fromJava8On("com.example.program." + name);
   }
 
   private String[] options(String prefix, String... settings) throws IOException {

@@ -1,64 +1,54 @@
 package dev.usagetelemetry.it.benchmark;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.GeneratedPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.stream.Collectors;
 
-/** Writes the results between two markers of {@code docs/performance.md} and of the README. */
-final class PerformancePage {
+/** Prints the results, and puts those of a complete run into the documents. */
+record PerformancePage(Selection selection) {
 
-  private static final String BEGIN = "<!-- written by mvn -Pbenchmark verify -->\n";
-  private static final String END = "<!-- end -->";
+  private static final String WRITTEN = "written by mvn -Pbenchmark verify: ";
 
-  private PerformancePage() {}
-
-  /**
-   * Prints the results.
-   *
-   * @param write whether they replace those of the last run
-   */
-  static void show(List<Results> all, boolean write) throws IOException {
-    var tables =
-        "\n%s, %s with %d processors.\n"
-                .formatted(
-                    LocalDate.now(ZoneOffset.UTC),
-                    processor(),
-                    Runtime.getRuntime().availableProcessors())
-            + all.stream().map(Table::of).collect(Collectors.joining())
-            + "\n";
-    System.out.print(tables);
-    if (write) {
-      replace(Built.documents().resolve("performance.md"), tables);
-      // The README has only the oldest JDK; the page has the others, too.
-      var oldest = all.get(0).jdk();
-      replace(
-          Built.documents().resolveSibling("README.md"),
-          "\n"
-              + Table.summary(all.stream().filter(each -> each.jdk().equals(oldest)).toList())
-              + "\n");
+  void showComparison(List<Results> all) throws IOException {
+    show("starts", Table.ofStarts(all, selection.agents()) + machine());
+    for (var results : all) {
+      if (!results.atRest().isEmpty()) {
+        show("idle", Table.ofIdleJvms(results));
+      }
+    }
+    if (selection.isComplete()) {
+      var usual = all.stream().filter(each -> each.jdk() == Benchmark.USUAL_JDK).toList();
+      var agents = selection.agents().stream().filter(each -> each != ComparedAgent.AGENTLIB);
+      new GeneratedPart(Built.documents().resolveSibling("README.md"), WRITTEN + "starts")
+          .replace(Table.ofStarts(usual, agents.toList()));
     }
   }
 
-  private static String processor() throws IOException {
-    return Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
-        .filter(line -> line.startsWith("model name"))
-        .map(line -> line.split(": ", 2)[1])
-        .findFirst()
-        .orElse(System.getProperty("os.arch"));
+  void showPairs(List<TransformerPairs> all) throws IOException {
+    show("pairs", Table.ofPairs(all));
   }
 
-  private static void replace(Path page, String text) throws IOException {
-    var old = Files.readString(page);
-    var begin = old.indexOf(BEGIN);
-    var end = old.indexOf(END, begin);
-    if (begin < 0 || end < 0) {
-      throw new IOException(page.getFileName() + " has no markers for the results");
+  private void show(String part, String text) throws IOException {
+    System.out.print("\n" + text);
+    if (selection.isComplete()) {
+      new GeneratedPart(Built.documents().resolve("performance.md"), WRITTEN + part).replace(text);
     }
-    Files.writeString(page, old.substring(0, begin) + BEGIN + text + old.substring(end));
+  }
+
+  private static String machine() throws IOException {
+    var processor =
+        Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
+            .filter(line -> line.startsWith("model name"))
+            .map(line -> line.split(": ", 2)[1])
+            .findFirst()
+            .orElse(System.getProperty("os.arch"));
+    return "\n%s with %d processors, %s.\n"
+        .formatted(
+            processor, Runtime.getRuntime().availableProcessors(), LocalDate.now(ZoneOffset.UTC));
   }
 }

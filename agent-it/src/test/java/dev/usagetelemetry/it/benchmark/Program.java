@@ -11,7 +11,7 @@ interface Program {
 
   /** How long it runs after it is up, since agents are still busy right after the start. */
   default Duration settlingTime() {
-    return Duration.ofSeconds(2);
+    return Duration.ofSeconds(1);
   }
 
   /** Its name and version. */

@@ -3,21 +3,24 @@ package dev.usagetelemetry.it.benchmark;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The part of the comparison that a run makes. Only a complete run updates the documents.
  *
- * @param only names of programs ({@code hello}, {@code tomcat}, {@code kafka}), of agents ({@code
- *     ours}, {@code jmx_exporter}, ...) and feature releases of JDKs; if a kind is not named, all
- *     of that kind run
+ * @param only names of programs ({@code hello}, {@code tomcat}, {@code kafka}, {@code embedded}),
+ *     of agents ({@code ours}, {@code jmx_exporter}, ...) and feature releases of JDKs; if a kind
+ *     is not named, all of that kind run
  */
 record Selection(Duration atMost, List<String> only) {
+
+  private static final List<String> PROGRAMS = List.of("hello", "tomcat", "kafka", "embedded");
 
   /** Reads {@code -Dbenchmark.minutes=2 -Dbenchmark.only=tomcat,ours,17}. */
   static Selection ofThisRun() {
     return new Selection(
-        Duration.ofMinutes(Integer.getInteger("benchmark.minutes", 12)),
+        Duration.ofMinutes(Integer.getInteger("benchmark.minutes", 9)),
         Stream.of(System.getProperty("benchmark.only", "").split(",", -1))
             .filter(word -> !word.isBlank())
             .toList());
@@ -27,20 +30,20 @@ record Selection(Duration atMost, List<String> only) {
     return only.isEmpty();
   }
 
-  List<Program> programs(List<Program> all) {
-    return ofKind(all, Program::id);
+  boolean includes(Program program) {
+    return includes(program.id(), PROGRAMS::contains);
   }
 
-  List<Integer> features(List<Integer> all) {
-    return ofKind(all, Object::toString);
+  boolean includes(int feature) {
+    return includes(Integer.toString(feature), word -> word.matches("\\d+"));
   }
 
-  /** Always includes the empty agent, which is the baseline. */
+  /** For the comparison; always includes its baseline. */
   List<ComparedAgent> agents() {
-    var all = List.of(ComparedAgent.values());
-    var chosen = ofKind(all, Selection::word);
-    return all.stream()
-        .filter(each -> each == ComparedAgent.EMPTY || chosen.contains(each))
+    var words = Stream.of(ComparedAgent.values()).map(Selection::word).toList();
+    return Stream.of(ComparedAgent.values())
+        .filter(each -> each != ComparedAgent.TRANSFORMER)
+        .filter(each -> each == ComparedAgent.NOTHING || includes(word(each), words::contains))
         .toList();
   }
 
@@ -48,8 +51,7 @@ record Selection(Duration atMost, List<String> only) {
     return attached.name().toLowerCase(Locale.ROOT);
   }
 
-  private <T> List<T> ofKind(List<T> all, java.util.function.Function<T, String> word) {
-    var chosen = all.stream().filter(each -> only.contains(word.apply(each))).toList();
-    return chosen.isEmpty() ? all : chosen;
+  private boolean includes(String word, Predicate<String> isOfItsKind) {
+    return only.contains(word) || only.stream().noneMatch(isOfItsKind);
   }
 }

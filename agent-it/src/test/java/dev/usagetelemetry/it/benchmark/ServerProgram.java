@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.benchmark;
 
+import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.Tomcat;
@@ -19,14 +20,18 @@ record ServerProgram(String id, String title, String saysWhenUp, Map<ComparedAge
     JavaCommand command() throws IOException;
   }
 
-  static ServerProgram tomcat(Path directory) throws IOException {
-    var run = Run.newest("tomcat");
+  static ServerProgram tomcat(Place place, Path directory) throws IOException {
+    var version =
+        place.feature() < Benchmark.USUAL_JDK
+            ? OldJava.of("tomcat").orElseThrow().version()
+            : Run.newest("tomcat").version();
+    var run = new Run(version, place.feature(), place.jdk());
     var servers = new EnumMap<ComparedAgent, Server>(ComparedAgent.class);
     for (var attached : ComparedAgent.values()) {
       var tomcat = new Tomcat(run, directory.resolve("tomcat-" + attached));
       servers.put(attached, () -> tomcat.bootstrap("start"));
     }
-    return new ServerProgram("tomcat", "Apache Tomcat " + run.version(), "Server startup", servers);
+    return new ServerProgram("tomcat", "Tomcat " + version, "Server startup", servers);
   }
 
   static ServerProgram kafka(Path directory) throws IOException {
@@ -41,7 +46,7 @@ record ServerProgram(String id, String title, String saysWhenUp, Map<ComparedAge
               .set("broker.session.timeout.ms", "1000");
       servers.put(attached, kafka::command);
     }
-    return new ServerProgram("kafka", "Apache Kafka " + version, "Kafka Server started", servers);
+    return new ServerProgram("kafka", "Kafka " + version, "Kafka Server started", servers);
   }
 
   @Override

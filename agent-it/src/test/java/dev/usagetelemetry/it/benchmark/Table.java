@@ -1,99 +1,116 @@
 package dev.usagetelemetry.it.benchmark;
 
 import static java.util.Locale.ROOT;
+import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Formats the results as Markdown tables. */
 final class Table {
 
-  private static final String HEAD =
-      """
-      | %s | processor time | time until it is up | resident memory | classes | metaspace | threads | wake-ups a second |
-      |---|---|---|---|---|---|---|---|
-      """;
-
   private Table() {}
 
-  /** Every figure of one program on one JDK. */
-  static String of(Results results) {
-    return "\n### %s, JDK %s\n\nPairs of starts: %d.\n\n"
-            .formatted(results.program(), results.jdk(), results.rounds().size())
-        + HEAD.formatted("attached")
-        + results.atRest().keySet().stream()
-            .map(
-                attached ->
-                    attached == ComparedAgent.EMPTY ? base(results) : row(results, attached))
-            .collect(Collectors.joining());
+  /**
+   * The processor time of each program's start, relative to no agent.
+   *
+   * @param agents one column each
+   */
+  static String ofStarts(List<Results> all, List<ComparedAgent> agents) {
+    var columns = new ArrayList<>(List.of("start of", "JDK", "pairs"));
+    agents.forEach(agent -> columns.add(agent.title()));
+    var table = new StringBuilder(head(columns));
+    for (var results : all) {
+      var cells = new ArrayList<Object>();
+      Collections.addAll(cells, results.program(), results.jdk(), results.rounds().size());
+      for (var agent : agents) {
+        cells.add(
+            agent == results.baseline()
+                ? millis(results)
+                : times(results.ratio(agent, StartCost::cpuMillis).middle()));
+      }
+      table.append(row(cells));
+    }
+    return table.toString();
   }
 
-  private static String base(Results results) {
-    var rest = rest(results, ComparedAgent.EMPTY);
-    return String.format(
-        ROOT,
-        "| %s | %,.0f ms | %,.0f ms | %.0f MB | %,.0f | %.1f MB | %.0f | %.0f |%n",
-        ComparedAgent.EMPTY.title(),
-        results.baseline(StartCost::cpuMillis).middle(),
-        results.baseline(StartCost::upMillis).middle(),
-        results.baseline(StartCost::residentMb).middle(),
-        rest.classes(),
-        rest.metaspaceMb(),
-        rest.threads(),
-        rest.wakeUps());
+  /** What else each agent adds to one program. */
+  static String ofIdleJvms(Results results) {
+    var head =
+        head(
+            List.of(
+                "%s on JDK %d".formatted(results.program(), results.jdk()),
+                "time until it is up",
+                "resident memory",
+                "classes",
+                "metaspace",
+                "threads",
+                "wake-ups a second"));
+    return results.atRest().keySet().stream()
+        .filter(agent -> agent != results.baseline())
+        .map(agent -> idleRow(results, agent))
+        .collect(joining("", head, ""));
   }
 
-  private static String row(Results results, ComparedAgent attached) {
-    var rest = rest(results, attached);
-    var empty = rest(results, ComparedAgent.EMPTY);
+  private static String idleRow(Results results, ComparedAgent attached) {
+    var its = Objects.requireNonNull(results.atRest().get(attached));
+    var none = Objects.requireNonNull(results.atRest().get(results.baseline()));
     return String.format(
         ROOT,
-        "| %s | %s | %s | %+.0f MB | %+,.0f | %+.1f MB | %+.0f | %+.0f |%n",
+        "| %s | %s | %+d MB | %+,.0f | %+.1f MB | %+.0f | %+d |%n",
         attached.title(),
-        times(results.ratio(attached, StartCost::cpuMillis)),
-        times(results.ratio(attached, StartCost::upMillis)),
-        results.difference(attached, StartCost::residentMb).middle(),
-        rest.classes() - empty.classes(),
-        rest.metaspaceMb() - empty.metaspaceMb(),
-        rest.threads() - empty.threads(),
-        rest.wakeUps() - empty.wakeUps());
+        times(results.ratio(attached, StartCost::upMillis).middle()),
+        Math.round(results.difference(attached, StartCost::residentMb).middle()),
+        its.classes() - none.classes(),
+        its.metaspaceMb() - none.metaspaceMb(),
+        its.threads() - none.threads(),
+        Math.round(its.wakeUps() - none.wakeUps()));
   }
 
-  /** A short table: processor time relative to an empty agent. */
-  static String summary(List<Results> all) {
-    var agents =
-        List.of(
-            ComparedAgent.OURS,
-            ComparedAgent.JMX_EXPORTER,
-            ComparedAgent.ELASTIC,
-            ComparedAgent.OPENTELEMETRY);
-    return "| | "
-        + agents.stream().map(ComparedAgent::title).collect(Collectors.joining(" | "))
-        + " |\n"
-        + "|---".repeat(agents.size() + 1)
-        + "|\n"
-        + all.stream()
-            .map(
-                results ->
-                    agents.stream()
-                        .map(each -> middle(results.ratio(each, StartCost::cpuMillis)))
-                        .collect(
-                            Collectors.joining(" | ", "| " + results.program() + " | ", " |\n")))
-            .collect(Collectors.joining());
+  /** One row for each JDK. */
+  static String ofPairs(List<TransformerPairs> all) {
+    var table =
+        new StringBuilder(
+            head(
+                List.of(
+                    "start of",
+                    "JDK",
+                    "pairs",
+                    ComparedAgent.TRANSFORMER.title(),
+                    "this agent (middle half)",
+                    "classes")));
+    for (var pairs : all) {
+      var results = pairs.results();
+      var ratio = results.ratio(ComparedAgent.OURS, StartCost::cpuMillis);
+      table.append(
+          row(
+              List.of(
+                  results.program(),
+                  results.jdk(),
+                  results.rounds().size(),
+                  millis(results),
+                  String.format(
+                      ROOT, "%s (%.2f to %.2f)", times(ratio.middle()), ratio.low(), ratio.high()),
+                  "+" + pairs.addedClasses())));
+    }
+    return table.toString();
   }
 
-  private static AtRest rest(Results results, ComparedAgent attached) {
-    return Objects.requireNonNull(results.atRest().get(attached));
+  private static String millis(Results results) {
+    return String.format(ROOT, "%,.0f ms", results.ofBaseline(StartCost::cpuMillis).middle());
   }
 
-  private static String middle(Spread ratio) {
-    return String.format(ROOT, "×%.2f", ratio.middle());
+  private static String times(double ratio) {
+    return String.format(ROOT, ratio < 10 ? "×%.2f" : "×%.0f", ratio);
   }
 
-  private static String times(Spread ratio) {
-    return ratio.low() == ratio.high()
-        ? middle(ratio)
-        : String.format(ROOT, "%s (%.2f to %.2f)", middle(ratio), ratio.low(), ratio.high());
+  private static String head(List<String> columns) {
+    return row(columns) + "|---".repeat(columns.size()) + "|\n";
+  }
+
+  private static String row(List<?> cells) {
+    return cells.stream().map(String::valueOf).collect(joining(" | ", "| ", " |\n"));
   }
 }

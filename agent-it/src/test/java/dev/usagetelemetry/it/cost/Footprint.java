@@ -50,7 +50,8 @@ public record Footprint(long classes, double metaspaceKb) {
     return new Footprint(classes(process), used(metaspace));
   }
 
-  private static long classes(JavaProcess process) throws IOException {
+  /** Only the classes, which a JDK 8 can tell too. */
+  public static long classes(JavaProcess process) throws IOException {
     return (long) column(process.tool("jstat", "-class", process.pidOfJvm()), "Loaded");
   }
 
@@ -67,11 +68,9 @@ public record Footprint(long classes, double metaspaceKb) {
       empty.awaitUp(process);
       without = whenIdle(process);
     }
-    var begin = System.nanoTime();
     try (var process = ours.command().agent("").start()) {
       ours.awaitUp(process);
-      var up = Duration.ofNanos(System.nanoTime() - begin);
-      ServerTable.add(ours, nodes, whenIdle(process).minus(without), up);
+      ServerTable.add(ours, nodes, whenIdle(process).minus(without));
     }
   }
 

@@ -1,44 +1,37 @@
 package dev.usagetelemetry.it.cost;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.artifact.GeneratedPart;
+import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.host.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
 
-/** Collects a table row from each server test, and prints the table when all are done. */
+/** Collects a table row from each server test, and shows the table when all are done. */
 public final class ServerTable {
 
   private static final String HEAD =
       """
-      | server | version | nodes | classes | metaspace | up after |
-      |---|---|---|---|---|---|
+      | server | version | nodes in its tests | classes | metaspace |
+      |---|---|---|---|---|
       """;
 
   private ServerTable() {}
 
-  static void add(RealServer server, int nodes, Footprint added, Duration upAfter)
-      throws IOException {
+  static void add(RealServer server, int nodes, Footprint added) throws IOException {
     var row =
         String.format(
             Locale.ROOT,
-            "| [%s](%s.md) | %s | %d | %+d | %+.1f MB | %.1f s |%n",
-            product(server.id()),
+            "| %s | %s | %d | %+d | %+.1f MB |%n",
             server.id(),
             server.version(),
             nodes,
             added.classes(),
-            added.metaspaceKb() / 1024,
-            upAfter.toMillis() / 1e3);
+            added.metaspaceKb() / 1024);
     System.out.print(row);
     Files.writeString(Files.createDirectories(rows()).resolve(server.id() + ".md"), row);
-  }
-
-  private static String product(String id) throws IOException {
-    return Json.file(Built.profiles().resolve(id + ".json")).at("/product").asString();
   }
 
   private static Path rows() {
@@ -46,19 +39,22 @@ public final class ServerTable {
   }
 
   /**
-   * Prints the rows so far.
+   * Prints the rows so far. If every server has one, puts them into the list of servers.
    *
    * @param unused none
    */
   public static void main(String[] unused) throws IOException {
-    System.out.print("\n" + HEAD);
-    if (Files.exists(rows())) {
-      try (var rows = Files.list(rows())) {
-        for (var row : rows.sorted().toList()) {
-          System.out.print(Files.readString(row));
-        }
-      }
+    var table = new StringBuilder(HEAD);
+    var isComplete = true;
+    for (var id : Built.profileIds().stream().filter(TestedVersions::hasVersions).toList()) {
+      var row = rows().resolve(id + ".md");
+      isComplete &= Files.exists(row);
+      table.append(Files.exists(row) ? Files.readString(row) : "");
     }
-    System.out.println();
+    System.out.println("\n" + table);
+    if (isComplete) {
+      var page = Built.documents().resolve("servers/README.md");
+      new GeneratedPart(page, "written by mvn verify -Pfootprints").replace(table.toString());
+    }
   }
 }

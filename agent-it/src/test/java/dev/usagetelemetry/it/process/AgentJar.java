@@ -68,7 +68,15 @@ public final class AgentJar {
 
   /** The same for an agent of one class that needs nothing of a newer Java. */
   public static Path attachableFromJava8On(String agentClass) throws IOException {
-    var original = attachable(agentClass);
+    return forJava8(attachable(agentClass), agentClass);
+  }
+
+  /** An agent for the command line, of one class that needs nothing of a newer Java. */
+  public static Path fromJava8On(String premainClass) throws IOException {
+    return forJava8(of(premainClass, Built.target().resolve("agents")), premainClass);
+  }
+
+  private static Path forJava8(Path original, String agentClass) throws IOException {
     var name = agentClass.replace('.', '/') + ".class";
     var jar = Files.createTempFile(original.getParent(), "java8", ".jar");
     try (var agent = new JarFile(original.toFile());

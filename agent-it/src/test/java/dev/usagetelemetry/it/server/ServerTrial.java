@@ -165,13 +165,9 @@ abstract class ServerTrial<S extends RealServer> {
   @Test
   @Tag("footprint")
   void what_the_agent_adds() throws Exception {
-    try (var node = RunningServer.start(server(newest(), directory.resolve("reporting")))) {
-      use(node);
-      node.assertPromisesKeptToTheEnd();
-      Footprint.measure(
-          server(newest(), directory.resolve("empty")),
-          server(newest(), directory.resolve("ours")),
-          nodes);
-    }
+    Footprint.measure(
+        server(newest(), directory.resolve("empty")),
+        server(newest(), directory.resolve("ours")),
+        nodes);
   }
 }

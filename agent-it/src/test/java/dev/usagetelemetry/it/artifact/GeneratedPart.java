@@ -1,0 +1,28 @@
+package dev.usagetelemetry.it.artifact;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The part of a page that a measurement writes, between two comments.
+ *
+ * @param begin the text of the first comment
+ */
+public record GeneratedPart(Path page, String begin) {
+
+  private static final String END = "<!-- end -->";
+
+  /** Puts a text in place of the last measurement's. */
+  public void replace(String text) throws IOException {
+    var old = Files.readString(page);
+    var comment = "<!-- " + begin + " -->\n";
+    var from = old.indexOf(comment);
+    var to = old.indexOf(END, from);
+    if (from < 0 || to < 0) {
+      throw new IOException(page.getFileName() + " has no " + comment);
+    }
+    Files.writeString(
+        page, old.substring(0, from) + comment + "\n" + text + "\n" + old.substring(to));
+  }
+}

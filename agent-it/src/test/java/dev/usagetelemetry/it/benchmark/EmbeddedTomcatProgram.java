@@ -1,0 +1,49 @@
+package dev.usagetelemetry.it.benchmark;
+
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** An embedded Tomcat in the version that runs on every JDK. */
+record EmbeddedTomcatProgram(String version, String libraries, Path classes) implements Program {
+
+  static EmbeddedTomcatProgram on(Place place, Path directory) throws IOException {
+    var version = OldJava.of("tomcat").orElseThrow().version();
+    var libraries =
+        Artifacts.classPath(
+            "tomcat-embed-" + version, "org.apache.tomcat.embed:tomcat-embed-core:" + version);
+    var source = "benchmark/EmbeddedTomcat.java";
+    return new EmbeddedTomcatProgram(
+        version, libraries, ClientSources.compile(place.jdk(), libraries, source, directory));
+  }
+
+  @Override
+  public String title() {
+    return "embedded Tomcat " + version;
+  }
+
+  @Override
+  public String id() {
+    return "embedded";
+  }
+
+  @Override
+  public JavaCommand command(ComparedAgent attached) {
+    return new JavaCommand(classes).main(classes + ":" + libraries, "EmbeddedTomcat");
+  }
+
+  @Override
+  public String saysWhenUp() {
+    return "started";
+  }
+
+  /** Only this agent is compared, whose thread is done within a tenth of a second. */
+  @Override
+  public Duration settlingTime() {
+    return Duration.ofMillis(500);
+  }
+}
