@@ -40,7 +40,7 @@ final class FigureOptions {
 
   @Option(
       names = "--with-tests",
-      description = "Count nodes in the shares that were seen for only some hours.")
+      description = "Keeps test installations, which ran for less than a day, in the shares.")
   private boolean withTests;
 
   PublicationPolicy policy(Products products) throws IOException {

@@ -44,7 +44,8 @@ final class FleetCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "1000",
       converter = Bounds.Count.class,
-      description = "Number of nodes on the first day. Tests come on top, for some hours each.")
+      description =
+          "Number of nodes on the first day. Test installations come on top, for some hours each.")
   private int nodes;
 
   @Option(
