@@ -16,7 +16,7 @@ import java.util.List;
  */
 record TransformerPairs(Results results, long addedClasses) {
 
-  private static final int PAIRS = 31;
+  private static final int PAIRS = 25;
 
   static TransformerPairs measure(Place place, Program program, BenchmarkProgress progress)
       throws IOException {
