@@ -335,7 +335,7 @@
       <!-- mvn -Pbenchmark verify: compares the cost of agents; see docs/performance.md. -->
       <id>benchmark</id>
       <properties>
-        <benchmark.minutes>6</benchmark.minutes>
+        <benchmark.minutes>12</benchmark.minutes>
         <!-- Limits the comparison, see Selection: tomcat,ours,17. -->
         <benchmark.only/>
       </properties>

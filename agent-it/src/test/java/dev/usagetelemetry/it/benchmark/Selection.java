@@ -20,7 +20,7 @@ record Selection(Duration atMost, List<String> only) {
   /** Reads {@code -Dbenchmark.minutes=2 -Dbenchmark.only=tomcat,ours,17}. */
   static Selection ofThisRun() {
     return new Selection(
-        Duration.ofMinutes(Integer.getInteger("benchmark.minutes", 6)),
+        Duration.ofMinutes(Integer.getInteger("benchmark.minutes", 12)),
         Stream.of(System.getProperty("benchmark.only", "").split(",", -1))
             .filter(word -> !word.isBlank())
             .toList());
