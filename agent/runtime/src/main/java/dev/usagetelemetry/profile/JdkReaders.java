@@ -34,7 +34,7 @@ public final class JdkReaders {
       java.lang.Boolean booleanValue/0
       java.lang.CharSequence length/0 isEmpty/0
       java.lang.String isBlank/0 startsWith/1 endsWith/1 contains/1 equalsIgnoreCase/1 \
-          toLowerCase/0 toUpperCase/0 strip/0 trim/0 split/1
+          toLowerCase/0 toUpperCase/0 strip/0 trim/0 split/1 isEmpty/0
       java.lang.Thread getName/0 getId/0 threadId/0 getState/0 isAlive/0 isDaemon/0 \
           getPriority/0
       java.security.Principal getName/0
