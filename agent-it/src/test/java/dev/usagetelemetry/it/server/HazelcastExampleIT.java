@@ -74,6 +74,8 @@ class HazelcastExampleIT {
             .option(
                 "-Dhazelcast.config="
                     + VendorServer.configure(directory.resolve("hazelcast.xml"), ports))
+            // Jet lists its jobs every five seconds, which could fall between the two reports.
+            .option("-Dhazelcast.jet.job.scan.period=3600000")
             .option("-Dserver.log=" + directory.resolve("server.log"))
             .option(
                 "-Dlog4j2.configurationFile="
@@ -91,8 +93,9 @@ class HazelcastExampleIT {
           user.execute(line);
         }
         useRest(new HttpUser("http://" + address + "/hazelcast/rest"));
+        var asked = System.nanoTime();
         var comparison = server.compare().uptime("nuptm", Duration.ofMillis(1), start);
-        compareMember(comparison);
+        compareMember(comparison, Duration.ofNanos(System.nanoTime() - asked));
         compareClients(comparison);
         compareData(comparison);
         compareRest(comparison);
@@ -118,7 +121,7 @@ class HazelcastExampleIT {
     user.send("POST", "/queues/PLANTED-0", "1");
   }
 
-  private static void compareMember(Comparison comparison) {
+  private static void compareMember(Comparison comparison, Duration forBothReports) {
     comparison
         .same("version", "/version")
         .pseudonym("m", "/cluster/nodeId")
@@ -126,7 +129,9 @@ class HazelcastExampleIT {
         .matches(
             "cuptm",
             "/cluster/age",
-            (theirs, ours) -> Math.abs(Long.parseLong(theirs) - ours.asLong()) < 5000)
+            (theirs, ours) ->
+                Math.abs(Long.parseLong(theirs) - ours.asLong())
+                    < forBothReports.plusSeconds(5).toMillis())
         .same("ecrsz", "/configuration/clusterSize")
         .same("parct", "/configuration/partitionCount")
         .named("p", "/configuration/packaging")
