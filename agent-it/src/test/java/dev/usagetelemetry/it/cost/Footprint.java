@@ -12,8 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * The classes and the metaspace of a JVM at a certain moment.
@@ -30,8 +28,6 @@ public record Footprint(long classes, double metaspaceKb) {
 
   /** Some servers are still busy ten seconds after their start: RocketMQ registers its broker. */
   private static final Duration YOUNGEST = Duration.ofSeconds(13);
-
-  private static final Duration LONGEST = Duration.ofSeconds(40);
 
   /** Ignores a few new classes between two readings: jstat's own thread loads some. */
   private static final int FEW = 5;
@@ -82,19 +78,14 @@ public record Footprint(long classes, double metaspaceKb) {
   /** Waits until the server stops loading classes, which can be after it says that it is up. */
   private static Footprint whenIdle(JavaProcess process) throws IOException {
     var last = new AtomicLong(-1);
-    try {
-      Awaitility.await()
-          .pollDelay(SETTLED)
-          .pollInterval(SETTLED)
-          .atMost(LONGEST)
-          .until(
-              () -> {
-                var now = classes(process);
-                return Math.abs(now - last.getAndSet(now)) <= FEW && isOldEnough(process.jvm());
-              });
-    } catch (ConditionTimeoutException restless) {
-      System.out.println("still loading classes: the row shows the current state");
-    }
+    Wait.patiently("the server to stop loading classes")
+        .pollDelay(SETTLED)
+        .pollInterval(SETTLED)
+        .until(
+            () -> {
+              var now = classes(process);
+              return Math.abs(now - last.getAndSet(now)) <= FEW && isOldEnough(process.jvm());
+            });
     return of(process);
   }
 
