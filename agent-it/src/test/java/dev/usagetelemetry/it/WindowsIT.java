@@ -3,7 +3,6 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.QuietLog;
 import dev.usagetelemetry.it.endpoint.Receiver;
@@ -56,9 +55,9 @@ class WindowsIT {
       Wait.until(() -> read("null/ledger").contains("it could not be shown"));
       assertThat(unseen.bodies()).as(toNull.console()).isEmpty();
 
-      // On a busy machine, Wine can be too slow for the environment of the first message.
-      shown.awaitMatch(ExpectedMessage.part("{environment: {operatingSystem: 'Windows'}}"));
-      assertThat(toFile.isAlive()).as(toFile.console()).isTrue();
+      assertThat(shown.awaitAny().at("/environment/operatingSystem").asString())
+          .as(toFile.console())
+          .isEqualTo("Windows");
       assertThat(OurLines.disclosures(read("file/err.txt"))).isEqualTo(1);
       QuietLog.assertShown(shown, read("file/err.txt"));
     }

@@ -24,37 +24,25 @@ public final class QuietLog {
       throws Exception {
     var agent = AgentJar.attachableFromJava8On("com.example.program.QuietLogAgent").toString();
     for (var how : List.of("level", "threshold")) {
-      var message = nextAfter(agent, how, process, receiver);
-      // The JDK holds loggers weakly, so the agent's may be gone between two messages, and a
-      // server such as Open Liberty may set the levels again. What was sent is checked below.
-      for (var again = 0; again < 2 && !messagesIn(process.err()).contains(message); again++) {
-        message = nextAfter(agent, how, process, receiver);
+      var jvm = VirtualMachine.attach(process.pidOfJvm());
+      try {
+        jvm.loadAgent(agent, how);
+      } catch (Exception failed) {
+        // That is how Java 8 reports success.
+        if (!String.valueOf(failed.getMessage()).matches("(.*: )?0")) {
+          throw new AssertionError(process.err(), failed);
+        }
+      } finally {
+        jvm.detach();
       }
+      // One message may have been logged and not have arrived yet.
+      var next = receiver.bodies().size() + 1;
+      Wait.until("a message with a quiet log", () -> receiver.bodies().size() > next);
       assertThat(messagesIn(process.err()))
           .as("on standard error, with a log that is quiet by its %s", how)
-          .contains(message);
+          .contains(Receiver.parse(receiver.bodies().get(next)));
     }
     assertShown(receiver, server.log(process) + process.console());
-  }
-
-  /** Turns the log down, and returns a message that was made after that. */
-  private static JsonNode nextAfter(
-      String agent, String how, JavaProcess process, Receiver receiver) throws Exception {
-    var jvm = VirtualMachine.attach(process.pidOfJvm());
-    try {
-      jvm.loadAgent(agent, how);
-    } catch (Exception failed) {
-      // That is how Java 8 reports success.
-      if (!String.valueOf(failed.getMessage()).matches("(.*: )?0")) {
-        throw new AssertionError(process.err(), failed);
-      }
-    } finally {
-      jvm.detach();
-    }
-    // One message may have been logged and not have arrived yet.
-    var next = receiver.bodies().size() + 1;
-    Wait.until("a message with a quiet log", () -> receiver.bodies().size() > next);
-    return Receiver.parse(receiver.bodies().get(next));
   }
 
   /** Checks that every message that has arrived stands whole in a text. */

@@ -93,9 +93,8 @@ class HazelcastExampleIT {
           user.execute(line);
         }
         useRest(new HttpUser("http://" + address + "/hazelcast/rest"));
-        var asked = System.nanoTime();
         var comparison = server.compare().uptime("nuptm", Duration.ofMillis(1), start);
-        compareMember(comparison, Duration.ofNanos(System.nanoTime() - asked));
+        compareMember(comparison);
         compareClients(comparison);
         compareData(comparison);
         compareRest(comparison);
@@ -121,7 +120,7 @@ class HazelcastExampleIT {
     user.send("POST", "/queues/PLANTED-0", "1");
   }
 
-  private static void compareMember(Comparison comparison, Duration forBothReports) {
+  private static void compareMember(Comparison comparison) {
     comparison
         .same("version", "/version")
         .pseudonym("m", "/cluster/nodeId")
@@ -129,9 +128,7 @@ class HazelcastExampleIT {
         .matches(
             "cuptm",
             "/cluster/age",
-            (theirs, ours) ->
-                Math.abs(Long.parseLong(theirs) - ours.asLong())
-                    < forBothReports.plusSeconds(5).toMillis())
+            (theirs, ours) -> Math.abs(Long.parseLong(theirs) - ours.asLong()) < 5000)
         .same("ecrsz", "/configuration/clusterSize")
         .same("parct", "/configuration/partitionCount")
         .named("p", "/configuration/packaging")

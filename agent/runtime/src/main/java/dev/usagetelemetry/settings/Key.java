@@ -102,10 +102,7 @@ public final class Key {
     char[] letters = name.toCharArray();
     int length = 0;
     for (char letter : letters) {
-      // A start spells some thousand characters in the interpreter, where each call counts.
-      if ((letter >= 'A' && letter <= 'Z') || (letter >= 'a' && letter <= 'z')) {
-        letters[length++] = (char) (letter | 0x20);
-      } else if (Character.isLetterOrDigit(letter)) {
+      if (Character.isLetterOrDigit(letter)) {
         letters[length++] = (char) withoutCase(letter);
       }
     }
