@@ -123,8 +123,14 @@ public final class QuietLogAgent {
   /** Asks the manager, since {@code Logger.getLogger} has other loggers for the boot class path. */
   private void jdk() {
     var manager = LogManager.getLogManager();
+    if (manager.getClass().getName().contains("log4j")) {
+      return;
+    }
+    // The agent's logger may have been collected since its last message, and Open Liberty gives a
+    // new one the level of its own configuration instead of the root's.
+    KEPT.add(Logger.getLogger("usage.telemetry"));
     for (var name : Arrays.asList("", "usage.telemetry")) {
-      var logger = manager.getClass().getName().contains("log4j") ? null : manager.getLogger(name);
+      var logger = manager.getLogger(name);
       if (logger != null) {
         KEPT.add(logger);
         logger.setLevel(byThreshold ? Level.INFO : Level.WARNING);
