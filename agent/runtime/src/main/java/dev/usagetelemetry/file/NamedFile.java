@@ -28,7 +28,7 @@ public final class NamedFile {
 
   /** The problem of a file that fails {@link #canBeNamed}. */
   public static final String NO_LOCALE =
-      "has letters in its path that the locale of this process lacks; set LANG=C.UTF-8";
+      "has characters in its path that the locale of this process lacks; set LANG=C.UTF-8";
 
   private NamedFile() {}
 

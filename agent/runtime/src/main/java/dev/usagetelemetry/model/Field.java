@@ -142,8 +142,8 @@ public record Field(Kind kind, Source source, String about, Span span, Unit unit
   }
 
   /**
-   * The states of a node or member that all profiles share. The names of the reference come first,
-   * then those of other products.
+   * The states of a node or member that all profiles share. EventStoreDB's names come first, then
+   * those of other products.
    */
   public static final List<String> STATES =
       List.of(

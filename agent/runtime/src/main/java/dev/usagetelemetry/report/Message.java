@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that is logged and sent, in the order of the reference message.
+ * The message that is logged and sent, in the order of EventStoreDB's.
  *
- * @param parts the keys of the reference first and in its order, then the server's own in the order
+ * @param parts EventStoreDB's keys first and in its order, then the server's own in the order
  *     given; a section or a cluster without values is dropped, since it counts as absent. An empty
  *     tally stays
  */

@@ -108,7 +108,7 @@ public final class MessageJson {
     }
   }
 
-  /** The layout of the reference; Jackson's default has a space before the colon. */
+  /** EventStoreDB's layout; Jackson's default has a space before the colon. */
   private static final class Indented extends ObjectWriteContext.Base {
     @Override
     public boolean hasPrettyPrinter() {

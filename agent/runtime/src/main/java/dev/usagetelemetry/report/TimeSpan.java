@@ -3,7 +3,7 @@ package dev.usagetelemetry.report;
 import java.time.Duration;
 
 /**
- * A length of time as .NET writes it, because the reference message does: {@code
+ * A length of time as .NET writes it, because EventStoreDB's messages do: {@code
  * [-][d.]hh:mm:ss[.fffffff]}, the constant ("c") format of {@code System.TimeSpan}.
  *
  * @param ticks units of 100 ns, the finest that the format can show

@@ -23,7 +23,7 @@ import java.util.List;
  */
 final class MessageHandler implements HttpHandler {
 
-  /** In bytes; the reference message has about one thousand. */
+  /** In bytes; a typical message has about one thousand. */
   static final int LONGEST = 64 * 1024;
 
   private final MessageSink sink;
