@@ -21,8 +21,9 @@ public final class PreviewCommand extends Command {
       arity = "0..*",
       paramLabel = "PID | -- COMMAND",
       description = {
-        "The id of a process that has the agent, or a command that starts a server in the"
-            + " foreground. The command runs with the agent, opted out, until there is a message."
+        "The id of a process that has the agent, or a command that starts a server. The command"
+            + " runs with the agent, opted out, until there is a message. Except on Linux, it must"
+            + " stay in the foreground."
       })
   private List<String> words = List.of();
 

@@ -30,6 +30,7 @@ final class StartedCommand {
    * @throws Command.Failed when there is no such program
    */
   static StartedCommand of(ProcessBuilder builder) {
+    MarkedProcesses.mark(builder.environment());
     // Add the hook before the start: somebody may end this process right after it.
     var atShutdown = new Thread(StartedCommand::endAll);
     Runtime.getRuntime().addShutdownHook(atShutdown);
@@ -49,15 +50,17 @@ final class StartedCommand {
    */
   record Ended(int exit, Duration took) {}
 
+  /** Whether it runs, or has succeeded and left something running in the background. */
   boolean isAlive() {
-    return process.isAlive();
+    return process.isAlive()
+        || (process.exitValue() == 0 && MarkedProcesses.running().findAny().isPresent());
   }
 
   /** Lets it run until {@code enough} is true, the time is up, or it ends by itself. */
   void letRunUntil(BooleanSupplier enough, Duration atMost) throws InterruptedException {
     var begin = System.nanoTime();
     while (isAlive() && !enough.getAsBoolean() && System.nanoTime() - begin < atMost.toNanos()) {
-      process.waitFor(100, TimeUnit.MILLISECONDS);
+      TimeUnit.MILLISECONDS.sleep(100);
     }
   }
 
@@ -68,7 +71,7 @@ final class StartedCommand {
 
   /** Asks only its child processes to end. It then ends by itself, as strace does. */
   Ended endDescendants() throws InterruptedException {
-    return end(process.descendants().toList());
+    return end(children().toList());
   }
 
   private Ended end(List<ProcessHandle> asked) throws InterruptedException {
@@ -91,7 +94,10 @@ final class StartedCommand {
   }
 
   private static void endAll() {
-    ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+    Stream.concat(ProcessHandle.current().descendants(), MarkedProcesses.running())
+        .distinct()
+        .toList()
+        .forEach(ProcessHandle::destroy);
   }
 
   /**
@@ -114,6 +120,12 @@ final class StartedCommand {
   }
 
   private List<ProcessHandle> all() {
-    return Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
+    return Stream.concat(children(), Stream.of(process.toHandle())).toList();
+  }
+
+  private Stream<ProcessHandle> children() {
+    return Stream.concat(process.descendants(), MarkedProcesses.running())
+        .filter(each -> each.pid() != process.pid())
+        .distinct();
   }
 }
