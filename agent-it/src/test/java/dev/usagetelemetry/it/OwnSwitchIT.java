@@ -41,7 +41,8 @@ class OwnSwitchIT {
       Wait.until(() -> timesLogged(broker) > logged + 1);
       assertThat(receiver.bodies()).hasSize(sent);
       assertThat(AgentTool.in(directory).succeed("status %s", broker.pidOfJvm()))
-          .contains("opted out by statistics in broker.conf");
+          .contains("opted out by statistics in broker.conf")
+          .doesNotContain("Opt out");
     }
   }
 

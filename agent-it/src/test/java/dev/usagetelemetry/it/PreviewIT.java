@@ -23,6 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -74,6 +76,7 @@ class PreviewIT {
       assertThat(status.out())
           .startsWith("Product    Apache Kafka\nState      The server has started.\n")
           .contains("Consent    nobody has opted out")
+          .contains("Opt out    set KAFKA_TELEMETRY_OPTOUT=true")
           .containsPattern("Last +20\\d\\d-.*Z, sent")
           .containsPattern("Next +20\\d\\d-.*Z\n");
       assertThat(OurLines.disclosures(process.console())).isEqualTo(1);
@@ -196,11 +199,13 @@ class PreviewIT {
     }
   }
 
-  @Test
-  void previews_a_command_and_then_stops_it() throws Exception {
+  /** With "start", the script ends at once and leaves the server in the background. */
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "start"})
+  void previews_a_command_and_then_stops_it(String how) throws Exception {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
-    var preview = underPreview(tomcat.script("run")).succeed();
+    var preview = underPreview(tomcat.script(how)).succeed();
     var message = Receiver.parse(preview.out());
     assertThat(message.at("/webApplications/runningCount").asInt()).isEqualTo(1);
     assertThat(preview.err()).contains("cluster.memberCount: hosts.getCluster() has no value");

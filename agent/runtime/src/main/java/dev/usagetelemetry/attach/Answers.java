@@ -151,6 +151,8 @@ public final class Answers {
   private static void consent(TelemetryStatus status, JsonGenerator answer) {
     answer
         .writeStringProperty("consent", status.getConsent())
+        .writeBooleanProperty("optedOut", status.hasOptedOut())
+        .writeStringProperty("optOutVariable", status.optOutVariable())
         .writeStringProperty("fields", status.getFields())
         .writeStringProperty("endpoint", status.getEndpoint())
         .writeStringProperty("nextReport", status.getNextReport())

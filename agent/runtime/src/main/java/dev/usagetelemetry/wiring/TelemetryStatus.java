@@ -87,6 +87,16 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     return sentBytes.get();
   }
 
+  /** Whether somebody has opted out; false if a source only cannot be read. */
+  public boolean hasOptedOut() {
+    return reporting.consent() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
+  }
+
+  /** The variable that the disclosure names. */
+  public String optOutVariable() {
+    return identity.optOutVariable();
+  }
+
   @Override
   public String getProduct() {
     return identity.product();

@@ -13,7 +13,9 @@ abstract class AskingCommand extends Command {
 
   private final String question;
 
-  @Parameters(paramLabel = "PID", description = "The id of a process that has the agent.")
+  @Parameters(
+      paramLabel = "PID",
+      description = "The id of a process that has the agent. The JDK's jcmd lists all JVMs.")
   private String pid;
 
   @Option(names = "--json", description = "Prints the answer as JSON.")

@@ -28,7 +28,11 @@ public final class StatusCommand extends AskingCommand {
     var last = answer.at("/lastReport").asString();
     line("Last", last.isEmpty() ? "none yet" : last + ", " + answer.at("/lastOutcome").asString());
     line("Next", orNone(answer.at("/nextReport").asString()));
-    line("Opt out", "set USAGE_TELEMETRY_OPTOUT=true in the server's environment, and restart it");
+    if (!answer.at("/optedOut").asBoolean(false)) {
+      // The agent of an earlier release does not name its variable.
+      var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");
+      line("Opt out", "set " + variable + "=true in the server's environment, and restart it");
+    }
   }
 
   private static String orNone(String value) {
