@@ -27,9 +27,6 @@ public final class RunElsewhere {
           entry("mvn -Preadings verify", BY_HAND),
           entry("mvn -Pcounters verify", BY_HAND),
           entry("mvn -pl collector -am verify", BY_HAND),
-          entry(
-              "java -jar collector/target/usage-telemetry-collector.jar run --data messages\n",
-              "docs/receiving.md has it with one more option"),
           entry("java -jar usage-telemetry-collector.jar intake", SCALE_OUT),
           entry("java -jar usage-telemetry-collector.jar store", SCALE_OUT),
           entry("export SEARCH=", SCALE_OUT),

@@ -89,9 +89,10 @@ final class FleetRow {
     return new Chart(
         "fleet",
         "All products",
-        "On the last complete day: how many nodes and versions there are, how many nodes are"
-            + " insecure, how many have not restarted for 90 days, and how many reported in the week"
-            + " before but not on that day. Empty if a product does not report it.",
+        "On the last complete day, or today if there is none: how many nodes and versions there"
+            + " are, how many nodes are insecure, how many have not restarted for 90 days, and how"
+            + " many reported in the week before but not on that day. Empty if a product does not"
+            + " report it.",
         Kind.TABLE,
         List.of(
             "product",
