@@ -6,6 +6,7 @@ import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.recognize.Profiles;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,5 +39,16 @@ class ReleasedFieldsTest {
         .contains("version", "uptime", "configuration.clusterSize")
         .doesNotContain("transactions", "countedFor", "configuration.authentication");
     assertThat(ReleasedFields.find("tomcat", name)).isEmpty();
+  }
+
+  /** The name is the one that release 1.0.0-rc.2 gave. */
+  @Test
+  void a_yes_to_the_set_of_a_later_release_covers_the_fields_that_it_added() throws Exception {
+    var profiles = Profiles.read(List.of());
+    var now =
+        FieldSet.of(profiles.get("kafka"), profiles.components(), Precision.EXACT, Ids.PERIOD);
+
+    assertThat(now.coveredBy(ReleasedFields.find("kafka", "9764238b19b0a140").orElseThrow()))
+        .contains("version", "transactions", "countedFor");
   }
 }
