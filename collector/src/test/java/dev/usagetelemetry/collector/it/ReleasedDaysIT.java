@@ -12,13 +12,15 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The days that a release stored give the same figures in this jar: packed days, the day that was
- * open when the collector stopped, and a list of versions with dates.
+ * open when the collector stopped, and a list of versions with dates. What its agent posted is
+ * still stored.
  */
 @Tag("full")
 class ReleasedDaysIT {
@@ -63,6 +65,26 @@ class ReleasedDaysIT {
             .as("%s", chart.path("title"))
             .isEqualTo(chart.path("rows"));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "otlp.json, v1/logs, 200",
+    "otlp.json, tomcat, 200",
+    "cloudevents.json, '', 204",
+    "cloudevents.json, tomcat, 204"
+  })
+  void theRequestsOfAReleasedAgentAreStored(String file, String path, int status) throws Exception {
+    var body = Files.readAllBytes(RELEASED.resolve("1.0.0-rc.2/requests").resolve(file));
+    var type = file.equals("otlp.json") ? "application/json" : "application/cloudevents+json";
+    try (var collector = RunningCollector.start(temporary.resolve("data"), "--min-group", "1")) {
+      var answer = collector.post(path, body, "Content-Type", type);
+      assertThat(answer.status()).as(answer.body()).isEqualTo(status);
+
+      var product = JsonMapper.shared().readTree(collector.get("/figures.json")).at("/products/0");
+      assertThat(product.path("id").stringValue()).isEqualTo("tomcat");
+      assertThat(product.path("nodes").intValue()).isEqualTo(1);
     }
   }
 

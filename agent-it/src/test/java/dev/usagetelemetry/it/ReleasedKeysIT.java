@@ -1,0 +1,115 @@
+package dev.usagetelemetry.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.w3c.dom.Element;
+
+/**
+ * What vendors wrote for 1.0.0-rc.2 still works: profiles with counters, facts and switches, and
+ * POMs with the Maven plug-in.
+ */
+@Tag("full")
+class ReleasedKeysIT {
+
+  private static final Path RELEASE = Built.releasedFiles().resolve("1.0.0-rc.2");
+
+  @TempDir Path directory;
+
+  @Test
+  void a_profile_with_counters_and_facts_gives_the_same_message() throws Exception {
+    var released = Json.file(RELEASE.resolve("depot/message.json"));
+    try (var receiver = new Receiver();
+        var depot = startDepot(true, receiver)) {
+      var message = receiver.awaitAny();
+
+      assertThat(depot.console()).contains("You can also use the setting statistics in depot.conf");
+      assertThat(message.propertyNames()).containsAll(released.propertyNames());
+      for (var key : List.of("configuration", "usage", "sizes", "shelves")) {
+        assertThat(message.get(key)).as(key).isEqualTo(released.get(key));
+      }
+      assertThat(message.get("environment").propertyNames())
+          .containsAll(released.get("environment").propertyNames());
+    }
+  }
+
+  @Test
+  void its_switch_still_opts_out() throws Exception {
+    try (var receiver = new Receiver();
+        var depot = startDepot(false, receiver)) {
+      depot.awaitOnConsole("not sent, since you have opted out by setting statistics in depot.conf");
+      assertThat(receiver.bodies()).isEmpty();
+    }
+  }
+
+  private JavaProcess startDepot(boolean statistics, Receiver receiver) throws IOException {
+    var depot = RELEASE.resolve("depot");
+    return new JavaCommand(directory)
+        .option("-Ddepot.preview=true")
+        .variable("DEPOT_PACKAGING", "image")
+        .argument(depot.resolve("Depot.java").toString(), Boolean.toString(statistics))
+        .agent(
+            "profiles=%s,first-report=PT1S,endpoint=%s"
+                .formatted(depot.resolve("depot.json"), receiver.url()))
+        .start();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"spring-boot", "quarkus", "micronaut"})
+  void a_vendors_copy_of_a_frameworks_profile_is_still_accepted(String id) throws Exception {
+    var copy = RELEASE.resolve("profiles").resolve(id + ".json");
+    var jar = directory.resolve("branded.jar");
+    AgentTool.in(directory).succeed("brand %s --profile %s", jar, copy);
+
+    assertThat(new AgentTool(directory, jar).succeed("dictionary %s", id)).contains("insecure");
+  }
+
+  @Test
+  void the_maven_plugin_has_the_same_goals_and_parameters() throws Exception {
+    try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
+      assertThat(parameters(RELEASE.resolve("plugin.xml")))
+          .contains("check olderVersions java.util.List")
+          .isSubsetOf(parameters(jar.getPath("META-INF/maven/plugin.xml")));
+    }
+  }
+
+  /** Each as its goal, its name and its type. */
+  private static List<String> parameters(Path descriptor) throws Exception {
+    try (var in = Files.newInputStream(descriptor)) {
+      var all =
+          DocumentBuilderFactory.newDefaultInstance()
+              .newDocumentBuilder()
+              .parse(in)
+              .getElementsByTagName("parameter");
+      var parameters = new ArrayList<String>();
+      for (var i = 0; i < all.getLength(); i++) {
+        var parameter = (Element) all.item(i);
+        var mojo = (Element) parameter.getParentNode().getParentNode();
+        parameters.add(
+            String.join(" ", text(mojo, "goal"), text(parameter, "name"), text(parameter, "type")));
+      }
+      return parameters;
+    }
+  }
+
+  private static String text(Element in, String tag) {
+    return in.getElementsByTagName(tag).item(0).getTextContent();
+  }
+}
