@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ public final class CapturedObjects {
   private final Map<String, CapturedObject> singles = new ConcurrentHashMap<>();
 
   private final Map<String, WeakIdentitySet> sets = new ConcurrentHashMap<>();
+
+  /** Why a hook could not read what it takes or tests, by its slot. */
+  private final Map<String, String> unknown = new ConcurrentHashMap<>(0);
 
   /** The class whose hook fired last, which counts until the server has started. */
   private volatile @Nullable WeakReference<Class<?>> latest;
@@ -70,7 +74,33 @@ public final class CapturedObjects {
       }
     } else if (effect == Effect.KEEP_LATEST || single(hook.slot()) == null) {
       singles.put(hook.slot(), new CapturedObject(object));
+      if (effect == Effect.KEEP_LATEST) {
+        unknown.remove(hook.slot());
+      }
     }
+  }
+
+  /** A hook could not read a field, so neither what its slot has nor that it is empty is true. */
+  public void recordUnknown(String slot, ReadingFailed why) {
+    unknown.put(slot, why.describe());
+  }
+
+  /** Fails for a capture or a counter whose hook could not read a field. */
+  void requireKnown(String slot) {
+    var why = unknown.get(slot);
+    if (why != null) {
+      throw new ReadingFailed(why);
+    }
+  }
+
+  /** The living objects of a slot that keeps all; fails if they are unknown. */
+  public List<Object> all(String slot) {
+    requireKnown(slot);
+    if (isFull(slot)) {
+      throw new ReadingFailed("has too many objects");
+    }
+    var set = sets.get(slot);
+    return set == null ? List.of() : set.living();
   }
 
   /** The server that has started stays the server while it runs; a later one waits. */

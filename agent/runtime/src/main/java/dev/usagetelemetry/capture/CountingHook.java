@@ -36,6 +36,9 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /** Remembers {@link #isDue}, which never turns false again. A stale false only asks again. */
   private boolean hasBegun;
 
+  /** Whether a field could not be read. A stale false only tries again. */
+  private boolean isUnknown;
+
   /**
    * @param isDue whether the capture that the hook has to come after has fired
    * @param opener opens the package of a class to this code
@@ -75,8 +78,20 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
       plain.increment();
     } else if (byConstant != null && taken instanceof Enum<?> constant) {
       byConstant.of(constant.name()).increment();
-    } else if (hasBegun() && holds(tested)) {
-      count(taken);
+    } else if (!isUnknown && hasBegun()) {
+      countIf(taken, tested);
+    }
+  }
+
+  /** A count that has missed a call is wrong for good, since nobody knows how many follow. */
+  private void countIf(@Nullable Object taken, @Nullable Object tested) {
+    try {
+      if (holds(tested)) {
+        count(taken);
+      }
+    } catch (ReadingFailed unknown) {
+      isUnknown = true;
+      captured.recordUnknown(hook.slot(), unknown);
     }
   }
 

@@ -119,6 +119,11 @@ final class Members {
     }
   }
 
+  /**
+   * A field of a class or of its superclasses; null if there is none.
+   *
+   * @throws ReadingFailed if it is not what it seems ({@link StandIns})
+   */
   @Nullable Field find(Class<?> start, boolean isStatic, String name) {
     for (var type : Types.of(start)) {
       if (PureCalls.isJdk(type)) {
@@ -132,6 +137,9 @@ final class Members {
         continue;
       }
       if (isStatic == Modifier.isStatic(field.getModifiers()) && makeAccessible(field, type)) {
+        if (!isStatic) {
+          StandIns.requireOwn(field, start);
+        }
         return field;
       }
     }
@@ -189,6 +197,9 @@ final class Members {
 
   private static Method pure(Method method, Class<?> start, @Nullable Object[] arguments) {
     PureCalls.require(method, start, arguments);
+    if (!Modifier.isStatic(method.getModifiers())) {
+      StandIns.requireForwarded(method, start);
+    }
     return method;
   }
 

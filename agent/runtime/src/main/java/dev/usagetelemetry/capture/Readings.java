@@ -86,7 +86,7 @@ public final class Readings {
    *     made of a text, which can only be compared
    */
   public @Nullable Reading read(Field field) {
-    return new TypedReadings(this, elements, counts).of(field);
+    return new TypedReadings(this, elements).of(field);
   }
 
   /** The time that the counts cover; empty if there are none. */
@@ -237,6 +237,12 @@ public final class Readings {
     }
   }
 
+  /** What a counter says; null if it is absent. */
+  @Nullable Counted counted(String name) {
+    captured.requireKnown(name);
+    return counts.of(name);
+  }
+
   /**
    * The value of a name in the profile: a capture, or a {@code let}, which is read once per report
    * unless it uses {@code it}.
@@ -244,9 +250,10 @@ public final class Readings {
   @Nullable Object named(String name, @Nullable Object it) {
     var let = lets.get(name);
     if (counts.has(name)) {
-      var counted = counts.of(name);
+      var counted = counted(name);
       return counted == null ? null : counted.total();
     } else if (let == null) {
+      captured.requireKnown(name);
       return captured.get(name);
     } else if (perElementLets.contains(name)) {
       return first(let, it);

@@ -20,12 +20,10 @@ final class TypedReadings {
 
   private final Readings readings;
   private final Elements elements;
-  private final Counts counts;
 
-  TypedReadings(Readings readings, Elements elements, Counts counts) {
+  TypedReadings(Readings readings, Elements elements) {
     this.readings = readings;
     this.elements = elements;
-    this.counts = counts;
   }
 
   /** As {@link Readings#read(Field)}. */
@@ -33,7 +31,7 @@ final class TypedReadings {
     var kind = field.kind();
     if (kind instanceof Kind.Tally tally && field.span() == Field.Span.USES) {
       return field.captureNames().stream()
-          .flatMap(name -> Stream.ofNullable(counts.of(name)))
+          .flatMap(name -> Stream.ofNullable(readings.counted(name)))
           .findFirst()
           .map(counted -> new Reading.Tally(counted, tally.vocabulary()))
           .orElse(null);

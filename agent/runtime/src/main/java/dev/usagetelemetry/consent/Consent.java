@@ -116,7 +116,8 @@ public sealed interface Consent {
     /** Whether somebody has really opted out; false if a source only cannot be read. */
     public boolean isCertain() {
       return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
-          && by.origin().kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING;
+          && by.origin().kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING
+          && by.isLasting();
     }
 
     @Override

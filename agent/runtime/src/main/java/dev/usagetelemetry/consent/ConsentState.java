@@ -4,7 +4,6 @@ import dev.usagetelemetry.model.Head;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.LateStatements;
-import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
@@ -12,6 +11,7 @@ import dev.usagetelemetry.settings.Statement.Authority;
 import dev.usagetelemetry.settings.Statements;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,14 +20,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that has been said about consent in this process so far. The agent and {@code ledger
  * send} ask here. Each question first looks at the sources that can change, and nothing is ever
- * removed: a "no" stays until the restart.
+ * removed: a "no" stays until the restart. {@link OptOutScope} decides whose "no" counts.
  */
 public final class ConsentState {
 
   private final Settings settings;
   private final ProcessValues process;
   private final List<String> copies;
+  private final Products products;
+  private final OptOutScope scope;
   private final List<Statement> said;
+
+  /** The ids of the products whose "no" only takes them out of the messages. */
+  private final Set<String> excluded = new HashSet<>();
+
   private int heardCopies;
 
   /**
@@ -37,10 +43,13 @@ public final class ConsentState {
    * @param copies the arguments of each copy of the agent in this JVM, including this one; the list
    *     grows
    */
-  public ConsentState(Settings settings, ProcessValues process, List<String> copies) {
+  public ConsentState(
+      Settings settings, ProcessValues process, List<String> copies, Products products) {
     this.settings = settings;
     this.process = process;
     this.copies = copies;
+    this.products = products;
+    this.scope = new OptOutScope(products, settings.brandedFor());
     this.said = settings.said().all();
   }
 
@@ -50,39 +59,61 @@ public final class ConsentState {
     return Consent.isAsked(said, settings);
   }
 
-  /**
-   * The variables that opt out of a product's messages, the disclosed one first.
-   *
-   * @param present as for {@link ProductVariables#covering}
-   * @param known the heads of all profiles
-   */
-  public synchronized Set<String> optOutVariables(
-      Head reporting, Set<String> present, Collection<Head> known) {
+  /** The variables that opt out of a product's messages, the disclosed one first. */
+  public synchronized Set<String> optOutVariables(Head reporting) {
     refresh();
     var variables = new LinkedHashSet<String>();
     variables.add(Identity.of(reporting, settings).optOutVariable());
     ProductVariables.addConfigured(said, variables);
-    variables.addAll(ProductVariables.covering(reporting, present, known));
+    variables.addAll(scope.variables(reporting, profilesOfCopies()));
     return variables;
   }
 
   /**
    * Whether the messages of a product may be sent now.
    *
-   * @param optOuts its {@link #optOutVariables}
    * @param fields what an opt-in is about; if null, no yes to a named set of fields counts
    */
-  public synchronized Consent decide(
-      Head reporting, Set<String> optOuts, OptIn.@Nullable Fields fields) {
-    refresh();
-    var optIn = Identity.of(reporting, settings).optInVariable(reporting.id());
-    var answers = new ProductVariables(optOuts, optIn).in(process);
+  public synchronized Consent decide(Head reporting, OptIn.@Nullable Fields fields) {
+    return decide(with(listen(reporting)), reporting, fields);
+  }
+
+  /**
+   * The same for the disclosure, which comes once. It does not say that nothing is sent only
+   * because a product cannot answer yet: an hour later, it may.
+   */
+  public synchronized Consent decideLasting(Head reporting, OptIn.@Nullable Fields fields) {
+    listen(reporting);
+    return decide(said, reporting, fields);
+  }
+
+  /** Keeps what is said about a product's messages now, and returns what holds for now only. */
+  private List<Statement> listen(Head reporting) {
+    var variables = ProductVariables.ofMessage(optOutVariables(reporting), optIn(reporting));
     if (reporting.rank() == Rank.COMPONENT) {
-      // For this answer alone: a component's opt-out only takes its own part out of messages.
-      return decide(with(answers), reporting.id(), optIn, fields);
+      // A component's opt-out only takes its own part out of messages.
+      return variables.in(process);
     }
-    add(answers);
-    return decide(said, reporting.id(), optIn, fields);
+    add(variables.in(process));
+    var forNow = new ArrayList<Statement>(0);
+    // After an opt-out, no source of a configuration gets a reason to open a socket.
+    for (var each : hasOptOut() ? List.<Statement>of() : scope.objections(reporting, variables)) {
+      if (each.isLasting()) {
+        add(List.of(each));
+      } else {
+        forNow.add(each);
+      }
+    }
+    return forNow;
+  }
+
+  private boolean hasOptOut() {
+    for (var each : said) {
+      if (each.optsOut()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -95,37 +126,45 @@ public final class ConsentState {
       String profile, Collection<String> recorded, OptIn.Fields fields) {
     refresh();
     var optOuts = new LinkedHashSet<>(recorded);
-    ProductVariables.addNamed(profile, optOuts);
+    optOuts.addAll(scope.variablesOfRecorded(profile));
     ProductVariables.addConfigured(said, optOuts);
     var optIn = ProductVariables.optInOf(optOuts.iterator().next(), profile);
-    return decide(with(new ProductVariables(optOuts, optIn).in(process)), profile, optIn, fields);
+    var answers = ProductVariables.ofMessage(optOuts, optIn).in(process);
+    return decide(with(answers), profile, optIn, fields);
   }
 
-  /** Whether a component's own variables take its part out of the messages. */
-  public boolean excludes(Head component) {
-    return new ProductVariables(ProductVariables.of(component), "").optOut(process);
+  /** Whether somebody has taken a product out of the messages of the one around it. */
+  public synchronized boolean excludes(Head part, Head reporting) {
+    if (!excluded.contains(part.id()) && scope.excludes(part, reporting, process, !hasOptOut())) {
+      excluded.add(part.id());
+    }
+    return excluded.contains(part.id());
   }
 
-  /** The settings {@code profiles} that this copy does not use. Their products' opt-outs count. */
-  public synchronized List<Statement> unusedProfiles() {
-    refresh();
-    var unused = new ArrayList<Statement>(0);
-    for (var each : said) {
+  /**
+   * The profiles of other copies. One that cannot be read may have said no, so it counts as one.
+   */
+  private List<Head> profilesOfCopies() {
+    var heads = new ArrayList<Head>(0);
+    for (var each : List.copyOf(said)) {
       if (each.key().equals(Key.PROFILES) && each.authority() == Authority.OPT_OUT_ONLY) {
-        unused.add(each);
+        var named = products.namedBy(each);
+        if (named.isPresent()) {
+          heads.addAll(named.get());
+        } else {
+          add(List.of(each.unreadable()));
+        }
       }
     }
-    return unused;
+    return heads;
   }
 
-  /** What a setting names cannot be read. It may have said no, so it counts as one. */
-  public synchronized void recordUnreadable(Statement setting) {
-    add(List.of(setting.unreadable()));
+  private String optIn(Head reporting) {
+    return Identity.of(reporting, settings).optInVariable(reporting.id());
   }
 
-  /** A product's own switch has said no, or cannot be read. */
-  public synchronized void recordOptOut(Origin setting) {
-    add(List.of(new Statement(Key.OPTOUT, "true", setting, Authority.OPT_OUT_ONLY)));
+  private Consent decide(List<Statement> all, Head reporting, OptIn.@Nullable Fields fields) {
+    return decide(all, reporting.id(), optIn(reporting), fields);
   }
 
   private Consent decide(

@@ -52,7 +52,11 @@ public record Identity(
             : head.moreInformation().orElse(""),
         command(head, settings),
         optOutVariable(head, settings),
-        head.optOutSetting().orElse(""),
+        head.optOutSetting()
+            .orElse(
+                head.hasConfiguration()
+                    ? ProductVariables.inConfiguration("usage.telemetry.optout")
+                    : ""),
         settings.precision() == Precision.STRICT,
         promise(settings));
   }

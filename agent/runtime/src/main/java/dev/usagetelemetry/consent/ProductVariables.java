@@ -1,8 +1,9 @@
 package dev.usagetelemetry.consent;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.file.ProcessEnvironment;
 import dev.usagetelemetry.model.Head;
-import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +28,18 @@ import org.jspecify.annotations.Nullable;
  * and for any name in the settings, and the one that the profile gives. So a vendor who renames a
  * product does not cancel an operator's opt-out.
  *
- * <p>Misspelled ones count too, also among the system properties: {@code USAGE_TELEMETRY_OPT_OUT},
- * {@code do_not_track}, {@code -Dusage.telemetry.opt-out}. An operator who has set one wants to opt
- * out, and nothing would say that it has no effect.
+ * <p>Misspelled ones count too, also among the system properties and in the configuration of an
+ * application: {@code USAGE_TELEMETRY_OPT_OUT}, {@code do_not_track}, {@code
+ * -Dusage.telemetry.opt-out}. An operator who has set one wants to opt out, and nothing would say
+ * that it has no effect.
  *
- * <p>Uses no streams or lambdas, since every start runs this.
+ * <p>What every start runs uses no streams or lambdas.
  *
  * @param optOuts the names of the opt-out variables, the disclosed one first
  * @param optIn the variable that says yes, empty if none can
+ * @param forAll the opt-out variables that are of no product
  */
-public record ProductVariables(Set<String> optOuts, String optIn) {
+public record ProductVariables(Set<String> optOuts, String optIn, List<String> forAll) {
 
   private static final String OPT_OUT = "TELEMETRY_OPTOUT";
   private static final String OPT_IN = "TELEMETRY_OPTIN";
@@ -45,24 +49,20 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
   private static final List<String> FOR_ALL =
       List.of("USAGE_TELEMETRY_OPTOUT", "DO_NOT_TRACK", "USAGE_TELEMETRY_DISABLED");
 
-  /** What they say, and what those say that answer for every product. */
-  public List<Statement> in(ProcessValues process) {
-    return in(process, FOR_ALL);
+  /** The variables that count for a message: these, and those that answer for every product. */
+  static ProductVariables ofMessage(Set<String> optOuts, String optIn) {
+    return new ProductVariables(optOuts, optIn, FOR_ALL);
   }
 
-  /** Whether one of these opts out, whatever those say that answer for every product. */
-  public boolean optOut(ProcessValues process) {
-    for (var said : in(process, List.of())) {
-      if (said.optsOut() || said.declines()) {
-        return true;
-      }
-    }
-    return false;
+  /** Those that take a component's part out of a message. */
+  static ProductVariables ofPart(Head component) {
+    return new ProductVariables(of(component), "", List.of());
   }
 
-  private List<Statement> in(ProcessValues process, List<String> forAll) {
+  /** What they say in a process. */
+  List<Statement> in(ProcessValues process) {
     var said = new ArrayList<Statement>(0);
-    var keys = keysBySpelling(forAll);
+    var keys = keysBySpelling();
     try {
       var environment = ProcessEnvironment.ofThisProcess();
       environment.requireDecoded();
@@ -90,6 +90,35 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
     return said;
   }
 
+  /** Tells whether a name spells one of them. */
+  public Predicate<String> spellings() {
+    var keys = keysBySpelling();
+    return name -> keys.containsKey(Key.spelling(name));
+  }
+
+  /**
+   * The noes among the values that an application has for their {@link #spellings}. Nothing else
+   * counts there: whoever ships an application cannot opt in for its operator.
+   */
+  List<Statement> inConfiguration(List<Map.Entry<String, String>> values) {
+    var keys = keysBySpelling();
+    var noes = new ArrayList<Statement>(0);
+    for (var value : values) {
+      var key = requireNonNull(keys.get(Key.spelling(value.getKey())));
+      var name = inConfiguration(value.getKey());
+      var said = said(key, name, value.getValue(), Origin.Kind.PRODUCT_SETTING);
+      if (said.optsOut() || said.declines()) {
+        noes.add(said);
+      }
+    }
+    return noes;
+  }
+
+  /** A name in the configuration of an application, in the words of the disclosure. */
+  static String inConfiguration(String name) {
+    return name + " in the application's configuration";
+  }
+
   /**
    * A misspelled variable can only say no. An empty value is not clearly "no", and neither is one
    * that has been removed meanwhile.
@@ -103,7 +132,7 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
   }
 
   /** The setting that somebody means with each name. Each opt-out has an opt-in beside it. */
-  private Map<String, String> keysBySpelling(List<String> forAll) {
+  private Map<String, String> keysBySpelling() {
     var keys = new HashMap<String, String>();
     for (var variable : forAll) {
       keys.put(Key.spelling(variable), Key.OPTOUT);
@@ -116,8 +145,10 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
         keys.put(Key.spelling(variable.replace(OPT_OUT, OPT_IN)), Key.OPTIN);
       }
     }
-    keys.put(Key.spelling(OPT_IN_FOR_ALL), Key.OPTIN);
-    keys.put(Key.spelling(optIn), Key.OPTIN);
+    if (!optIn.isEmpty()) {
+      keys.put(Key.spelling(OPT_IN_FOR_ALL), Key.OPTIN);
+      keys.put(Key.spelling(optIn), Key.OPTIN);
+    }
     return keys;
   }
 
@@ -131,33 +162,6 @@ public record ProductVariables(Set<String> optOuts, String optIn) {
     }
     addNamed(head.id(), variables);
     addNamed(head.product(), variables);
-    return variables;
-  }
-
-  /**
-   * The opt-out variables that cover a process: those of the product that reports, and of each one
-   * that is present. A framework, a container or a server without a profile may run for any
-   * product, so there those of all known products count. An opt-out of a component only removes its
-   * own part.
-   *
-   * @param present ids of the products that are in the process, or that somebody expects there
-   * @param known the heads of all profiles
-   */
-  public static Set<String> covering(Head reporting, Set<String> present, Collection<Head> known) {
-    var variables = of(reporting);
-    var mayBeAny = reporting.isPlatform() || reporting.rank() == Rank.UNKNOWN;
-    var withoutProfile = new LinkedHashSet<>(present);
-    for (var other : known) {
-      withoutProfile.remove(other.id());
-      // The names of a server without a profile are in the settings.
-      var hasVariables = other.rank() != Rank.COMPONENT && other.rank() != Rank.UNKNOWN;
-      if (hasVariables && (mayBeAny || present.contains(other.id()))) {
-        variables.addAll(of(other));
-      }
-    }
-    for (var id : withoutProfile) {
-      addNamed(id, variables);
-    }
     return variables;
   }
 

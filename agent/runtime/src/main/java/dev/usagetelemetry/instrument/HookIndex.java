@@ -44,7 +44,7 @@ public final class HookIndex {
     var all = new ArrayList<String>();
     for (var lines : linesByInternalName.values()) {
       for (var line : lines.split("\n", -1)) {
-        if (!HookLine.parse(line).profile().equals(id)) {
+        if (!HookLine.isReplacedBy(id, line)) {
           all.add(line);
         }
       }

@@ -68,6 +68,15 @@ public final class HookLine {
     return " " + String.join(" ", names);
   }
 
+  /**
+   * Whether a built-in hook makes way for another profile with this id. One that captures a
+   * configuration stays, so that an older or a leaner profile loses no opt-out.
+   */
+  public static boolean isReplacedBy(String profile, String line) {
+    var hook = parse(line);
+    return hook.profile().equals(profile) && hook.meaning() != Meaning.CONFIGURATION;
+  }
+
   static Hook parse(String line) {
     var fields = line.split(TAB, -1);
     return new Hook(

@@ -48,7 +48,7 @@ final class Signal {
         return;
       }
       var fields = condition.tested().fields();
-      var value = fields.isEmpty() ? tested : receiver.read(tested, fields);
+      var value = fields.isEmpty() ? tested : receiver.read(hook, tested, fields);
       if (condition.kind() == Kind.COMPLETED) {
         awaited = Completion.fireWhenComplete(value, this, host, captured, awaited);
       } else if (holds(condition, value)) {

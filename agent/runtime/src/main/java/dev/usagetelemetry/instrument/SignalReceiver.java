@@ -48,8 +48,9 @@ public interface SignalReceiver {
    * Follows a path of fields from a value that a hook has captured.
    *
    * @param fields their names, with dots between them
+   * @return null if it is absent or unknown
    */
-  default @Nullable Object read(@Nullable Object value, String fields) {
+  default @Nullable Object read(Hook hook, @Nullable Object value, String fields) {
     return null;
   }
 

@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param optOutVariable environment variable that opts out, if the one made from the id would
  *     collide with a variable that an image of the product reads
  * @param optOutSetting the product's own setting that opts out, in words, if it has one
+ * @param isOptOutForWholeJvm whether that setting stops the messages of any product around it
+ * @param hasConfiguration whether it captures the configuration of applications
  * @param rank decides which profile reports if several recognize one JVM
  * @param parts ids of the profiles of the products inside this one, whatever their rank: they do
  *     not report if this one does
@@ -31,6 +33,8 @@ public record Head(
     Optional<String> moreInformation,
     Optional<String> optOutVariable,
     Optional<String> optOutSetting,
+    boolean isOptOutForWholeJvm,
+    boolean hasConfiguration,
     Rank rank,
     List<String> parts,
     List<String> ownCode,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     there is none
  * @param slot name under which the object is kept
  * @param effect on the slot
- * @param meaning whether the server has started or is stopping
+ * @param meaning what the event says about the server
  * @param texts of the captured value, which a counter counts one by one; mostly empty
  */
 public record Hook(
@@ -55,11 +55,13 @@ public record Hook(
     LOWER
   }
 
-  /** Whether the event means that the server has started or is stopping. */
+  /** What the event says about the server. */
   public enum Meaning {
     NOTHING,
     STARTED,
-    STOPPING
+    STOPPING,
+    /** The captured object is the configuration of an application, which may opt out. */
+    CONFIGURATION
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param dataDirectory the directory whose volume is measured, empty if there is none
  * @param facts what {@code environment} has besides the facts of every message
  * @param leaders how many nodes lead an installation; empty if its nodes are peers
- * @param optOut the condition of the product's own switch, if it has one
+ * @param optOut holds if the product's own switch says no; empty if it has none
  * @param slow the keys of the message whose reading may ask a database
  * @param purposes why fields are collected, by the key of the field or of its section
  * @param message the values to read, in the order of the profile
@@ -31,7 +31,7 @@ public record Profile(
     List<Expr> dataDirectory,
     List<Fact> facts,
     Optional<Leaders> leaders,
-    Optional<OptOut> optOut,
+    List<Expr> optOut,
     Set<String> slow,
     Map<String, String> purposes,
     Map<String, Entry> message) {
@@ -57,14 +57,6 @@ public record Profile(
 
   /** The key of the time that the counts of a message cover. */
   public static final String COUNTED_FOR = "countedFor";
-
-  /**
-   * The product's own switch for telemetry. It can only say no.
-   *
-   * @param condition holds if the operator has opted out; the first alternative with a value counts
-   * @param isForWholeJvm whether it also stops the messages of another product in this JVM
-   */
-  public record OptOut(List<Expr> condition, boolean isForWholeJvm) {}
 
   /** Whether its messages have {@link #COUNTED_FOR}. */
   public boolean hasCounters() {

@@ -21,7 +21,7 @@ final class CaptureReader {
   static final List<String> KEYS =
       List.of("on", "take", "keep", "until", "if", "after", "means", "about");
   static final List<String> KEEPS = List.of("first", "latest", "all", "count", "peak");
-  static final List<String> MEANINGS = List.of("started", "stopping");
+  static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
   /** As many as {@code ProfileReader} allows lets, and for the same reason. */
   private static final int MOST_HOOKS = 200;
@@ -38,7 +38,7 @@ final class CaptureReader {
     for (var capture : all.entrySet()) {
       read(capture.getKey(), capture.getValue(), all.keySet(), hooks);
     }
-    if (!hasStartHook(hooks)) {
+    if (!oneMeans(Meaning.STARTED, hooks)) {
       throw captures.error("one capture must say \"means\": \"started\"");
     }
     requireNoCounterIsAsked(hooks, all);
@@ -61,9 +61,9 @@ final class CaptureReader {
     }
   }
 
-  private static boolean hasStartHook(List<Hook> hooks) {
+  static boolean oneMeans(Meaning meaning, List<Hook> hooks) {
     for (var hook : hooks) {
-      if (hook.meaning() == Meaning.STARTED) {
+      if (hook.meaning() == meaning) {
         return true;
       }
     }
@@ -85,6 +85,9 @@ final class CaptureReader {
         && (meaning != Meaning.NOTHING
             || (condition != null && condition.kind() == Condition.Kind.COMPLETED))) {
       throw json.error("a counter cannot have \"means\", and cannot wait for a future");
+    }
+    if (meaning == Meaning.CONFIGURATION && effect != Effect.KEEP_ALL) {
+      throw json.error("a configuration needs \"keep\": \"all\": each application has its own");
     }
     add(hooks, keys.require("on"), slot, taken, condition, after, effect, meaning);
     var until = keys.get("until");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeadLine {
 
   private static final String TAB = "\t";
-  private static final int FIELDS = 12;
+  private static final int FIELDS = 14;
 
   /** Stands for a way to the log that is an expression, which only the profile has. */
   private static final String IN_PROFILE = "?";
@@ -42,7 +42,9 @@ public final class HeadLine {
         Boolean.toString(head.logReachesConsole()),
         String.join(",", head.ownCode()),
         String.join(",", head.ownProperties()),
-        head.optOutSetting().orElse(""));
+        head.optOutSetting().orElse(""),
+        Boolean.toString(head.isOptOutForWholeJvm()),
+        Boolean.toString(head.hasConfiguration()));
   }
 
   /** The head of a profile in an index, null if it has no line, or needs the profile. */
@@ -87,6 +89,8 @@ public final class HeadLine {
         optional(fields[3]),
         optional(fields[4]),
         optional(fields[11]),
+        Boolean.parseBoolean(fields[12]),
+        Boolean.parseBoolean(fields[13]),
         Rank.valueOf(fields[5]),
         list(fields[6]),
         list(fields[9]),

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.profile;
 
-import dev.usagetelemetry.model.Profile.OptOut;
+import dev.usagetelemetry.model.Expr;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +24,12 @@ final class OptOutReader {
     return Optional.of(Keys.displayText("setting", setting));
   }
 
-  static Optional<OptOut> condition(@Nullable Jsonc json, FieldReader fields)
-      throws ProfileException {
-    if (json == null) {
-      return Optional.empty();
-    }
-    var keys = new Keys(json, KEYS);
-    return Optional.of(new OptOut(fields.expressions(keys.require("if")), keys.isTrue("wholeJvm")));
+  static boolean isForWholeJvm(@Nullable Jsonc json) throws ProfileException {
+    return json != null && new Keys(json, KEYS).isTrue("wholeJvm");
+  }
+
+  /** Empty without a switch. */
+  static List<Expr> condition(@Nullable Jsonc json, FieldReader fields) throws ProfileException {
+    return json == null ? List.of() : fields.expressions(new Keys(json, KEYS).require("if"));
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.HostAndPort;
 import dev.usagetelemetry.model.Profile;
 import java.io.IOException;
@@ -88,6 +89,8 @@ public final class ProfileReader {
             Optional.ofNullable(page(keys)),
             Optional.ofNullable(variable(keys)),
             OptOutReader.setting(keys.get("optOut")),
+            OptOutReader.isForWholeJvm(keys.get("optOut")),
+            CaptureReader.oneMeans(Hook.Meaning.CONFIGURATION, hooks),
             Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT")),
             parts(keys),
             names(keys, "ownCode", CODE, "a package or a class, such as com.example.server"),

@@ -69,6 +69,8 @@ public final class NamedServer {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            false,
+            false,
             Rank.UNKNOWN,
             List.of(),
             List.of(),

@@ -2,6 +2,7 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.Counters;
+import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import java.util.ArrayList;
@@ -135,17 +136,81 @@ public final class Server {
     return !hook.requiredSlot().isEmpty() && !haveSlot(fired, hook.requiredSlot());
   }
 
-  /**
-   * Whether a class has been woven that shows that this server may start. A counter or a hook that
-   * only fires after another one does not show this, since other servers have its class too.
-   */
+  /** Whether a class has been woven that shows that this server may start. */
   boolean isSeen() {
     for (var hook : placed) {
-      if (hook.requiredSlot().isEmpty() && !hook.counts()) {
+      if (isOfThisProduct(hook) && hook.meaning() != Hook.Meaning.CONFIGURATION) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Whether a class of this product is loaded, even one of a version that no hook fits. */
+  public boolean isAtWork() {
+    for (var hook : hooks()) {
+      if (isOfThisProduct(hook)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Other servers may have the class of a counter, or of a hook that comes after another. */
+  private static boolean isOfThisProduct(Hook hook) {
+    return hook.requiredSlot().isEmpty() && !hook.counts();
+  }
+
+  /** Those whose class is loaded, with or without their method. */
+  private List<Hook> hooks() {
+    var all = new ArrayList<>(placed);
+    all.addAll(missed);
+    return all;
+  }
+
+  /** The hooks for the configuration of applications whose class is loaded. */
+  public List<Hook> configurationHooks() {
+    var hooks = new ArrayList<Hook>(0);
+    for (var hook : hooks()) {
+      if (hook.meaning() == Hook.Meaning.CONFIGURATION && !hook.isIn(hooks)) {
+        hooks.add(hook);
+      }
+    }
+    return hooks;
+  }
+
+  /**
+   * The configurations of its applications. There are none once all of these are gone.
+   *
+   * @throws ReadingFailed if an application may have one that was not captured
+   */
+  public List<Object> configurations() {
+    var all = new ArrayList<Object>();
+    var wasCaptured = false;
+    for (var hook : configurationHooks()) {
+      if (hook.isIn(missed) && !hasAlternative(hook)) {
+        throw new ReadingFailed("its profile does not know this version");
+      }
+      wasCaptured |= hasCaptured(hook);
+      all.addAll(captured.all(hook.slot()));
+    }
+    if (all.isEmpty() && (isRunning() || !wasCaptured)) {
+      throw new ReadingFailed("it was not seen");
+    }
+    return all;
+  }
+
+  /**
+   * The hook itself does not count: it may be in place in another application's copy of a class.
+   */
+  private boolean hasAlternative(Hook hook) {
+    var others = new ArrayList<Hook>();
+    for (var other : placed) {
+      if (!other.isIn(List.of(hook))) {
+        others.add(other);
+      }
+    }
+    return haveSlot(others, hook.slot());
   }
 
   /** Whether a hook's capture has been taken, by this hook or by another. */

@@ -52,24 +52,23 @@ final class ReadingRunner {
    * @param leftOut receives why readings failed or came too late
    */
   <T> Map<String, T> collect(Map<String, Callable<T>> readings, Map<String, String> leftOut) {
-    underWay.values().removeIf(Future::isDone);
     var results = new LinkedHashMap<String, T>();
     var end = System.nanoTime() + inAll.toNanos();
-    readings.forEach(
-        (name, reading) -> {
-          var nanos = Math.min(end - System.nanoTime(), each.toNanos());
-          var failure = read(name, reading, nanos, results);
-          if (failure != null) {
-            leftOut.put(name, failure);
-          }
-        });
+    for (var reading : readings.entrySet()) {
+      var nanos = Math.min(end - System.nanoTime(), each.toNanos());
+      var failure = read(reading.getKey(), reading.getValue(), nanos, results);
+      if (failure != null) {
+        leftOut.put(reading.getKey(), failure);
+      }
+    }
     return results;
   }
 
   /** Runs one reading, and returns why it failed; null if it has added its result. */
   private <T> @Nullable String read(
       String name, Callable<T> reading, long nanos, Map<String, T> results) {
-    if (underWay.containsKey(name)) {
+    var earlier = underWay.get(name);
+    if (earlier != null && !earlier.isDone()) {
       return "is still being read for an earlier report";
     } else if (nanos <= 0 || Thread.currentThread().isInterrupted()) {
       return "had no time left after other readings";
@@ -94,6 +93,9 @@ final class ReadingRunner {
       return "could not get a thread";
     } finally {
       reader.cancel();
+      if (task.isDone()) {
+        underWay.remove(name);
+      }
     }
   }
 

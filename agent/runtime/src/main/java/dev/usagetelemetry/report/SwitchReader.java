@@ -1,44 +1,34 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Reads a product's own switch for telemetry, with the deadline of a part of a message. */
+/** Reads the switches of products as a part of a message is read: on a thread, with a deadline. */
 public final class SwitchReader {
-
-  private static final String NAME = "optOut";
-
-  /** What the switch says. */
-  public sealed interface Position {}
-
-  /** It does not object. That is never a yes. */
-  public record Silent() implements Position {}
-
-  /** It opts out. */
-  public record OptsOut() implements Position {}
-
-  /**
-   * It cannot be read, so it may have said no.
-   *
-   * @param why in the words of the profile, and never with a text of the server
-   */
-  public record Unknown(String why) implements Position {}
 
   private final ReadingRunner runner;
 
-  public SwitchReader(SwallowedErrors swallowed) {
-    this.runner = new ReadingRunner(Reporter.EACH_PART, Reporter.EACH_PART, swallowed);
+  /** Allows this time for each reading. */
+  public SwitchReader(Duration deadline, SwallowedErrors swallowed) {
+    this.runner = new ReadingRunner(deadline, deadline, swallowed);
   }
 
-  /** Asks on another thread whether the switch opts out. Does not throw. */
-  public synchronized Position read(Callable<Boolean> condition) {
+  /**
+   * The result of a reading.
+   *
+   * @param name of what is read: a reading that is stuck is not started again
+   * @throws ReadingFailed if it fails or is late
+   */
+  public synchronized <T> T read(String name, Callable<T> reading) {
     var failures = new HashMap<String, String>();
-    var optsOut = runner.collect(Map.of(NAME, condition), failures).get(NAME);
-    if (optsOut == null) {
-      return new Unknown(failures.getOrDefault(NAME, ""));
+    var result = runner.collect(Map.of(name, reading), failures).get(name);
+    if (result == null) {
+      throw new ReadingFailed(failures.getOrDefault(name, ""));
     }
-    return optsOut ? new OptsOut() : new Silent();
+    return result;
   }
 }

@@ -11,6 +11,11 @@ public interface MessageSender {
   /** Whether a message may be sent now. Ask before each: a server can opt out at any time. */
   Consent consent();
 
+  /** The same, without what may be over by the first message. The disclosure tells this one. */
+  default Consent lastingConsent() {
+    return consent();
+  }
+
   /** Reads the server. */
   Report report() throws Exception;
 

@@ -125,7 +125,7 @@ public final class TelemetryLoop implements Runnable {
   }
 
   private void disclose() {
-    var consent = sender.consent();
+    var consent = sender.lastingConsent();
     disclosed = log.disclose(Disclosure.text(identity, consent));
     if (!consent.unclearOptOuts().isEmpty()) {
       log.info(

@@ -29,9 +29,11 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     VARIABLE("the environment variable"),
     /** One that is spelled like a variable that opts out or in. */
     PROPERTY("the system property"),
-    /** The product's own switch, which its profile names. */
+    /** The product's own switch, or a name in the configuration of an application. */
     PRODUCT_SETTING(""),
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
+    /** The same, of a product that has not started and may answer later. */
+    UNREADY_PRODUCT_SETTING("the agent cannot read"),
     UNREADABLE_ENVIRONMENT("the environment of this process cannot be read");
 
     private final String words;
@@ -61,7 +63,8 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
         || kind == Kind.PROPERTY
         || kind == Kind.UNREADABLE_ENVIRONMENT
         || kind == Kind.PRODUCT_SETTING
-        || kind == Kind.UNREADABLE_PRODUCT_SETTING;
+        || kind == Kind.UNREADABLE_PRODUCT_SETTING
+        || kind == Kind.UNREADY_PRODUCT_SETTING;
   }
 
   /** Like {@code equals}, whose first call on a record loads dozens of classes. */

@@ -53,6 +53,11 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return key.equals(Key.OPTOUT) && !Typed.saysNo(value);
   }
 
+  /** Whether it holds until the restart, and not only until somebody asks again. */
+  public boolean isLasting() {
+    return origin.kind() != Origin.Kind.UNREADY_PRODUCT_SETTING;
+  }
+
   /** Whether it is a "no" to an opt-in. */
   public boolean declines() {
     return key.equals(Key.OPTIN) && Typed.saysNo(value);

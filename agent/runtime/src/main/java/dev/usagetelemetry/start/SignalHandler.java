@@ -3,6 +3,7 @@ package dev.usagetelemetry.start;
 import dev.usagetelemetry.attach.AnswerFile;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.capture.HookedFields;
+import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
 import dev.usagetelemetry.model.Hook;
@@ -73,8 +74,14 @@ final class SignalHandler implements SignalReceiver {
   }
 
   @Override
-  public @Nullable Object read(@Nullable Object value, String fields) {
-    return HookedFields.read(value, fields, type -> Modules.open(context.instrumentation(), type));
+  public @Nullable Object read(Hook hook, @Nullable Object value, String fields) {
+    try {
+      return HookedFields.read(
+          value, fields, type -> Modules.open(context.instrumentation(), type));
+    } catch (ReadingFailed unknown) {
+      server(hook).captured().recordUnknown(hook.slot(), unknown);
+      return null;
+    }
   }
 
   @Override
@@ -92,7 +99,7 @@ final class SignalHandler implements SignalReceiver {
       return;
     }
     var fields = hook.valueToCapture().fields();
-    var taken = fields.isEmpty() ? captured : read(captured, fields);
+    var taken = fields.isEmpty() ? captured : read(hook, captured, fields);
     server.captured().keep(hook, host, taken);
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {

@@ -50,6 +50,11 @@ public final class Reporting implements MessageSender {
   }
 
   @Override
+  public Consent lastingConsent() {
+    return context.lastingConsentFor(head);
+  }
+
+  @Override
   public Report report() throws IOException {
     return reporter().report(Reporter.Occasion.MESSAGE).alsoLeavingOut(server.missingCaptures());
   }

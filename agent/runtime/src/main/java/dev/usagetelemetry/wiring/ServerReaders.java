@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Creates what reads one server and the products inside it. A start does not load this class. */
+/** Creates what reads one server and the products inside it. */
 final class ServerReaders {
 
   private final AgentContext context;
@@ -80,7 +80,9 @@ final class ServerReaders {
       if (other != server && other.isRunning() && !other.profile().equals(NamedServer.ID)) {
         try {
           var profile = context.profiles().get(other.profile());
-          if (!isOptedOut(other, profile)) {
+          if (!context
+              .consent()
+              .excludes(profile.head(), context.profiles().head(server.profile()))) {
             var readers = new ServerReaders(context, other);
             inside.add(
                 new Inside(profile, readers.readings(profile, occasion == Occasion.MESSAGE)));
@@ -91,10 +93,5 @@ final class ServerReaders {
       }
     }
     return inside;
-  }
-
-  private boolean isOptedOut(Server other, Profile profile) throws IOException {
-    return (profile.rank() == Profile.Rank.COMPONENT && context.consent().excludes(profile.head()))
-        || (profile.optOut().isPresent() && context.switches().excludes(other));
   }
 }

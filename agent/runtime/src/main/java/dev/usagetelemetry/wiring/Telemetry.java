@@ -204,7 +204,7 @@ public final class Telemetry implements Runnable {
           consent.describe(),
           reporting.fields(),
           consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
-          List.copyOf(context.optOutVariables(head)));
+          List.copyOf(context.consent().optOutVariables(head)));
     }
   }
 

@@ -253,7 +253,7 @@ class AnyStatementsTest {
       List<String> copies) {
     try {
       var settings = Settings.read(arguments, atTheStart, brand);
-      var state = new ConsentState(settings, process, copies);
+      var state = new ConsentState(settings, process, copies, List::of);
       return state.decideForRecorded("kafka", Set.of(Decisions.VARIABLE), () -> "")
           instanceof Consent.Granted;
     } catch (BadSetting off) {

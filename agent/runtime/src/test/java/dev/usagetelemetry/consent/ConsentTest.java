@@ -88,7 +88,7 @@ class ConsentTest {
     var process = new FakeProcess();
     var settings = Settings.read(ENDPOINT, process, Map.of());
     process.properties.put("usage.telemetry.optout", "true");
-    var state = new ConsentState(settings, process, List.of());
+    var state = new ConsentState(settings, process, List.of(), List::of);
     state.decideForRecorded("kafka", Set.of(), () -> "");
     process.properties.clear();
     assertOptedOut(
@@ -101,7 +101,10 @@ class ConsentTest {
     process.variables.put("KAFKA_TELEMETRY_OPTIN", "true");
     var state =
         new ConsentState(
-            Settings.read(ENDPOINT + ",consent=opt-in", process, Map.of()), process, List.of());
+            Settings.read(ENDPOINT + ",consent=opt-in", process, Map.of()),
+            process,
+            List.of(),
+            List::of);
     assertThat(state.decideForRecorded("kafka", Set.of(), () -> ""))
         .isInstanceOf(Consent.Granted.class);
     assertThat(state.decideForRecorded("solr", Set.of(), () -> ""))

@@ -32,7 +32,7 @@ public final class Decisions {
   public static Consent of(FakeProcess process, String arguments) {
     try {
       var settings = Settings.read(arguments, process, Map.of());
-      return new ConsentState(settings, process, List.of())
+      return new ConsentState(settings, process, List.of(), List::of)
           .decideForRecorded("kafka", Set.of(VARIABLE), () -> "");
     } catch (BadSetting unusable) {
       throw new AssertionError(unusable);

@@ -2,9 +2,13 @@ package dev.usagetelemetry.consent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.profile.BuiltInProfiles;
 import dev.usagetelemetry.settings.FakeProcess;
+import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,17 +75,39 @@ class ProductVariablesTest {
   }
 
   @Test
-  void a_misspelled_variable_opts_out_a_component_but_one_for_all_products_does_not() {
-    var pool = new ProductVariables(Set.of("HIKARICP_TELEMETRY_OPTOUT"), "");
+  void a_misspelled_variable_opts_out_a_component_but_one_for_all_products_does_not()
+      throws Exception {
     process.variables.put("DO_NOT_TRACK", "1");
-    assertThat(pool.optOut(process)).isFalse();
+    assertThat(excludesThePool()).isFalse();
     process.variables.put("HIKARICP_TELEMETRY_OPT_OUT", "true");
-    assertThat(pool.optOut(process)).isTrue();
+    assertThat(excludesThePool()).isTrue();
     process.variables.clear();
     process.variables.put("HIKARICP_TELEMETRY_OPTIN", "false");
-    assertThat(pool.optOut(process)).as("a no to an opt-in").isTrue();
+    assertThat(excludesThePool()).as("a no to an opt-in").isTrue();
     process.variables.put("HIKARICP_TELEMETRY_OPTIN", "true");
-    assertThat(pool.optOut(process)).isFalse();
+    assertThat(excludesThePool()).isFalse();
+  }
+
+  private boolean excludesThePool() throws Exception {
+    return new ConsentState(Settings.read("", process, Map.of()), process, List.of(), List::of)
+        .excludes(BuiltInProfiles.read("hikaricp").head(), BuiltInProfiles.read("kafka").head());
+  }
+
+  @Test
+  void an_application_can_say_no_in_any_spelling_but_never_yes() {
+    var variables = ProductVariables.ofMessage(Set.of(Decisions.VARIABLE), "KAFKA_TELEMETRY_OPTIN");
+    assertThat(variables.spellings()).accepts("doNotTrack").rejects("kafka.telemetry", "-");
+    var values =
+        List.of(
+            Map.entry("usage.telemetry.opt-out", ""),
+            Map.entry("do.not.track", "false"),
+            Map.entry("kafka.telemetry.opt-in", "true"),
+            Map.entry("usage.telemetry.optIn", "no"));
+    assertThat(variables.inConfiguration(values))
+        .extracting(Statement::source)
+        .containsExactly(
+            "usage.telemetry.opt-out in the application's configuration",
+            "usage.telemetry.optIn in the application's configuration");
   }
 
   @Test
@@ -106,7 +132,7 @@ class ProductVariablesTest {
   void names_each_variable_once() {
     process.variables.put("KAFKA_TELEMETRY_OPTOUT", "maybe");
     process.properties.put("usage.telemetry.optout", "maybe");
-    assertThat(new ProductVariables(Set.of(Decisions.VARIABLE), "").in(process))
+    assertThat(ProductVariables.ofMessage(Set.of(Decisions.VARIABLE), "").in(process))
         .extracting(Statement::source)
         .containsExactly("the environment variable KAFKA_TELEMETRY_OPTOUT");
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.profile.BuiltInProfiles;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +51,18 @@ class HookIndexTest {
     index.dropProfile("x");
     var lines = Objects.requireNonNull(index.lines("a/Server"));
     assertThat(HookIndex.parse(lines)).containsExactly(HookLine.parse(ofAnother));
+  }
+
+  @Test
+  void a_profile_that_replaces_a_framework_keeps_its_hook_for_the_configuration() throws Exception {
+    var hooks = BuiltInProfiles.read("micronaut").hooks();
+    var index = new HookIndex();
+    hooks.forEach(hook -> index.add(HookLine.write(hook)));
+    index.dropProfile("micronaut");
+    assertThat(hooks)
+        .filteredOn(hook -> index.lines(hook.className().replace('.', '/')) != null)
+        .extracting(Hook::meaning)
+        .containsExactly(Hook.Meaning.CONFIGURATION);
   }
 
   /** A hook of another profile. */

@@ -127,7 +127,7 @@ class SignalTest {
     }
 
     @Override
-    public @Nullable Object read(@Nullable Object value, String fields) {
+    public @Nullable Object read(Hook hook, @Nullable Object value, String fields) {
       return fields + " of " + value;
     }
   }

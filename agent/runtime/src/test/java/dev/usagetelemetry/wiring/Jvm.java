@@ -12,6 +12,7 @@ import dev.usagetelemetry.settings.Settings;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,11 +43,20 @@ final class Jvm {
 
   /** The agent right after the server has started. */
   AgentContext agent() throws BadSetting, IOException {
+    return agent(PROFILES);
+  }
+
+  /** The same with a profile of the operator's. */
+  AgentContext agentWith(Path profile) throws BadSetting, IOException {
+    return agent(Profiles.read(List.of(profile.toFile())));
+  }
+
+  private AgentContext agent(Profiles profiles) throws BadSetting {
     var settings = Settings.read(arguments, process, brand);
     var told = new ArrayList<>(others);
     told.add(arguments);
     return new AgentContext(
-        settings, PROFILES, unusedInstrumentation(), process, told, SwallowedErrors.discarding());
+        settings, profiles, unusedInstrumentation(), process, told, SwallowedErrors.discarding());
   }
 
   /** The disclosure after the start of a product. */

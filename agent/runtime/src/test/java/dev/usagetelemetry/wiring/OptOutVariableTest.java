@@ -60,7 +60,7 @@ class OptOutVariableTest {
     var jvm = new Jvm();
     jvm.arguments = "product=Neo4j of ours";
     var agent = jvm.agent();
-    assertThat(agent.optOutVariables(agent.profiles().head("neo4j")))
+    assertThat(agent.consent().optOutVariables(agent.profiles().head("neo4j")))
         .startsWith("TELEMETRY_OPTOUT_NEO4J")
         .contains("NEO4J_OF_OURS_TELEMETRY_OPTOUT", "NEO4J_TELEMETRY_OPTOUT");
   }

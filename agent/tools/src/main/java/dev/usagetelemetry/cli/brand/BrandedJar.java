@@ -31,7 +31,6 @@ final class BrandedJar {
   private static final String INDEX = "agent/profiles.index";
   private static final String HEADS = "agent/profiles.heads";
   private static final String PROFILES = "agent/profiles/";
-  private static final int PROFILE = 1;
 
   /** The number of the jar's format; a jar without it is older, and has the first one. */
   private static final String FORMAT = "agent/brand.format";
@@ -161,7 +160,7 @@ final class BrandedJar {
     try (var in = from.getInputStream(from.getEntry(INDEX))) {
       var index = new ArrayList<String>();
       for (var line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
-        if (!addedProfiles.containsKey(line.split("\t", -1)[PROFILE])) {
+        if (addedProfiles.keySet().stream().noneMatch(id -> HookLine.isReplacedBy(id, line))) {
           index.add(line);
         }
       }

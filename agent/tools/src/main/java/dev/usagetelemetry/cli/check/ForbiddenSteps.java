@@ -24,7 +24,7 @@ final class ForbiddenSteps {
     profile.lets().forEach((name, let) -> steps.search("let." + name, let));
     steps.search("pseudonymKey", profile.pseudonymKey());
     steps.search("dataDirectory", profile.dataDirectory());
-    profile.optOut().ifPresent(optOut -> steps.search("optOut", optOut.condition()));
+    steps.search("optOut", profile.optOut());
     profile.message().forEach((key, entry) -> steps.search("message." + key, entry));
     return steps.findings;
   }

@@ -88,7 +88,9 @@ public final class ProfileCheck {
       checkText(
           "dataDirectory", "directory", profile.dataDirectory(), MeaningfulText::mayBeDirectory);
       checkLoggers();
-      profile.optOut().ifPresent(optOut -> checkOptOut(optOut.condition()));
+      if (!profile.optOut().isEmpty()) {
+        checkOptOut(profile.optOut());
+      }
       for (var entry : profile.message().entrySet()) {
         if (entry.getValue() instanceof Field field) {
           checkField("message." + entry.getKey(), field);

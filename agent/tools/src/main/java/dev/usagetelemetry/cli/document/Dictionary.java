@@ -108,6 +108,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     return switch (hook.meaning()) {
       case STARTED -> slot + ", the server has started";
       case STOPPING -> "the server is stopping";
+      case CONFIGURATION -> "an application's configuration, searched only for opt-outs";
       case NOTHING -> slot;
     };
   }

@@ -6,7 +6,6 @@ import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.ConsentState;
-import dev.usagetelemetry.consent.ProductVariables;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
@@ -22,9 +21,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -52,7 +49,8 @@ final class LedgerSending {
    * @param process the settings of this machine
    * @param err for progress and for failures
    */
-  LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err) {
+  LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err)
+      throws IOException {
     this.alreadySent = SentMessages.of(ledger.file());
     this.err = err;
     this.transmission = new Transmission(process::variable, SwallowedErrors.discarding());
@@ -61,7 +59,8 @@ final class LedgerSending {
     } catch (BadSetting bad) {
       throw new Command.Failed(String.valueOf(bad.getMessage()), bad);
     }
-    this.consentState = new ConsentState(settings, process, List.of());
+    var known = Profiles.builtInHeads();
+    this.consentState = new ConsentState(settings, process, List.of(), () -> known);
   }
 
   /**
@@ -124,7 +123,8 @@ final class LedgerSending {
   }
 
   private void send(LedgerMessage kept) throws IOException {
-    var consent = consent(kept);
+    // If this machine requires an opt-in, it may name the message's set of fields.
+    var consent = consentState.decideForRecorded(kept.profile(), kept.optOuts(), kept::fields);
     if (!(consent instanceof Consent.Granted granted)) {
       throw new Command.Failed("not sent, " + consent.because() + " on this machine");
     }
@@ -165,22 +165,6 @@ final class LedgerSending {
       }
     }
     return leaving;
-  }
-
-  /**
-   * Decides as the agent did, with the same opt-out variables. Adds those of the product, since a
-   * forged line, or one of an early version, may lack them. If this machine requires an opt-in, it
-   * may name the message's set of fields.
-   */
-  private Consent consent(LedgerMessage kept) throws IOException {
-    var variables = new LinkedHashSet<>(kept.optOuts());
-    var known = Profiles.builtInHeads();
-    for (var head : known) {
-      if (head.id().equals(kept.profile())) {
-        variables.addAll(ProductVariables.covering(head, Set.of(), known));
-      }
-    }
-    return consentState.decideForRecorded(kept.profile(), variables, kept::fields);
   }
 
   int sent() {

@@ -1,0 +1,181 @@
+package dev.usagetelemetry.capture;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for some names in the configuration of applications. It goes through the names that each
+ * source has, and does not leave the search to the framework: each framework has its own ideas of
+ * which spellings are the same, of what an empty value means, and of which source wins.
+ *
+ * <p>This is Java and not a part of three profiles, since a start reads it, and would need twice as
+ * many classes to parse and evaluate expressions (docs/decisions/0026).
+ */
+public final class Configurations {
+
+  /** The interfaces through which applications are configured. */
+  private enum Api {
+    SPRING(
+        "org.springframework.core.env.ConfigurableEnvironment",
+        "getPropertySources",
+        "getProperty"),
+    MICRONAUT("io.micronaut.context.env.Environment", "getPropertySources", "get"),
+    MICROPROFILE("org.eclipse.microprofile.config.Config", "getConfigSources", "getValue");
+
+    final String type;
+
+    /** The method that lists the sources. */
+    final String sources;
+
+    /** The method of a source that gives a value as it is written. */
+    final String value;
+
+    Api(String type, String sources, String value) {
+      this.type = type;
+      this.sources = sources;
+      this.value = value;
+    }
+  }
+
+  /** It refuses to list its names if one of its sources cannot. */
+  private static final String COMPOSITE = "org.springframework.core.env.CompositePropertySource";
+
+  private final Members members;
+  private final Predicate<String> isSought;
+  private final List<String> usualNames;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param isSought whether a name is one of those to look for
+   * @param usualNames to ask for in sources that cannot list their names, such as JNDI
+   * @param opener opens the package of a class to this code
+   */
+  public Configurations(
+      Predicate<String> isSought, List<String> usualNames, Consumer<Class<?>> opener) {
+    this.members = new Members(opener);
+    this.isSought = isSought;
+    this.usualNames = usualNames;
+  }
+
+  /**
+   * Each value that any source has for a sought name, whether or not another source overrides it.
+   * Call it on a thread of its own: it sets the context class loader, by which a servlet container
+   * knows whose JNDI entries are meant.
+   *
+   * @throws ReadingFailed if it is no configuration, or the framework fails
+   */
+  public List<Map.Entry<String, String>> valuesIn(Object configuration) {
+    Thread.currentThread().setContextClassLoader(configuration.getClass().getClassLoader());
+    var api = apiOf(configuration);
+    var sources = sourcesOf(configuration, api);
+    var values = new ArrayList<Map.Entry<String, String>>(0);
+    var names = new LinkedHashSet<String>();
+    for (var source : sources) {
+      for (var name : soughtIn(source)) {
+        names.add(withoutProfile(name));
+        // YAML has no value for "optout:".
+        if (!name.startsWith("%") && members.call(source, api.value, name) == null) {
+          values.add(Map.entry(name, ""));
+        }
+      }
+    }
+    // Last, so that the disclosure has the spelling that the operator has typed.
+    for (var name : usualNames) {
+      addIfSought(name, names);
+    }
+    for (var name : names) {
+      for (var value : valuesOf(name, configuration, sources, api)) {
+        values.add(Map.entry(name, value));
+      }
+    }
+    return values;
+  }
+
+  private static Api apiOf(Object configuration) {
+    for (var api : Api.values()) {
+      if (Types.isInstance(configuration, api.type)) {
+        return api;
+      }
+    }
+    throw ReadingFailed.wrongType(configuration, "a configuration");
+  }
+
+  private List<Object> sourcesOf(Object configuration, Api api) {
+    if (!(members.call(configuration, api.sources) instanceof Iterable<?> listed)) {
+      throw new ReadingFailed("does not list its sources");
+    }
+    var sources = new ArrayList<Object>();
+    for (var source : listed) {
+      if (Types.isInstance(source, COMPOSITE)) {
+        sources.addAll(sourcesOf(source, api));
+      } else {
+        sources.add(source);
+      }
+    }
+    return sources;
+  }
+
+  private Set<String> soughtIn(Object source) {
+    var listed = source instanceof Iterable<?> ? source : members.call(source, "getPropertyNames");
+    var sought = new LinkedHashSet<String>();
+    if (listed instanceof Iterable<?> names) {
+      for (var name : names) {
+        addIfSought(name, sought);
+      }
+    } else if (listed instanceof Object[] names) {
+      for (var name : names) {
+        addIfSought(name, sought);
+      }
+    }
+    return sought;
+  }
+
+  private void addIfSought(@Nullable Object name, Set<String> to) {
+    ReadingFailed.throwIfCancelled();
+    if (name instanceof String text && isSought.test(withoutProfile(text))) {
+      to.add(text);
+    }
+  }
+
+  /** Whether {@code %prod.name} counts as {@code name} is for the framework to say. */
+  private static String withoutProfile(String name) {
+    return name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
+  }
+
+  /** A value with a placeholder stands for what the framework makes of it. */
+  private List<String> valuesOf(String name, Object configuration, List<Object> sources, Api api) {
+    var values = new ArrayList<String>(0);
+    var effective = effective(name, configuration, api);
+    if (effective != null) {
+      values.add(effective.toString());
+    }
+    for (var source : sources) {
+      var written = members.call(source, api.value, name);
+      if (written != null && (effective == null || !written.toString().contains("${"))) {
+        values.add(written.toString());
+      }
+    }
+    return values;
+  }
+
+  private @Nullable Object effective(String name, Object configuration, Api api) {
+    if (api == Api.MICROPROFILE) {
+      // Its other methods take an empty value for none.
+      var found = members.call(configuration, "getConfigValue", name);
+      if (found == null) {
+        throw new ReadingFailed("is older than MicroProfile Config 2");
+      }
+      return members.call(found, "getValue");
+    }
+    var found = members.call(configuration, "getProperty", name, String.class);
+    return found instanceof Optional<?> optional ? optional.orElse(null) : found;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.usagetelemetry.capture;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+
+/**
+ * Refuses to read a proxy as if it were the object that it stands for. Spring, Quarkus, Hibernate
+ * and others generate a subclass whose methods forward to that object. The fields that it inherits
+ * are empty or have their initial values, and a method that it does not override reads those.
+ *
+ * <p>No class says whether it forwards, so every generated subclass counts as a proxy, unless its
+ * library marks it as the object itself. The agent does not look for the target: getting it may
+ * create a bean or query a database.
+ */
+final class StandIns {
+
+  /** Types that libraries give to a class that forwards. */
+  private static final List<String> FORWARDING =
+      List.of(
+          "org.springframework.aop.SpringProxy",
+          "org.hibernate.proxy.HibernateProxy",
+          "io.quarkus.arc.ClientProxy",
+          "io.micronaut.aop.InterceptedProxy");
+
+  /** Parts of the names of types by which a generated class is known to be the object itself. */
+  private static final List<String> ITSELF =
+      List.of(
+          "ConfigurationClassEnhancer$EnhancedConfiguration",
+          "io.quarkus.arc.Subclass",
+          "io.micronaut.aop.Intercepted",
+          "$$EnhancerByGuice$$",
+          "$$_WeldSubclass");
+
+  /** Finding out may search a class path. The answers keep no class alive. */
+  private static final ClassValue<Boolean> IS_STAND_IN =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return isStandIn(type);
+        }
+      };
+
+  private StandIns() {}
+
+  /**
+   * Refuses a field that a proxy has inherited.
+   *
+   * @param type of the object
+   */
+  static void requireOwn(Field field, Class<?> type) {
+    if (field.getDeclaringClass() != type && IS_STAND_IN.get(type)) {
+      throw new ReadingFailed("is a field of a proxy: call a getter instead");
+    }
+  }
+
+  /**
+   * Refuses a method that a proxy does not forward, such as a final or a private one.
+   *
+   * @param type of the object
+   */
+  static void requireForwarded(Method method, Class<?> type) {
+    for (var at = type; at != null && !PureCalls.isJdk(at); at = at.getSuperclass()) {
+      if (declares(at, method)) {
+        if (at != type && IS_STAND_IN.get(type)) {
+          throw new ReadingFailed("is a method that a proxy does not forward");
+        }
+        return;
+      }
+    }
+  }
+
+  private static boolean declares(Class<?> type, Method method) {
+    try {
+      return type == method.getDeclaringClass()
+          || type.getDeclaredMethod(method.getName(), method.getParameterTypes()) != null;
+    } catch (NoSuchMethodException | LinkageError notHere) {
+      return false;
+    }
+  }
+
+  private static boolean isStandIn(Class<?> type) {
+    var isItself = false;
+    for (var each : Types.of(type)) {
+      if (FORWARDING.contains(each.getName())) {
+        return true;
+      }
+      for (var mark : ITSELF) {
+        isItself |= each.getName().contains(mark);
+      }
+    }
+    return !isItself && !Proxy.isProxyClass(type) && isGenerated(type);
+  }
+
+  /** At run time, or by a build that marks it or names it after its superclass. */
+  private static boolean isGenerated(Class<?> type) {
+    var parent = type.getSuperclass();
+    return parent != null
+        && (type.isSynthetic()
+            || isNamedAfter(parent, type)
+            || (!hasClassFile(type) && (hasClassFile(parent) || isGenerated(parent))));
+  }
+
+  /** Not as a nested class, or as the companion object of Scala, whose name ends with the sign. */
+  private static boolean isNamedAfter(Class<?> parent, Class<?> type) {
+    var name = type.getName();
+    try {
+      return (name.startsWith(parent.getName() + "$") || name.startsWith(parent.getName() + "_$"))
+          && !name.endsWith("$")
+          && type.getEnclosingClass() == null;
+    } catch (LinkageError nestedInAMissingClass) {
+      return false;
+    }
+  }
+
+  /** A loader that shows no class file at all has not generated each of its classes. */
+  private static boolean hasClassFile(Class<?> type) {
+    return !PureCalls.isJdk(type)
+        && type.getResource("/" + type.getName().replace('.', '/') + ".class") != null;
+  }
+}

@@ -1,0 +1,196 @@
+package dev.usagetelemetry.consent;
+
+import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.consent.Products.Activity;
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.settings.Key;
+import dev.usagetelemetry.settings.Origin;
+import dev.usagetelemetry.settings.ProcessValues;
+import dev.usagetelemetry.settings.Statement;
+import dev.usagetelemetry.settings.Statement.Authority;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides whose "no" counts for a message: which products' variables, which of their own switches,
+ * and which configurations. It remembers nothing; {@link ConsentState} does.
+ *
+ * <p>None of this depends on recognition (docs/decisions/0026). A product is asked as soon as it is
+ * at work, whether or not its profile has seen it start. If it cannot answer, that is a no.
+ */
+final class OptOutScope {
+
+  private final Products products;
+  private final List<String> brandedFor;
+
+  /**
+   * @param brandedFor ids of the profiles that a vendor's jar is for
+   */
+  OptOutScope(Products products, List<String> brandedFor) {
+    this.products = products;
+    this.brandedFor = brandedFor;
+  }
+
+  /**
+   * The opt-out variables that cover a process: those of the product that reports, and of each one
+   * that is present or that somebody expects there. A framework, a container or a server without a
+   * profile may run for any product, so there those of all known products count. An opt-out of a
+   * component only removes its own part.
+   *
+   * @param ofCopies the profiles of other copies of the agent
+   */
+  Set<String> variables(Head reporting, Collection<Head> ofCopies) {
+    var known = new ArrayList<>(products.known());
+    var present = new LinkedHashSet<>(brandedFor);
+    present.addAll(products.around(reporting));
+    for (var head : ofCopies) {
+      known.add(head);
+      present.add(head.id());
+    }
+    var variables = ProductVariables.of(reporting);
+    var mayBeAny = reporting.isPlatform() || reporting.rank() == Rank.UNKNOWN;
+    var withoutProfile = new LinkedHashSet<>(present);
+    for (var other : known) {
+      withoutProfile.remove(other.id());
+      // The names of a server without a profile are in the settings.
+      var hasVariables = other.rank() != Rank.COMPONENT && other.rank() != Rank.UNKNOWN;
+      if (hasVariables && (mayBeAny || present.contains(other.id()))) {
+        variables.addAll(ProductVariables.of(other));
+      }
+    }
+    for (var id : withoutProfile) {
+      ProductVariables.addNamed(id, variables);
+    }
+    return variables;
+  }
+
+  /**
+   * The variables for a message that was made elsewhere, besides those that its ledger names: a
+   * forged line, or one of an early version, may lack them.
+   */
+  Set<String> variablesOfRecorded(String profile) {
+    var variables = new LinkedHashSet<String>();
+    for (var head : products.known()) {
+      if (head.id().equals(profile)) {
+        variables.addAll(variables(head, List.of()));
+      }
+    }
+    ProductVariables.addNamed(profile, variables);
+    return variables;
+  }
+
+  /**
+   * What the products in this process say against the messages of one of them.
+   *
+   * @param variables that count for these messages, however an application spells them
+   */
+  List<Statement> objections(Head reporting, ProductVariables variables) {
+    var said = new ArrayList<Statement>(0);
+    for (var product : productsAround(reporting)) {
+      if (product.optOutSetting().isPresent() && !isOnlyAPart(product, reporting)) {
+        addSwitch(product, reporting, said);
+      }
+      addConfiguration(product, reporting, variables, said);
+    }
+    return said;
+  }
+
+  /**
+   * Whether a product has to stay out of another one's message.
+   *
+   * @param asksConfigurations false once nothing is sent anyway
+   */
+  boolean excludes(Head part, Head reporting, ProcessValues process, boolean asksConfigurations) {
+    var said = new ArrayList<Statement>(0);
+    if (part.rank() == Rank.COMPONENT) {
+      var variables = ProductVariables.ofPart(part);
+      said.addAll(variables.in(process));
+      for (var product : asksConfigurations ? productsAround(reporting) : List.<Head>of()) {
+        addConfiguration(product, reporting, variables, said);
+      }
+    }
+    if (part.optOutSetting().isPresent()) {
+      addSwitch(part, reporting, said);
+    }
+    for (var each : said) {
+      if (each.isLasting() && (each.optsOut() || each.declines())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<Head> productsAround(Head reporting) {
+    var ids = products.around(reporting);
+    var around = new ArrayList<Head>();
+    for (var head : products.known()) {
+      if (ids.contains(head.id())) {
+        around.add(head);
+      }
+    }
+    return around;
+  }
+
+  /**
+   * Whether a product's switch only takes that product out of the message. A maker who embeds
+   * Hazelcast turns its call home off, and that is no operator's "no" to the maker. In a framework
+   * or a container, the agent knows of no maker.
+   */
+  private boolean isOnlyAPart(Head product, Head reporting) {
+    if (product.id().equals(reporting.id()) || product.isOptOutForWholeJvm()) {
+      return false;
+    }
+    var isVendors = brandedFor.contains(reporting.id());
+    return product.rank() == Rank.COMPONENT
+        || (isVendors && !brandedFor.contains(product.id()))
+        || ((isVendors || reporting.rank() == Rank.PRODUCT) && reporting.outranks(product));
+  }
+
+  /** A product that has stopped has no settings to read. */
+  private void addSwitch(Head product, Head reporting, List<Statement> to) {
+    var activity = products.activityOf(product, reporting);
+    if (activity == Activity.NONE || activity == Activity.STOPPED) {
+      return;
+    }
+    var setting = product.optOutSetting().orElseThrow();
+    try {
+      if (products.switchOptsOut(product)) {
+        to.add(no(Origin.Kind.PRODUCT_SETTING, setting));
+      }
+    } catch (ReadingFailed unknown) {
+      to.add(unreadable(setting, unknown, products.activityOf(product, reporting)));
+    }
+  }
+
+  /** An application speaks for the whole JVM, also in a server that it is deployed into. */
+  private void addConfiguration(
+      Head product, Head reporting, ProductVariables variables, List<Statement> to) {
+    if (!products.hasConfiguration(product)
+        || products.activityOf(product, reporting) == Activity.NONE) {
+      return;
+    }
+    try {
+      to.addAll(variables.inConfiguration(products.configured(product, variables)));
+    } catch (ReadingFailed unknown) {
+      var what = "the configuration of " + product.product();
+      to.add(unreadable(what, unknown, products.activityOf(product, reporting)));
+    }
+  }
+
+  /** A product that does not run may answer once it has started, so it is asked again. */
+  private static Statement unreadable(String what, ReadingFailed why, Activity activity) {
+    return no(
+        activity == Activity.RUNNING
+            ? Origin.Kind.UNREADABLE_PRODUCT_SETTING
+            : Origin.Kind.UNREADY_PRODUCT_SETTING,
+        what + " (" + why.describe() + ")");
+  }
+
+  private static Statement no(Origin.Kind kind, String name) {
+    return new Statement(Key.OPTOUT, "true", Origin.named(kind, name), Authority.OPT_OUT_ONLY);
+  }
+}

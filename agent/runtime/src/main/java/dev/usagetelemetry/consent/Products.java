@@ -1,0 +1,72 @@
+package dev.usagetelemetry.consent;
+
+import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.settings.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The products in a process, and what they say. These are facts; {@link OptOutScope} decides what
+ * follows from them. By default no product is there, as in {@code ledger send}.
+ */
+public interface Products {
+
+  /** How far a product has come in this process. */
+  enum Activity {
+    /** Nothing shows that it works here. */
+    NONE,
+    /** Its code is there, but its start was not seen: it is starting, or its profile is blind. */
+    AT_WORK,
+    RUNNING,
+    STOPPED
+  }
+
+  /** The heads of all profiles. */
+  List<Head> known();
+
+  /**
+   * The ids of the products that have an operator's profile or a loaded class, and of those that
+   * the reporting one runs for.
+   */
+  default Set<String> around(Head reporting) {
+    return Set.of();
+  }
+
+  /**
+   * The profiles that a setting of another copy of the agent names; empty if they are unreadable.
+   */
+  default Optional<List<Head>> namedBy(Statement profiles) {
+    return Optional.empty();
+  }
+
+  /** How far a product has come, in the process in which another one reports. */
+  default Activity activityOf(Head product, Head reporting) {
+    return Activity.NONE;
+  }
+
+  /**
+   * Whether the product's own switch says no.
+   *
+   * @throws ReadingFailed if that is unknown
+   */
+  default boolean switchOptsOut(Head product) {
+    return false;
+  }
+
+  /** Whether a product brings the configuration of an application. */
+  default boolean hasConfiguration(Head product) {
+    return false;
+  }
+
+  /**
+   * The names and values with which the applications of a product spell one of these variables.
+   *
+   * @throws ReadingFailed if the configuration of one of them is unknown
+   */
+  default List<Map.Entry<String, String>> configured(Head product, ProductVariables variables) {
+    return List.of();
+  }
+}

@@ -1,0 +1,123 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.consent.ProductVariables;
+import dev.usagetelemetry.consent.Products;
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.Statement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tells consent what is in this JVM, since that package cannot see the servers. */
+final class ProductsInJvm implements Products {
+
+  private final AgentContext context;
+
+  /** Created for the first product that has a switch or a configuration. */
+  private @Nullable Switches switches;
+
+  ProductsInJvm(AgentContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public List<Head> known() {
+    try {
+      return context.profiles().known();
+    } catch (IOException theJarIsGone) {
+      throw unreadable(theJarIsGone);
+    }
+  }
+
+  @Override
+  public Set<String> around(Head reporting) {
+    var ids = new LinkedHashSet<>(context.profiles().customIds());
+    ids.addAll(context.servers().keySet());
+    ids.addAll(owners(reporting));
+    return ids;
+  }
+
+  private List<String> owners(Head reporting) {
+    var ids = new ArrayList<String>(1);
+    var server = context.servers().get(reporting.id());
+    try {
+      for (var owner : server == null ? List.<Head>of() : context.precedence().owners(server)) {
+        ids.add(owner.id());
+      }
+    } catch (IOException theJarIsGone) {
+      throw unreadable(theJarIsGone);
+    }
+    return ids;
+  }
+
+  private static IllegalStateException unreadable(IOException cause) {
+    return new IllegalStateException("the profiles cannot be read", cause);
+  }
+
+  @Override
+  public Optional<List<Head>> namedBy(Statement profiles) {
+    try {
+      var ofCopy = Profiles.read(SettingsReader.files(profiles));
+      var heads = new ArrayList<Head>();
+      for (var id : ofCopy.customIds()) {
+        heads.add(ofCopy.head(id));
+      }
+      return Optional.of(heads);
+    } catch (BadSetting | IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Activity activityOf(Head product, Head reporting) {
+    var server = context.servers().get(product.id());
+    if (server != null && server.hasEverStarted()) {
+      return server.isRunning() ? Activity.RUNNING : Activity.STOPPED;
+    }
+    return (server != null && server.isAtWork()) || owners(reporting).contains(product.id())
+        ? Activity.AT_WORK
+        : Activity.NONE;
+  }
+
+  @Override
+  public boolean switchOptsOut(Head product) {
+    return switches().optsOut(serverOf(product));
+  }
+
+  /** A profile that replaces a built-in one keeps that one's hooks for the configuration. */
+  @Override
+  public boolean hasConfiguration(Head product) {
+    var server = context.servers().get(product.id());
+    return product.hasConfiguration() || (server != null && !server.configurationHooks().isEmpty());
+  }
+
+  @Override
+  public List<Map.Entry<String, String>> configured(Head product, ProductVariables variables) {
+    return switches().configured(serverOf(product), variables);
+  }
+
+  private Server serverOf(Head product) {
+    var server = context.servers().get(product.id());
+    if (server == null) {
+      throw new ReadingFailed("its profile knows no class of this version");
+    }
+    return server;
+  }
+
+  private synchronized Switches switches() {
+    if (switches == null) {
+      switches = new Switches(context);
+    }
+    return switches;
+  }
+}

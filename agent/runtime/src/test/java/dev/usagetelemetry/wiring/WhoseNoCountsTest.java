@@ -1,0 +1,197 @@
+package dev.usagetelemetry.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.settings.Brand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A grid with a switch of its own, in a JVM in which it or another product reports. */
+class WhoseNoCountsTest {
+
+  private static final String GRID =
+      """
+      {
+        "id": "grid", "product": "Grid", "rank": "%s", "ownProperties": ["grid.home"],
+        "optOut": { "if": "options.quiet", "setting": "grid.quiet", "wholeJvm": %s },
+        "capture": {
+          "options": { "on": "construction of grid.Options()" },
+          "server": { "on": "exit of shared.Launcher.start()", "after": "options", "means": "started" }
+        },
+        "message": {}
+      }
+      """;
+
+  private static final class Options {
+    @SuppressWarnings("UnusedVariable") // The profile reads it.
+    volatile boolean quiet;
+  }
+
+  private final Jvm jvm = new Jvm();
+  private final Options options = new Options();
+  private final Server grid = new Server("grid");
+  private AgentContext agent;
+  private List<Hook> hooks;
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    // rank of the grid, wholeJvm, who reports, whose jar it is, whether the message is stopped
+    "framework, false, grid,        , true",
+    "framework, false, tomcat,      , true",
+    "container, false, spring-boot, , true",
+    "product,   false, h2,          , true",
+    "framework, false, kafka,       , false",
+    "framework, true,  kafka,       , true",
+    "component, false, tomcat,      , false",
+    "component, true,  tomcat,      , true",
+    "framework, false, tomcat,      tomcat, false",
+    "framework, false, tomcat,      'tomcat,grid', true"
+  })
+  void a_switch_stops_the_message_unless_a_maker_has_embedded_its_product(
+      String rank, boolean wholeJvm, String reporting, String brandedFor, boolean stops)
+      throws Exception {
+    if (brandedFor != null) {
+      jvm.brand.put(Brand.PROFILES_OF_THE_BRAND, brandedFor);
+    }
+    load(rank, wholeJvm);
+    captureOptions();
+    grid.started();
+    assertThat(agent.consentFor(head(reporting))).isInstanceOf(Consent.Granted.class);
+    assertThat(agent.consent().excludes(head("grid"), head(reporting))).isFalse();
+
+    options.quiet = true;
+
+    assertThat(agent.consentFor(head(reporting)).describe())
+        .isEqualTo(stops ? "opted out by grid.quiet" : "nobody has opted out");
+    assertThat(agent.consent().excludes(head("grid"), head(reporting))).isTrue();
+    options.quiet = false;
+    assertThat(agent.consentFor(head(reporting)) instanceof Consent.OptedOut).isEqualTo(stops);
+    assertThat(agent.consent().excludes(head("grid"), head(reporting))).isTrue();
+  }
+
+  @Test
+  void the_switch_of_a_product_that_was_not_seen_to_start_counts() throws Exception {
+    load("framework", false);
+    captureOptions();
+    options.quiet = true;
+
+    assertThat(agent.lastingConsentFor(head("tomcat")).describe())
+        .isEqualTo("opted out by grid.quiet");
+  }
+
+  @Test
+  void a_product_that_cannot_answer_yet_holds_messages_back_until_it_can() throws Exception {
+    load("framework", false);
+    grid.recordPlaced(hooks.get(0));
+
+    assertThat(agent.consentFor(head("tomcat")).because())
+        .isEqualTo(
+            "since the agent cannot read grid.quiet (has no value), which counts as opted out");
+    assertThat(agent.lastingConsentFor(head("tomcat")))
+        .as("the disclosure must not promise that nothing is sent")
+        .isInstanceOf(Consent.Granted.class);
+    captureOptions();
+    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.Granted.class);
+  }
+
+  @Test
+  void a_running_product_that_cannot_answer_has_opted_out_for_good() throws Exception {
+    load("framework", false);
+    grid.started();
+    assertThat(agent.lastingConsentFor(head("tomcat"))).isInstanceOf(Consent.OptedOut.class);
+
+    captureOptions();
+
+    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.OptedOut.class);
+  }
+
+  @Test
+  void a_version_that_no_hook_fits_is_a_no() throws Exception {
+    load("framework", false);
+    grid.recordUnavailable(hooks.get(0));
+
+    assertThat(agent.consentFor(head("tomcat")).because()).contains("cannot read grid.quiet");
+  }
+
+  @Test
+  void a_process_of_the_product_without_any_known_class_is_a_no() throws Exception {
+    jvm.process.properties.put("grid.home", "/opt/grid");
+    load("product", false);
+    agent.servers().remove("grid");
+    agent.servers().put("h2", new Server("h2"));
+
+    assertThat(agent.consentFor(head("h2")).because())
+        .contains("grid.quiet (its profile knows no class of this version)");
+  }
+
+  @Test
+  void a_class_that_other_products_share_and_a_product_that_has_stopped_say_nothing()
+      throws Exception {
+    load("framework", false);
+    grid.recordPlaced(hooks.get(1));
+    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.Granted.class);
+
+    grid.recordPlaced(hooks.get(0));
+    grid.started();
+    grid.stopping();
+
+    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.Granted.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"spring-boot", "quarkus", "micronaut"})
+  void a_configuration_that_cannot_be_read_is_a_no_even_in_another_product(String id)
+      throws Exception {
+    load("framework", false);
+    var framework = new Server(id);
+    agent.servers().put(id, framework);
+    var hook = agent.profiles().get(id).hooks().get(0);
+    var cannotRead = "cannot read the configuration of " + head(id).product();
+
+    framework.recordPlaced(hook);
+    assertThat(agent.consentFor(head("wildfly")).because())
+        .contains(cannotRead + " (it was not seen)");
+
+    framework.acceptSignal(hook);
+    assertThat(agent.consentFor(head("wildfly")))
+        .as("its applications are gone")
+        .isInstanceOf(Consent.Granted.class);
+
+    framework.captured().keep(hook, getClass(), options);
+    assertThat(agent.consentFor(head("wildfly")).because())
+        .contains(cannotRead, "not a configuration");
+
+    framework.recordUnavailable(hook);
+    assertThat(agent.consentFor(head("wildfly")).because())
+        .contains(cannotRead + " (its profile does not know this version)");
+  }
+
+  private void load(String rank, boolean wholeJvm) throws Exception {
+    var file = Files.writeString(directory.resolve("grid.json"), GRID.formatted(rank, wholeJvm));
+    jvm.arguments = "endpoint=https://telemetry.example.org/";
+    agent = jvm.agentWith(file);
+    hooks = agent.profiles().get("grid").hooks();
+    agent.servers().put("grid", grid);
+  }
+
+  private void captureOptions() {
+    grid.recordPlaced(hooks.get(0));
+    grid.captured().keep(hooks.get(0), Options.class, options);
+  }
+
+  private Head head(String id) throws IOException {
+    return agent.profiles().head(id);
+  }
+}
