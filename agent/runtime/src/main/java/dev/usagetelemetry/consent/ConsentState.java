@@ -9,6 +9,7 @@ import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
 import dev.usagetelemetry.settings.Statement.Authority;
 import dev.usagetelemetry.settings.Statements;
+import dev.usagetelemetry.settings.TrialMark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -51,6 +52,7 @@ public final class ConsentState {
     this.products = products;
     this.scope = new OptOutScope(products, settings.brandedFor());
     this.said = settings.said().all();
+    said.addAll(TrialMark.ofThisProcess());
   }
 
   /** Whether nothing is sent until somebody opts in. */

@@ -29,6 +29,8 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     VARIABLE("the environment variable"),
     /** One that is spelled like a variable that opts out or in. */
     PROPERTY("the system property"),
+    /** See {@link TrialMark}. */
+    TRIAL_MARK("the mark of preview or verify in coredump_filter"),
     /** The product's own switch, or a name in the configuration of an application. */
     PRODUCT_SETTING(""),
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
@@ -61,6 +63,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
   boolean namesTheSetting() {
     return kind == Kind.VARIABLE
         || kind == Kind.PROPERTY
+        || kind == Kind.TRIAL_MARK
         || kind == Kind.UNREADABLE_ENVIRONMENT
         || kind == Kind.PRODUCT_SETTING
         || kind == Kind.UNREADABLE_PRODUCT_SETTING

@@ -1,0 +1,47 @@
+package dev.usagetelemetry.settings;
+
+import dev.usagetelemetry.file.SystemFile;
+import dev.usagetelemetry.settings.Statement.Authority;
+import java.io.File;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The mark of a process that {@code preview} or {@code verify} has started, which opts it out. It
+ * is in Linux's {@code coredump_filter}, since a process inherits that whatever a script does with
+ * its environment, its session or its user (decision 0028).
+ *
+ * <p>A filter is a mark if it asks for private DAX memory in a core dump, but not for ordinary
+ * private memory. Nobody wants such a dump, and HotSpot changes neither bit. See core(5). The
+ * commands of one release start the agents of others, so these bits never change.
+ */
+public final class TrialMark {
+
+  /** The filter of this process, in hexadecimal digits. */
+  public static final String OWN_FILTER = "/proc/self/coredump_filter";
+
+  /** The bit for private DAX memory, which a mark has. */
+  public static final int SET = 1 << 7;
+
+  /** The bit for anonymous private memory, which a mark lacks. */
+  public static final int CLEARED = 1;
+
+  private TrialMark() {}
+
+  /** The "no" of this process, if it has the mark. */
+  public static List<Statement> ofThisProcess() {
+    return in(new File(OWN_FILTER));
+  }
+
+  static List<Statement> in(File filter) {
+    try {
+      if ((Integer.parseInt(SystemFile.text(filter).trim(), 16) & (SET | CLEARED)) == SET) {
+        var origin = Origin.of(Origin.Kind.TRIAL_MARK);
+        return List.of(new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY));
+      }
+    } catch (IOException | RuntimeException noFilter) {
+      // Most systems have none. There, the commands say that they cannot set the mark.
+    }
+    return List.of();
+  }
+}
