@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The pages of the built-in servers match their profiles. Components have no pages. A page has the
@@ -84,7 +85,8 @@ class ServerPagesIT {
   }
 
   private static String page(String id) throws IOException {
-    var product = Json.file(Built.profiles().resolve(id + ".json")).at("/product").asString();
+    var profile = Json.file(Built.profiles().resolve(id + ".json"));
+    var product = profile.at("/product").asString();
     return """
         <!-- Made by ServerPagesIT from %2$s.json, versions.txt and page.md: do not edit. -->
         # %1$s
@@ -94,10 +96,26 @@ class ServerPagesIT {
 
         """
             .formatted(product, id, String.join(", ", TestedVersions.of(id)) + oldJava(id))
+        + ownSwitch(product, profile)
         + SHARED.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
         + "\n"
         + differences(id)
         + Files.readString(Built.handwrittenPage(id));
+  }
+
+  /** A paragraph that names the product's own switch, or says that it has none. */
+  private static String ownSwitch(String product, JsonNode profile) {
+    if (profile.has("optOut")) {
+      return "If you turn off %s's own call home, you also opt out of this agent. The switch is %s.\n\n"
+          .formatted(product, profile.at("/optOut/setting").asString());
+    }
+    var hasConfiguration =
+        profile
+            .at("/capture")
+            .valueStream()
+            .anyMatch(capture -> capture.path("means").asString("").equals("configuration"));
+    return "%s has no switch of its own for usage reports or update checks. Use one of the agent's [ways to opt out](../consent.md#opting-out)%s.\n\n"
+        .formatted(product, hasConfiguration ? ", also in the application's configuration" : "");
   }
 
   private static String oldJava(String id) throws IOException {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -28,10 +29,40 @@ final class GlassFish extends LoggedServer {
   private final Network network;
   private final List<Integer> ports = Ports.free(STOCK_PORTS.size());
   private final List<String> disabled = new ArrayList<>();
+  private final List<String> options = new ArrayList<>();
+  private boolean isPayara;
 
   GlassFish(Run run, Path directory) throws IOException {
     super("glassfish", run, directory, UP);
     this.network = Network.createIsolated(directory).orElseThrow();
+  }
+
+  /** A Payara Server, which is made from GlassFish. Its phone home is on, and reaches nobody. */
+  static GlassFish payaraServer(Run run, Path directory) throws IOException {
+    var server = new GlassFish(run, directory).with(Offline.withoutOutsideNames(directory));
+    server.isPayara = true;
+    return server;
+  }
+
+  private Path home() throws IOException {
+    return isPayara
+        ? Artifacts.distribution("fish.payara.distributions", "payara", version(), "zip", "")
+            .resolve("glassfish")
+        : files();
+  }
+
+  /** Adds an option for the server's JVM. */
+  GlassFish with(String option) {
+    options.add("<jvm-options>" + option + "</jvm-options>");
+    return this;
+  }
+
+  /** Runs a command of asadmin on the running server. */
+  void administer(String line) throws IOException {
+    var port = ports.get(STOCK_PORTS.indexOf("4848"));
+    tool(new JavaCommand(directory()), "--host 127.0.0.1 --port " + port + " " + line)
+        .option("-Duser.home=" + directory())
+        .succeed();
   }
 
   /** Disables listeners of the stock domain. */
@@ -47,7 +78,7 @@ final class GlassFish extends LoggedServer {
 
   @Override
   public JavaCommand command() throws IOException {
-    var stock = files().resolve("domains/domain1");
+    var stock = home().resolve("domains/domain1");
     try (var files = Files.walk(stock)) {
       for (var file : files.toList()) {
         Files.createDirectories(domain().getParent());
@@ -55,7 +86,10 @@ final class GlassFish extends LoggedServer {
       }
     }
     var settings = domain().resolve("config/domain.xml");
-    Files.writeString(settings, withoutDisabled(onLoopback(Files.readString(settings))));
+    Files.writeString(
+        settings,
+        withoutDisabled(onLoopback(Files.readString(settings)))
+            .replace("</java-config>", String.join("", options) + "</java-config>"));
     return tool(
         new JavaCommand(directory()),
         "start-domain --verbose --domaindir " + directory() + " " + DOMAIN);
@@ -66,7 +100,7 @@ final class GlassFish extends LoggedServer {
   public JavaCommand tool(JavaCommand command, String line) throws IOException {
     return network
         .join(command)
-        .jar(files().resolve("lib/client/appserver-cli.jar"), line.split(" ", -1));
+        .jar(home().resolve("lib/client/appserver-cli.jar"), line.split(" ", -1));
   }
 
   private String onLoopback(String settings) {

@@ -1,11 +1,17 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs unmodified Eclipse GlassFish from its published distribution. */
 class GlassFishIT extends ServerTrial<GlassFish> {
+
+  private static final String SWITCH =
+      "com.sun.enterprise.tools.admingui.NO_NETWORK or Payara's disable-phone-home";
 
   GlassFishIT() {
     super("glassfish", "alone", 1, GlassFish::new);
@@ -24,6 +30,24 @@ class GlassFishIT extends ServerTrial<GlassFish> {
     node.awaitNext("{applications: {sessionCount: 1}}");
     Files.delete(application);
     node.awaitNext("{applications: {distributableCount: 0}}");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_console_kept_off_the_network_it_sends_nothing_and_says_so(Run run)
+      throws Exception {
+    OwnSwitch.assertOptsOut(
+        server(run, directory).with("-Dcom.sun.enterprise.tools.admingui.NO_NETWORK=true"), SWITCH);
+  }
+
+  @Test
+  void a_payara_server_sends_until_its_phone_home_is_disabled() throws Exception {
+    var payara = GlassFish.payaraServer(Run.newest("payara-micro"), directory);
+    try (var node = RunningServer.start(payara)) {
+      node.receiver().awaitAny();
+      payara.administer("disable-phone-home");
+      OwnSwitch.assertStopsSending(node.process(), node.receiver(), SWITCH);
+    }
   }
 
   /** Of the stock domain's three listeners, only the second has TLS. */

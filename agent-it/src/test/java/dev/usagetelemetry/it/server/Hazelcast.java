@@ -6,6 +6,7 @@ import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.ClientProgram;
+import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Ports;
@@ -81,6 +82,16 @@ final class Hazelcast extends LoggedServer {
 
   ClientProgram client() throws IOException {
     return client("HazelcastUser", "127.0.0.1:" + port, CLUSTER);
+  }
+
+  /** A program with members inside, the first with its phone home on: only for {@link Offline}. */
+  JavaCommand program() throws IOException {
+    var source = "hazelcast/HazelcastMembers.java";
+    var classes =
+        ClientSources.compile(run().jdk(), classPath(), source, directory().resolve("program"));
+    return java(TO_FILE_AND_CONSOLE)
+        .option("-Xmx200m", "-Dhazelcast.logging.type=log4j2")
+        .main(classes + File.pathSeparator + classPath(), "HazelcastMembers");
   }
 
   /** The command line of its clients, connected to this member. */

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.Silence;
 import dev.usagetelemetry.it.process.Network;
+import dev.usagetelemetry.it.process.Wait;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Hazelcast members, alone and in a cluster of three, and the command line of its clients. */
 class HazelcastIT extends ServerTrial<Hazelcast> {
+
+  private static final String SWITCH = "hazelcast.phone.home.enabled or HZ_PHONE_HOME_ENABLED";
 
   HazelcastIT() {
     super("hazelcast", "alone", 3, Hazelcast::alone);
@@ -68,8 +71,42 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
   @ParameterizedTest
   @MethodSource("runs")
   void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
-    OwnSwitch.assertOptsOut(
-        server(run, directory), "hazelcast.phone.home.enabled or HZ_PHONE_HOME_ENABLED");
+    OwnSwitch.assertOptsOut(server(run, directory), SWITCH);
+  }
+
+  @Test
+  void the_variable_of_its_phone_home_opts_out_too() throws Exception {
+    var server = server(newest(), directory);
+    Offline.assertOptsOut(
+        server, server.program().variable("HZ_PHONE_HOME_ENABLED", "false"), SWITCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void it_sends_until_a_second_member_in_its_jvm_has_its_phone_home_off(Run run) throws Exception {
+    var server = server(run, directory);
+    try (var offline = new Offline(directory)) {
+      var process = offline.start(server, server.program());
+      offline.assertSends(server, process, SWITCH);
+
+      process.say("stay");
+      OwnSwitch.assertStopsSending(process, offline.receiver(), SWITCH);
+    }
+  }
+
+  @Test
+  void the_no_of_a_member_counts_that_is_gone_before_the_first_message() throws Exception {
+    var server = server(newest(), directory);
+    try (var offline = new Offline(directory)) {
+      var settings = "first-report=PT20S,endpoint=" + offline.receiver().url();
+      var process = offline.start(server, server.program(), settings);
+      process.awaitOnConsole("You can also use the setting " + SWITCH);
+
+      process.say("go");
+      Wait.until("a message", () -> OwnSwitch.messagesIn(process.console()) > 0);
+      assertThat(process.console()).contains(OwnSwitch.notSent(SWITCH));
+      assertThat(offline.receiver().bodies()).isEmpty();
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ final class Ignite extends LoggedServer {
   private final List<String> settings = new ArrayList<>();
   private final int communicationPort = Ports.free(1).get(0);
   private final int clientPort = Ports.free(1).get(0);
+  private boolean checksForUpdates;
 
   private Ignite(Run run, Path directory, List<Integer> discoveryPorts, int discoveryPort) {
     super("ignite", run, directory, "");
@@ -48,6 +49,12 @@ final class Ignite extends LoggedServer {
   /** Sets properties of the beans in {@code ignite.xml}, each as {@code bean.property=value}. */
   Ignite with(String... properties) {
     settings.addAll(List.of(properties));
+    return this;
+  }
+
+  /** Leaves its check for updates as it comes, which is on: only for {@link Offline}. */
+  Ignite checkingForUpdates() {
+    checksForUpdates = true;
     return this;
   }
 
@@ -80,13 +87,19 @@ final class Ignite extends LoggedServer {
                 communicationPort,
                 "client",
                 clientPort));
-    return java()
+    var command = checksForUpdates ? java() : java().option("-DIGNITE_UPDATE_NOTIFIER=false");
+    return command
         .option("-Xmx256m", "-Djava.net.preferIPv4Stack=true", "-DIGNITE_HOME=" + directory())
-        .option("-DIGNITE_UPDATE_NOTIFIER=false", "-DIGNITE_NO_ASCII=true")
+        .option("-DIGNITE_NO_ASCII=true")
         .main(
             classPath() + ":" + services(),
             "org.apache.ignite.startup.cmdline.CommandLineStartup",
             configuration.toString());
+  }
+
+  @Override
+  public JavaCommand commandWithAgent(String settings) throws IOException {
+    return super.commandWithAgent(OwnSwitch.ignoredIn(settings, id(), directory()));
   }
 
   /** Compiles the service that the client deploys. */

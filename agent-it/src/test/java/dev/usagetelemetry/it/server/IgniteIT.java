@@ -1,15 +1,20 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.Silence;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Apache Ignite from its published artifacts, alone, on disk, and as three nodes; its control.sh.
  */
 class IgniteIT extends ServerTrial<Ignite> {
+
+  private static final String SWITCH = "IGNITE_UPDATE_NOTIFIER, which ignite.sh turns off";
 
   IgniteIT() {
     super("ignite", "alone", 3, Ignite::alone);
@@ -45,6 +50,46 @@ class IgniteIT extends ServerTrial<Ignite> {
           """);
     }
     node.awaitNext("{connections: {count: 0}}");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_check_for_updates_off_it_sends_nothing_and_says_so(Run run) throws Exception {
+    OwnSwitch.assertOptsOut(server(run, directory), SWITCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_check_for_updates_on_it_sends(Run run) throws Exception {
+    Offline.assertSends(server(run, directory).checkingForUpdates(), SWITCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void the_no_of_a_cluster_counts_on_a_node_that_joins_it(Run run) throws Exception {
+    var nodes = Ignite.cluster(run, directory, 2);
+    var joining = nodes.get(1).checkingForUpdates();
+    try (var offline = new Offline(directory)) {
+      offline.start(nodes.get(0), nodes.get(0).command());
+      var process = offline.start(joining, joining.command());
+      OwnSwitch.assertOptedOut(joining, process, offline.receiver(), SWITCH);
+    }
+  }
+
+  @Test
+  void the_variable_of_a_node_counts_although_its_cluster_checks_for_updates() throws Exception {
+    var nodes = Ignite.cluster(newest(), directory, 2);
+    nodes.forEach(Ignite::checkingForUpdates);
+    var joining = nodes.get(1);
+    try (var offline = new Offline(directory)) {
+      // Without an endpoint, so that whatever arrives is from the other.
+      offline.start(nodes.get(0), nodes.get(0).command(), "");
+      // Ignite takes every text but "true" for a no.
+      var process =
+          offline.start(joining, joining.command().variable("IGNITE_UPDATE_NOTIFIER", "0"));
+      process.awaitOnConsole("servers=2");
+      OwnSwitch.assertOptedOut(joining, process, offline.receiver(), SWITCH);
+    }
   }
 
   @Test

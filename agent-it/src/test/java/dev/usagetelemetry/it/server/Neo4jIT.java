@@ -11,6 +11,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class Neo4jIT extends ServerTrial<Neo4j> {
 
   private static final String OPEN = "dbms.security.auth_enabled=false";
+  private static final String REPORTING = "dbms.usage_report.enabled=true";
+  private static final String SWITCH =
+      "dbms.usage_report.enabled or client.allow_telemetry in neo4j.conf";
 
   Neo4jIT() {
     super("neo4j", "alone", 1, Neo4j::new);
@@ -41,7 +44,21 @@ class Neo4jIT extends ServerTrial<Neo4j> {
   @ParameterizedTest
   @MethodSource("runs")
   void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
-    OwnSwitch.assertOptsOut(server(run, directory), "dbms.usage_report.enabled in neo4j.conf");
+    OwnSwitch.assertOptsOut(server(run, directory), SWITCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_the_analytics_of_its_browser_off_it_sends_nothing_and_says_so(Run run)
+      throws Exception {
+    var server = server(run, directory).with(REPORTING, "client.allow_telemetry=false");
+    Offline.assertOptsOut(server, server.command(), SWITCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_own_telemetry_on_it_sends(Run run) throws Exception {
+    Offline.assertSends(server(run, directory).with(REPORTING), SWITCH);
   }
 
   @Test

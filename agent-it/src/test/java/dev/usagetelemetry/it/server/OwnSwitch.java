@@ -3,8 +3,10 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.RealServer;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,11 +15,14 @@ import java.nio.file.Path;
 /** Servers with a switch of their own for telemetry. */
 final class OwnSwitch {
 
+  static final String EACH_SECOND = "first-report=PT1S,interval=PT1S";
+
   private OwnSwitch() {}
 
   /**
-   * The agent's settings with a profile that does not know the switch. No test turns a server's own
-   * telemetry on, and with it off, the built-in profile sends nothing.
+   * The agent's settings with a profile that does not know the switch. A server's own telemetry is
+   * on only in a network like that of {@link Offline}, and with it off, the built-in profile sends
+   * nothing.
    */
   static String ignoredIn(String settings, String id, Path directory) throws IOException {
     var builtIn = Files.readString(Built.profiles().resolve(id + ".json"));
@@ -45,14 +50,38 @@ final class OwnSwitch {
   private static void assertOptsOut(RealServer server, JavaCommand command, String setting)
       throws IOException {
     try (var receiver = server.receiver();
-        var process =
-            command.agent("first-report=PT1S,interval=PT1S,endpoint=" + receiver.url()).start()) {
+        var process = command.agent(EACH_SECOND + ",endpoint=" + receiver.url()).start()) {
       server.awaitUp(process);
-      Wait.until("two messages", () -> server.log(process).split("\"uptime\"", -1).length > 2);
-      assertThat(server.log(process))
-          .contains("You have opted out by setting " + setting + ": nothing is sent.")
-          .contains("not sent, since you have opted out by setting " + setting + ":");
-      assertThat(receiver.bodies()).isEmpty();
+      assertOptedOut(server, process, receiver, setting);
     }
+  }
+
+  /** The same for a server that runs. */
+  static void assertOptedOut(
+      RealServer server, JavaProcess process, Receiver receiver, String setting)
+      throws IOException {
+    Wait.until("two messages", () -> messagesIn(server.log(process)) > 1);
+    assertThat(server.log(process))
+        .contains("You have opted out by setting " + setting + ": nothing is sent.")
+        .contains(notSent(setting));
+    assertThat(receiver.bodies()).isEmpty();
+  }
+
+  /** A server whose switch has been turned off while it runs says so on its console, and stops. */
+  static void assertStopsSending(JavaProcess process, Receiver receiver, String setting) {
+    process.awaitOnConsole(notSent(setting));
+    var sent = receiver.bodies();
+    var logged = messagesIn(process.console());
+    Wait.until("two more messages", () -> messagesIn(process.console()) > logged + 1);
+    assertThat(receiver.bodies()).isEqualTo(sent);
+  }
+
+  static int messagesIn(String log) {
+    return log.split("\"uptime\"", -1).length - 1;
+  }
+
+  /** How a message in the log begins that a switch has stopped. */
+  static String notSent(String setting) {
+    return "not sent, since you have opted out by setting " + setting + ":";
   }
 }

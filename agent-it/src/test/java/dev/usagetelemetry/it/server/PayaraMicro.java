@@ -22,6 +22,7 @@ final class PayaraMicro extends LoggedServer {
   private final List<String> arguments = new ArrayList<>();
   private final StringBuilder bootCommands = new StringBuilder();
   private String withoutOthers = "--nocluster";
+  private boolean phonesHome;
 
   /**
    * @param gridPorts of all members of the data grid, this one first; empty for a single server
@@ -68,6 +69,12 @@ final class PayaraMicro extends LoggedServer {
     return this;
   }
 
+  /** Leaves its phone home as it comes, which is on: only for {@link Offline}. */
+  PayaraMicro phoningHome() {
+    phonesHome = true;
+    return this;
+  }
+
   private PayaraMicro lite() {
     arguments.add("--lite");
     return this;
@@ -87,13 +94,13 @@ final class PayaraMicro extends LoggedServer {
     var commands = Files.createDirectories(directory()).resolve("boot");
     Files.writeString(commands, bootCommands);
     var command = java().option("-Xmx384m", "-Dhazelcast.socket.bind.any=false");
-    return (gridPorts.isEmpty() ? standalone(command) : embedded(command))
-        .argument("--port", Integer.toString(port))
-        .argument("--prebootcommandfile", commands.toString())
-        .argument("--name", "PLANTED-instance", "--instancegroup", "PLANTED-group")
-        .argument(arguments.toArray(String[]::new))
-        // Payara Micro would call home.
-        .argument("--disablephonehome");
+    var server =
+        (gridPorts.isEmpty() ? standalone(command) : embedded(command))
+            .argument("--port", Integer.toString(port))
+            .argument("--prebootcommandfile", commands.toString())
+            .argument("--name", "PLANTED-instance", "--instancegroup", "PLANTED-group")
+            .argument(arguments.toArray(String[]::new));
+    return phonesHome ? server : server.argument("--disablephonehome");
   }
 
   private JavaCommand standalone(JavaCommand command) throws IOException {

@@ -21,6 +21,9 @@ class PayaraMicroIT extends ServerTrial<PayaraMicro> {
               .getConnection()) { %>connected<% } %>
       """;
 
+  private static final String SWITCH =
+      "--disablephonehome or phone-home-runtime-configuration.enabled";
+
   PayaraMicroIT() {
     super(
         "payara-micro",
@@ -89,7 +92,21 @@ class PayaraMicroIT extends ServerTrial<PayaraMicro> {
   @ParameterizedTest
   @MethodSource("runs")
   void with_its_own_telemetry_off_it_sends_nothing_and_says_so(Run run) throws Exception {
-    OwnSwitch.assertOptsOut(
-        server(run, directory), "--disablephonehome or phone-home-runtime-configuration.enabled");
+    OwnSwitch.assertOptsOut(server(run, directory), SWITCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void with_its_own_telemetry_on_it_sends(Run run) throws Exception {
+    Offline.assertSends(PayaraMicro.alone(run, directory).phoningHome(), SWITCH);
+  }
+
+  @Test
+  void its_configuration_opts_out_with_any_text_that_payara_takes_for_a_no() throws Exception {
+    var server =
+        PayaraMicro.alone(newest(), directory)
+            .phoningHome()
+            .set("phone-home-runtime-configuration.enabled=${ENV=PHONE_HOME}");
+    Offline.assertOptsOut(server, server.command().variable("PHONE_HOME", "disabled"), SWITCH);
   }
 }
