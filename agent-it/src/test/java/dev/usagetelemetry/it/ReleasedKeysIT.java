@@ -54,7 +54,8 @@ class ReleasedKeysIT {
   void its_switch_still_opts_out() throws Exception {
     try (var receiver = new Receiver();
         var depot = startDepot(false, receiver)) {
-      depot.awaitOnConsole("not sent, since you have opted out by setting statistics in depot.conf");
+      depot.awaitOnConsole(
+          "not sent, since you have opted out by setting statistics in depot.conf");
       assertThat(receiver.bodies()).isEmpty();
     }
   }
