@@ -81,24 +81,17 @@ public final class CapturedObjects {
   }
 
   /** A hook could not read a field, so neither what its slot has nor that it is empty is true. */
-  public void recordUnknown(String slot, ReadingFailed why) {
+  void recordUnknown(String slot, ReadingFailed why) {
     unknown.put(slot, why.describe());
   }
 
-  /** Fails for a capture or a counter whose hook could not read a field. */
-  void requireKnown(String slot) {
-    var why = unknown.get(slot);
-    if (why != null) {
-      throw new ReadingFailed(why);
-    }
+  /** Why a capture or a counter is unknown; null unless its hook has failed to read a field. */
+  public @Nullable String whyUnknown(String slot) {
+    return unknown.get(slot);
   }
 
-  /** The living objects of a slot that keeps all; fails if they are unknown. */
+  /** The living objects of a slot that keeps all. */
   public List<Object> all(String slot) {
-    requireKnown(slot);
-    if (isFull(slot)) {
-      throw new ReadingFailed("has too many objects");
-    }
     var set = sets.get(slot);
     return set == null ? List.of() : set.living();
   }
@@ -182,7 +175,7 @@ public final class CapturedObjects {
   }
 
   /** Whether a slot had too many objects to keep. How many there are is then unknown. */
-  boolean isFull(String slot) {
+  public boolean isFull(String slot) {
     var set = sets.get(slot);
     return set != null && set.isFull();
   }

@@ -15,13 +15,29 @@ public final class HookedFields {
   private HookedFields() {}
 
   /**
+   * Reads for the hook of a slot. If a field is unknown, so is that slot, and the result is null.
+   */
+  public static @Nullable Object readFor(
+      String slot,
+      CapturedObjects captured,
+      @Nullable Object from,
+      String fields,
+      Consumer<Class<?>> opener) {
+    try {
+      return read(from, fields, opener);
+    } catch (ReadingFailed unknown) {
+      captured.recordUnknown(slot, unknown);
+      return null;
+    }
+  }
+
+  /**
    * The value at the end of a path of fields; null if a field is missing.
    *
    * @param fields their names, with dots between them
    * @param opener opens the package of a class to this code
    */
-  public static @Nullable Object read(
-      @Nullable Object from, String fields, Consumer<Class<?>> opener) {
+  static @Nullable Object read(@Nullable Object from, String fields, Consumer<Class<?>> opener) {
     return Privileged.run(
         (PrivilegedAction<@Nullable Object>)
             () -> {

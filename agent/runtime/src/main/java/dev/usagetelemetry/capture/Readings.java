@@ -164,7 +164,12 @@ public final class Readings {
 
   /** Whether expressions are absent, or may be, because a captured object is gone. */
   boolean dependsOnGoneObject(List<Expr> expressions) {
-    return dependsOnGoneObject(expressions, new HashSet<>());
+    for (var capture : capturesIn(expressions)) {
+      if (captured.isGone(capture)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether an expression depends on a capture that is gone, directly or through lets. */
@@ -172,23 +177,33 @@ public final class Readings {
     return dependsOnGoneObject(List.of(expr));
   }
 
-  /**
-   * @param seen the names so far. A let may use another one twice, so without them the time would
-   *     double with each let
-   */
-  private boolean dependsOnGoneObject(List<Expr> expressions, Set<String> seen) {
-    for (var expression : expressions) {
-      if (expression instanceof Expr.Name name) {
-        var let = lets.get(name.name());
-        if (seen.add(name.name())
-            && (let == null ? captured.isGone(name.name()) : dependsOnGoneObject(let, seen))) {
-          return true;
-        }
-      } else if (dependsOnGoneObject(expression.operands(), seen)) {
-        return true;
+  /** Whether expressions depend on captures, and none of these has an object. */
+  public boolean lackAllCaptures(List<Expr> expressions) {
+    var captures = capturesIn(expressions);
+    for (var capture : captures) {
+      if (captured.get(capture) != null) {
+        return false;
       }
     }
-    return false;
+    return !captures.isEmpty();
+  }
+
+  private Set<String> capturesIn(List<Expr> expressions) {
+    var names = new HashSet<String>();
+    addNames(expressions, names);
+    names.removeAll(lets.keySet());
+    return names;
+  }
+
+  /** Follows each let once. One may use another twice, so the time could double with each. */
+  private void addNames(List<Expr> expressions, Set<String> to) {
+    for (var expression : expressions) {
+      if (!(expression instanceof Expr.Name name)) {
+        addNames(expression.operands(), to);
+      } else if (to.add(name.name())) {
+        addNames(lets.getOrDefault(name.name(), List.of()), to);
+      }
+    }
   }
 
   /** The alternatives of a {@code let}; null if the name is that of a capture. */
@@ -237,9 +252,16 @@ public final class Readings {
     }
   }
 
+  private void requireKnown(String capture) {
+    var why = captured.whyUnknown(capture);
+    if (why != null) {
+      throw new ReadingFailed(why);
+    }
+  }
+
   /** What a counter says; null if it is absent. */
   @Nullable Counted counted(String name) {
-    captured.requireKnown(name);
+    requireKnown(name);
     return counts.of(name);
   }
 
@@ -253,7 +275,7 @@ public final class Readings {
       var counted = counted(name);
       return counted == null ? null : counted.total();
     } else if (let == null) {
-      captured.requireKnown(name);
+      requireKnown(name);
       return captured.get(name);
     } else if (perElementLets.contains(name)) {
       return first(let, it);

@@ -188,14 +188,15 @@ public sealed interface Consent {
   /** Whether an opt-in is required: any place can demand it, and no other can undo that. */
   static boolean isAsked(Collection<Statement> said, Settings settings) {
     return (settings.policy().isPresent() && settings.policy().get().requiresOptIn())
-        || asks(said, Authority.values());
+        || asks(said, null);
   }
 
-  private static boolean asks(Collection<Statement> said, Authority... authorities) {
+  /** Whether a source with this authority demands an opt-in; if it is null, any source. */
+  private static boolean asks(Collection<Statement> said, @Nullable Authority by) {
     for (var each : said) {
       if (each.key().equals(Key.CONSENT)
           && Brand.requiresOptIn(each.value())
-          && List.of(authorities).contains(each.authority())) {
+          && (by == null || by == each.authority())) {
         return true;
       }
     }

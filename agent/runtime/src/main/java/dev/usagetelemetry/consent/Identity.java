@@ -37,6 +37,9 @@ public record Identity(
   /** Who collects the data if a policy redirects the messages. */
   static final String YOUR_ORGANIZATION = "your organization";
 
+  /** Follows the name of a setting that a framework reads. */
+  static final String IN_CONFIGURATION = " in the application's configuration";
+
   /**
    * The names for a product, in words that are also true if its maker does not collect the data.
    */
@@ -53,10 +56,7 @@ public record Identity(
         command(head, settings),
         optOutVariable(head, settings),
         head.optOutSetting()
-            .orElse(
-                head.hasConfiguration()
-                    ? ProductVariables.inConfiguration("usage.telemetry.optout")
-                    : ""),
+            .orElse(head.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
         settings.precision() == Precision.STRICT,
         promise(settings));
   }

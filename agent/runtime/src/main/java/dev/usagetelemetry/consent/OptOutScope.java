@@ -1,14 +1,9 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.consent.Products.Activity;
 import dev.usagetelemetry.model.Head;
 import dev.usagetelemetry.model.Profile.Rank;
-import dev.usagetelemetry.settings.Key;
-import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Statement;
-import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -150,47 +145,15 @@ final class OptOutScope {
         || ((isVendors || reporting.rank() == Rank.PRODUCT) && reporting.outranks(product));
   }
 
-  /** A product that has stopped has no settings to read. */
   private void addSwitch(Head product, Head reporting, List<Statement> to) {
-    var activity = products.activityOf(product, reporting);
-    if (activity == Activity.NONE || activity == Activity.STOPPED) {
-      return;
-    }
-    var setting = product.optOutSetting().orElseThrow();
-    try {
-      if (products.switchOptsOut(product)) {
-        to.add(no(Origin.Kind.PRODUCT_SETTING, setting));
-      }
-    } catch (ReadingFailed unknown) {
-      to.add(unreadable(setting, unknown, products.activityOf(product, reporting)));
-    }
+    to.addAll(new Objections(products, product, reporting).ofItsSwitch());
   }
 
   /** An application speaks for the whole JVM, also in a server that it is deployed into. */
   private void addConfiguration(
       Head product, Head reporting, ProductVariables variables, List<Statement> to) {
-    if (!products.hasConfiguration(product)
-        || products.activityOf(product, reporting) == Activity.NONE) {
-      return;
+    if (products.hasConfiguration(product)) {
+      to.addAll(new Objections(products, product, reporting).ofItsConfiguration(variables));
     }
-    try {
-      to.addAll(variables.inConfiguration(products.configured(product, variables)));
-    } catch (ReadingFailed unknown) {
-      var what = "the configuration of " + product.product();
-      to.add(unreadable(what, unknown, products.activityOf(product, reporting)));
-    }
-  }
-
-  /** A product that does not run may answer once it has started, so it is asked again. */
-  private static Statement unreadable(String what, ReadingFailed why, Activity activity) {
-    return no(
-        activity == Activity.RUNNING
-            ? Origin.Kind.UNREADABLE_PRODUCT_SETTING
-            : Origin.Kind.UNREADY_PRODUCT_SETTING,
-        what + " (" + why.describe() + ")");
-  }
-
-  private static Statement no(Origin.Kind kind, String name) {
-    return new Statement(Key.OPTOUT, "true", Origin.named(kind, name), Authority.OPT_OUT_ONLY);
   }
 }

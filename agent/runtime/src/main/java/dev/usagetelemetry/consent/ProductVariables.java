@@ -1,7 +1,5 @@
 package dev.usagetelemetry.consent;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.file.ProcessEnvironment;
 import dev.usagetelemetry.model.Head;
 import dev.usagetelemetry.settings.Key;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * -Dusage.telemetry.opt-out}. An operator who has set one wants to opt out, and nothing would say
  * that it has no effect.
  *
- * <p>What every start runs uses no streams or lambdas.
+ * <p>Uses no streams or lambdas, since every start runs this.
  *
  * @param optOuts the names of the opt-out variables, the disclosed one first
  * @param optIn the variable that says yes, empty if none can
@@ -90,35 +87,6 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
     return said;
   }
 
-  /** Tells whether a name spells one of them. */
-  public Predicate<String> spellings() {
-    var keys = keysBySpelling();
-    return name -> keys.containsKey(Key.spelling(name));
-  }
-
-  /**
-   * The noes among the values that an application has for their {@link #spellings}. Nothing else
-   * counts there: whoever ships an application cannot opt in for its operator.
-   */
-  List<Statement> inConfiguration(List<Map.Entry<String, String>> values) {
-    var keys = keysBySpelling();
-    var noes = new ArrayList<Statement>(0);
-    for (var value : values) {
-      var key = requireNonNull(keys.get(Key.spelling(value.getKey())));
-      var name = inConfiguration(value.getKey());
-      var said = said(key, name, value.getValue(), Origin.Kind.PRODUCT_SETTING);
-      if (said.optsOut() || said.declines()) {
-        noes.add(said);
-      }
-    }
-    return noes;
-  }
-
-  /** A name in the configuration of an application, in the words of the disclosure. */
-  static String inConfiguration(String name) {
-    return name + " in the application's configuration";
-  }
-
   /**
    * A misspelled variable can only say no. An empty value is not clearly "no", and neither is one
    * that has been removed meanwhile.
@@ -132,7 +100,7 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
   }
 
   /** The setting that somebody means with each name. Each opt-out has an opt-in beside it. */
-  private Map<String, String> keysBySpelling() {
+  Map<String, String> keysBySpelling() {
     var keys = new HashMap<String, String>();
     for (var variable : forAll) {
       keys.put(Key.spelling(variable), Key.OPTOUT);

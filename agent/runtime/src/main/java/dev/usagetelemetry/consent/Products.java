@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The products in a process, and what they say. These are facts; {@link OptOutScope} decides what
@@ -62,11 +63,11 @@ public interface Products {
   }
 
   /**
-   * The names and values with which the applications of a product spell one of these variables.
+   * The values that the applications of a product have for some names, each with its name.
    *
    * @throws ReadingFailed if the configuration of one of them is unknown
    */
-  default List<Map.Entry<String, String>> configured(Head product, ProductVariables variables) {
+  default List<Map.Entry<String, String>> configured(Head product, Predicate<String> isSought) {
     return List.of();
   }
 }

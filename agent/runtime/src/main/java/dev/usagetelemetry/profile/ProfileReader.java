@@ -64,13 +64,37 @@ public final class ProfileReader {
     try {
       return read(text);
     } catch (ProfileException impossible) {
-      throw new IOException("a built-in profile passed the build and not the reader", impossible);
+      throw failedAfterTheBuild(impossible);
     }
+  }
+
+  /**
+   * The same without its message, for a start that only needs the switch. A profile with counters
+   * stays whole, since its message says by which texts they count.
+   */
+  public static Profile readBuiltInForItsSwitch(String text) throws IOException {
+    try {
+      var parts = new LinkedHashMap<>(Keys.object(JsoncReader.read(text)));
+      parts.keySet().removeAll(List.of("leaders", "facts", "slow", "why"));
+      parts.put("message", new Jsonc.Obj(1, Map.of()));
+      var profile = read(new Jsonc.Obj(1, parts));
+      return profile.hasCounters() ? read(text) : profile;
+    } catch (ProfileException impossible) {
+      throw failedAfterTheBuild(impossible);
+    }
+  }
+
+  private static IOException failedAfterTheBuild(ProfileException cause) {
+    return new IOException("a built-in profile passed the build and not the reader", cause);
   }
 
   /** Reads a profile from its text. */
   public static Profile read(String text) throws ProfileException {
-    var keys = new Keys(JsoncReader.read(text), KEYS);
+    return read(JsoncReader.read(text));
+  }
+
+  private static Profile read(Jsonc json) throws ProfileException {
+    var keys = new Keys(json, KEYS);
     var id = id(Keys.string(keys.require("id")));
     var captures = keys.require("capture");
     var names = new LinkedHashSet<String>();

@@ -174,11 +174,21 @@ public final class Profiles {
     if (operators != null) {
       return operators.withVersion(version);
     }
+    return ProfileReader.readBuiltIn(builtInText(id)).withVersion(version);
+  }
+
+  /** The same for reading its switch: the message may be missing. */
+  public Profile forSwitch(String id) throws IOException {
+    var own = operators.get(id);
+    return own == null ? ProfileReader.readBuiltInForItsSwitch(builtInText(id)) : own;
+  }
+
+  private static String builtInText(String id) throws IOException {
     var text = text("/profiles/" + id + ".json");
     if (text.isEmpty()) {
       throw new IOException("there is no profile of this id");
     }
-    return ProfileReader.readBuiltIn(text).withVersion(version);
+    return text;
   }
 
   /** The ids of all profiles. */

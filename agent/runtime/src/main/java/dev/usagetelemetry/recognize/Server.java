@@ -2,7 +2,6 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.Counters;
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import java.util.ArrayList;
@@ -179,38 +178,9 @@ public final class Server {
     return hooks;
   }
 
-  /**
-   * The configurations of its applications. There are none once all of these are gone.
-   *
-   * @throws ReadingFailed if an application may have one that was not captured
-   */
-  public List<Object> configurations() {
-    var all = new ArrayList<Object>();
-    var wasCaptured = false;
-    for (var hook : configurationHooks()) {
-      if (hook.isIn(missed) && !hasAlternative(hook)) {
-        throw new ReadingFailed("its profile does not know this version");
-      }
-      wasCaptured |= hasCaptured(hook);
-      all.addAll(captured.all(hook.slot()));
-    }
-    if (all.isEmpty() && (isRunning() || !wasCaptured)) {
-      throw new ReadingFailed("it was not seen");
-    }
-    return all;
-  }
-
-  /**
-   * The hook itself does not count: it may be in place in another application's copy of a class.
-   */
-  private boolean hasAlternative(Hook hook) {
-    var others = new ArrayList<Hook>();
-    for (var other : placed) {
-      if (!other.isIn(List.of(hook))) {
-        others.add(other);
-      }
-    }
-    return haveSlot(others, hook.slot());
+  /** The hooks whose class is loaded, but lacks their method. */
+  List<Hook> missed() {
+    return missed;
   }
 
   /** Whether a hook's capture has been taken, by this hook or by another. */

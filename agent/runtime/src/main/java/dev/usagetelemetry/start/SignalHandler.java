@@ -3,7 +3,6 @@ package dev.usagetelemetry.start;
 import dev.usagetelemetry.attach.AnswerFile;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.capture.HookedFields;
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
 import dev.usagetelemetry.model.Hook;
@@ -75,13 +74,12 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public @Nullable Object read(Hook hook, @Nullable Object value, String fields) {
-    try {
-      return HookedFields.read(
-          value, fields, type -> Modules.open(context.instrumentation(), type));
-    } catch (ReadingFailed unknown) {
-      server(hook).captured().recordUnknown(hook.slot(), unknown);
-      return null;
-    }
+    return HookedFields.readFor(
+        hook.slot(),
+        server(hook).captured(),
+        value,
+        fields,
+        type -> Modules.open(context.instrumentation(), type));
   }
 
   @Override

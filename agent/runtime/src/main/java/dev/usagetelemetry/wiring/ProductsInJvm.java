@@ -1,11 +1,8 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.consent.ProductVariables;
 import dev.usagetelemetry.consent.Products;
 import dev.usagetelemetry.model.Head;
 import dev.usagetelemetry.recognize.Profiles;
-import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.SettingsReader;
 import dev.usagetelemetry.settings.Statement;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tells consent what is in this JVM, since that package cannot see the servers. */
@@ -91,7 +89,7 @@ final class ProductsInJvm implements Products {
 
   @Override
   public boolean switchOptsOut(Head product) {
-    return switches().optsOut(serverOf(product));
+    return switches().optsOut(product.id());
   }
 
   /** A profile that replaces a built-in one keeps that one's hooks for the configuration. */
@@ -102,16 +100,8 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public List<Map.Entry<String, String>> configured(Head product, ProductVariables variables) {
-    return switches().configured(serverOf(product), variables);
-  }
-
-  private Server serverOf(Head product) {
-    var server = context.servers().get(product.id());
-    if (server == null) {
-      throw new ReadingFailed("its profile knows no class of this version");
-    }
-    return server;
+  public List<Map.Entry<String, String>> configured(Head product, Predicate<String> isSought) {
+    return switches().configured(product.id(), isSought);
   }
 
   private synchronized Switches switches() {

@@ -2,9 +2,9 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Configurations;
 import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.consent.ProductVariables;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.recognize.Applications;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Reads a product's own switch, and the configuration of its applications. It decides nothing. */
 final class Switches {
@@ -37,21 +38,37 @@ final class Switches {
   }
 
   /**
-   * Whether the switch of a server says no.
+   * Whether the switch of a product says no.
    *
    * @throws ReadingFailed if that is unknown
    */
-  boolean optsOut(Server server) {
+  boolean optsOut(String product) {
+    var server = serverOf(product);
     var profile = profileOf(server);
     var readings = new ServerReaders(context, server).readings(profile, false);
-    return switches.read(profile.id() + ".optOut", () -> readings.holds(profile.optOut()));
+    var condition = profile.optOut();
+    if (switches.read(profile.id() + ".optOut", () -> readings.holds(condition))) {
+      return true;
+    } else if (!server.isRunning() && readings.lackAllCaptures(condition)) {
+      // "options exists and options.quiet" is false, too, before there are any options.
+      throw new ReadingFailed("has no value");
+    }
+    return false;
+  }
+
+  private Server serverOf(String product) {
+    var server = context.servers().get(product);
+    if (server == null) {
+      throw new ReadingFailed("its profile knows no class of this version");
+    }
+    return server;
   }
 
   private synchronized Profile profileOf(Server server) {
     var profile = profiles.get(server.profile());
     if (profile == null) {
       try {
-        profile = context.profiles().get(server.profile());
+        profile = context.profiles().forSwitch(server.profile());
       } catch (IOException theJarIsGone) {
         throw new IllegalStateException("the profile cannot be read", theJarIsGone);
       }
@@ -61,19 +78,17 @@ final class Switches {
   }
 
   /**
-   * The names and values with which the applications of a server spell one of these variables.
+   * The values that the applications of a product have for some names.
    *
    * @throws ReadingFailed if the configuration of one of them is unknown
    */
-  List<Map.Entry<String, String>> configured(Server server, ProductVariables variables) {
-    var all = server.configurations();
+  List<Map.Entry<String, String>> configured(String product, Predicate<String> isSought) {
+    var all = Applications.configurationsIn(serverOf(product));
     var reader =
         new Configurations(
-            variables.spellings(),
-            USUAL_NAMES,
-            type -> Modules.open(context.instrumentation(), type));
+            isSought, USUAL_NAMES, type -> Modules.open(context.instrumentation(), type));
     return configurations.read(
-        server.profile() + ".configuration",
+        product + ".configuration",
         () -> {
           var values = new ArrayList<Map.Entry<String, String>>(0);
           for (var each : all) {

@@ -94,23 +94,6 @@ class ProductVariablesTest {
   }
 
   @Test
-  void an_application_can_say_no_in_any_spelling_but_never_yes() {
-    var variables = ProductVariables.ofMessage(Set.of(Decisions.VARIABLE), "KAFKA_TELEMETRY_OPTIN");
-    assertThat(variables.spellings()).accepts("doNotTrack").rejects("kafka.telemetry", "-");
-    var values =
-        List.of(
-            Map.entry("usage.telemetry.opt-out", ""),
-            Map.entry("do.not.track", "false"),
-            Map.entry("kafka.telemetry.opt-in", "true"),
-            Map.entry("usage.telemetry.optIn", "no"));
-    assertThat(variables.inConfiguration(values))
-        .extracting(Statement::source)
-        .containsExactly(
-            "usage.telemetry.opt-out in the application's configuration",
-            "usage.telemetry.optIn in the application's configuration");
-  }
-
-  @Test
   void ignores_false_values_and_unrelated_variables() {
     process.variables.put("USAGE_TELEMETRY_OPT_OUT", "false");
     process.variables.put("OTHER_TELEMETRY_OPT_OUT", "true");

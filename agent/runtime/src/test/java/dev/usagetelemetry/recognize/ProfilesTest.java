@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.model.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,19 @@ class ProfilesTest {
 
   ProfilesTest(@TempDir Path folder) {
     this.folder = folder;
+  }
+
+  @Test
+  void a_profile_that_is_read_for_its_switch_lacks_only_its_message() throws Exception {
+    var profiles = Profiles.read(List.of());
+    for (var id : profiles.ids()) {
+      var whole = profiles.get(id);
+      var part = profiles.forSwitch(id);
+      assertThat(part)
+          .extracting(Profile::head, Profile::hooks, Profile::lets, Profile::optOut)
+          .containsExactly(whole.head(), whole.hooks(), whole.lets(), whole.optOut());
+      assertThat(part.message().isEmpty()).as(id).isEqualTo(!whole.hasCounters());
+    }
   }
 
   @Test

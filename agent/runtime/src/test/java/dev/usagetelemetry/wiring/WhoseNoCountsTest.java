@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A grid with a switch of its own, in a JVM in which it or another product reports. */
 class WhoseNoCountsTest {
@@ -23,7 +24,7 @@ class WhoseNoCountsTest {
       """
       {
         "id": "grid", "product": "Grid", "rank": "%s", "ownProperties": ["grid.home"],
-        "optOut": { "if": "options.quiet", "setting": "grid.quiet", "wholeJvm": %s },
+        "optOut": { "if": "%s", "setting": "grid.quiet", "wholeJvm": %s },
         "capture": {
           "options": { "on": "construction of grid.Options()" },
           "server": { "on": "exit of shared.Launcher.start()", "after": "options", "means": "started" }
@@ -40,6 +41,7 @@ class WhoseNoCountsTest {
   private final Jvm jvm = new Jvm();
   private final Options options = new Options();
   private final Server grid = new Server("grid");
+  private String condition = "options.quiet";
   private AgentContext agent;
   private List<Hook> hooks;
 
@@ -91,8 +93,11 @@ class WhoseNoCountsTest {
         .isEqualTo("opted out by grid.quiet");
   }
 
-  @Test
-  void a_product_that_cannot_answer_yet_holds_messages_back_until_it_can() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"options.quiet", "options exists and options.quiet"})
+  void a_product_that_cannot_answer_yet_holds_messages_back_until_it_can(String written)
+      throws Exception {
+    condition = written;
     load("framework", false);
     grid.recordPlaced(hooks.get(0));
 
@@ -179,7 +184,9 @@ class WhoseNoCountsTest {
   }
 
   private void load(String rank, boolean wholeJvm) throws Exception {
-    var file = Files.writeString(directory.resolve("grid.json"), GRID.formatted(rank, wholeJvm));
+    var file =
+        Files.writeString(
+            directory.resolve("grid.json"), GRID.formatted(rank, condition, wholeJvm));
     jvm.arguments = "endpoint=https://telemetry.example.org/";
     agent = jvm.agentWith(file);
     hooks = agent.profiles().get("grid").hooks();

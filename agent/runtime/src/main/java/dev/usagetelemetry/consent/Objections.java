@@ -1,0 +1,86 @@
+package dev.usagetelemetry.consent;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.consent.Products.Activity;
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.settings.Key;
+import dev.usagetelemetry.settings.Origin;
+import dev.usagetelemetry.settings.Statement;
+import dev.usagetelemetry.settings.Statement.Authority;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Asks a product that is at work, and turns its answer into statements. No answer is a no. */
+final class Objections {
+
+  private final Products products;
+  private final Head product;
+  private final Head reporting;
+
+  /** For a product in the process in which another one, or itself, reports. */
+  Objections(Products products, Head product, Head reporting) {
+    this.products = products;
+    this.product = product;
+    this.reporting = reporting;
+  }
+
+  /** What its own switch says. A product that has stopped has no settings to read. */
+  List<Statement> ofItsSwitch() {
+    var activity = activity();
+    if (activity == Activity.NONE || activity == Activity.STOPPED) {
+      return List.of();
+    }
+    var setting = product.optOutSetting().orElseThrow();
+    try {
+      return products.switchOptsOut(product)
+          ? List.of(said(Key.OPTOUT, "true", Origin.Kind.PRODUCT_SETTING, setting))
+          : List.of();
+    } catch (ReadingFailed unknown) {
+      return unreadable(setting, unknown);
+    }
+  }
+
+  /**
+   * The noes in the configuration of its applications, however these spell the variables. Nothing
+   * else counts there: whoever ships an application cannot opt in for its operator.
+   */
+  List<Statement> ofItsConfiguration(ProductVariables variables) {
+    if (activity() == Activity.NONE) {
+      return List.of();
+    }
+    var keys = variables.keysBySpelling();
+    var noes = new ArrayList<Statement>(0);
+    try {
+      for (var value : products.configured(product, name -> keys.containsKey(Key.spelling(name)))) {
+        var key = requireNonNull(keys.get(Key.spelling(value.getKey())));
+        var name = value.getKey() + Identity.IN_CONFIGURATION;
+        var said = said(key, value.getValue(), Origin.Kind.PRODUCT_SETTING, name);
+        if (said.optsOut() || said.declines()) {
+          noes.add(said);
+        }
+      }
+    } catch (ReadingFailed unknown) {
+      return unreadable("the configuration of " + product.product(), unknown);
+    }
+    return noes;
+  }
+
+  private Activity activity() {
+    return products.activityOf(product, reporting);
+  }
+
+  /** A product that does not run may answer once it has started, so it is asked again. */
+  private List<Statement> unreadable(String what, ReadingFailed why) {
+    var kind =
+        activity() == Activity.RUNNING
+            ? Origin.Kind.UNREADABLE_PRODUCT_SETTING
+            : Origin.Kind.UNREADY_PRODUCT_SETTING;
+    return List.of(said(Key.OPTOUT, "true", kind, what + " (" + why.describe() + ")"));
+  }
+
+  private static Statement said(String key, String value, Origin.Kind kind, String name) {
+    return new Statement(key, value, Origin.named(kind, name), Authority.OPT_OUT_ONLY);
+  }
+}

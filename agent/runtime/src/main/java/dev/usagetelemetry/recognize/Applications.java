@@ -1,0 +1,50 @@
+package dev.usagetelemetry.recognize;
+
+import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.model.Hook;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The applications of a framework in this JVM, whether or not they count as started. */
+public final class Applications {
+
+  private Applications() {}
+
+  /**
+   * Their configurations. There are none once all applications are gone.
+   *
+   * @throws ReadingFailed if an application may have one that was not captured
+   */
+  public static List<Object> configurationsIn(Server framework) {
+    var all = new ArrayList<Object>();
+    var wasCaptured = false;
+    for (var hook : framework.configurationHooks()) {
+      var unknown = framework.captured().whyUnknown(hook.slot());
+      if (unknown != null) {
+        throw new ReadingFailed(unknown);
+      } else if (framework.captured().isFull(hook.slot())) {
+        throw new ReadingFailed("there are too many");
+      } else if (hook.isIn(framework.missed()) && !hasAlternative(hook, framework)) {
+        throw new ReadingFailed("its profile does not know this version");
+      }
+      wasCaptured |= framework.hasCaptured(hook);
+      all.addAll(framework.captured().all(hook.slot()));
+    }
+    if (all.isEmpty() && (framework.isRunning() || !wasCaptured)) {
+      throw new ReadingFailed("it was not seen");
+    }
+    return all;
+  }
+
+  /**
+   * The hook itself does not count: it may be in place in another application's copy of a class.
+   */
+  private static boolean hasAlternative(Hook hook, Server framework) {
+    for (var other : framework.configurationHooks()) {
+      if (other.slot().equals(hook.slot()) && !other.isIn(framework.missed())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,110 @@
+package dev.usagetelemetry.consent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.profile.BuiltInProfiles;
+import dev.usagetelemetry.settings.FakeProcess;
+import dev.usagetelemetry.settings.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A Spring application with one setting, deployed into a WildFly. */
+class ObjectionsTest {
+
+  private final FakeProcess process = new FakeProcess();
+  private int timesRead;
+
+  @ParameterizedTest
+  @CsvSource({
+    "usage.telemetry.opt-out, '', true",
+    "doNotTrack, 1, true",
+    "usage.telemetry.disabled, true, true",
+    "wildfly.telemetry.optout, yes, true",
+    "spring.boot.telemetry.optout, yes, true",
+    "usage.telemetry.optIn, no, true",
+    "do.not.track, false, false",
+    "kafka.telemetry.optout, true, false",
+    "hikaricp.telemetry.optout, true, false",
+    "-, false, false"
+  })
+  void a_name_counts_there_as_it_does_as_a_system_property(String name, String value, boolean out)
+      throws Exception {
+    assertThat(state("", name, value).decide(head("wildfly"), null).describe())
+        .isEqualTo(
+            out
+                ? "opted out by " + name + " in the application's configuration"
+                : "no endpoint is set");
+    process.properties.put(name, value);
+    assertThat(state("", "other", "").decide(head("wildfly"), null) instanceof Consent.OptedOut)
+        .isEqualTo(out);
+  }
+
+  @Test
+  void the_variable_of_a_component_takes_only_that_out() throws Exception {
+    var state = state("", "hikaricp.telemetry.opt-out", "true");
+
+    assertThat(state.excludes(head("hikaricp"), head("wildfly"))).isTrue();
+    assertThat(state.excludes(head("agroal"), head("wildfly"))).isFalse();
+  }
+
+  @Test
+  void an_application_cannot_opt_in() throws Exception {
+    var state = state("consent=opt-in", "usage.telemetry.optin", "true");
+
+    assertThat(state.decide(head("wildfly"), () -> "")).isInstanceOf(Consent.NotOptedIn.class);
+  }
+
+  @Test
+  void after_an_opt_out_no_configuration_is_read() throws Exception {
+    var state = state("optout=true", "other", "");
+
+    state.decide(head("wildfly"), null);
+    state.excludes(head("hikaricp"), head("wildfly"));
+
+    assertThat(timesRead).isZero();
+  }
+
+  private ConsentState state(String arguments, String name, String value) throws Exception {
+    var known = List.of(head("wildfly"), head("spring-boot"), head("kafka"), head("hikaricp"));
+    var products =
+        new Products() {
+          @Override
+          public List<Head> known() {
+            return known;
+          }
+
+          @Override
+          public Set<String> around(Head reporting) {
+            return Set.of("wildfly", "spring-boot");
+          }
+
+          @Override
+          public Activity activityOf(Head product, Head reporting) {
+            return Activity.AT_WORK;
+          }
+
+          @Override
+          public boolean hasConfiguration(Head product) {
+            return product.hasConfiguration();
+          }
+
+          @Override
+          public List<Map.Entry<String, String>> configured(Head of, Predicate<String> isSought) {
+            timesRead++;
+            return isSought.test(name) ? List.of(Map.entry(name, value)) : List.of();
+          }
+        };
+    var settings = Settings.read(arguments, new FakeProcess(), Map.of());
+    return new ConsentState(settings, process, List.of(), products);
+  }
+
+  private static Head head(String id) throws Exception {
+    return BuiltInProfiles.read(id).head();
+  }
+}
