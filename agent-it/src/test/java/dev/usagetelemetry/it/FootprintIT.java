@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.cost.Footprint;
 import dev.usagetelemetry.it.cost.KernelAccount;
 import dev.usagetelemetry.it.cost.Memory;
@@ -15,6 +16,10 @@ import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Wait;
+import dev.usagetelemetry.it.shop.Setup;
+import dev.usagetelemetry.it.shop.Shape;
+import dev.usagetelemetry.it.shop.Shop;
+import dev.usagetelemetry.it.shop.SpringBootShop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,6 +178,38 @@ class FootprintIT {
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }
 
+  /** Before the disclosure, the agent searches the application's configuration for opt-outs. */
+  @Test
+  void loads_few_classes_while_spring_boot_starts() throws Exception {
+    var shop = new SpringBootShop(TestedVersions.newest("spring-boot"), Shape.WEB);
+    shop.build(directory);
+    var counted =
+        measureFootprint(shop, Built.agent(), "Nothing is sent, since no endpoint is set")
+            .minus(measureFootprint(shop, Footprint.emptyAgent(), Shop.OPEN));
+    System.out.printf(
+        Locale.ROOT,
+        "Spring Boot until 2 s after the disclosure: %+d classes, %+.0f KB metaspace%n",
+        counted.classes(),
+        counted.metaspaceKb());
+
+    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 205 : 180);
+    assertThat(Files.readString(classesLoadedWith(Built.agent())))
+        .contains("dev.usagetelemetry.capture.Configurations")
+        .doesNotContain("dev.usagetelemetry.profile.ProfileReader");
+    assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
+  }
+
+  private Footprint measureFootprint(Shop shop, Path agent, String whenDone) throws IOException {
+    var log = "-Xlog:class+load:file=" + classesLoadedWith(agent);
+    var command = shop.command(new Setup(), directory).option(log, "-javaagent:" + agent);
+    try (var process = command.start()) {
+      process.awaitOnConsole(Shop.OPEN);
+      process.awaitOnConsole(whenDone);
+      settle();
+      return Footprint.of(process);
+    }
+  }
+
   @Test
   @Tag("processor-time")
   void uses_little_processor_time_while_tomcat_starts() throws Exception {
@@ -208,6 +245,7 @@ class FootprintIT {
             .matcher(Files.readString(classesLoaded))
             .results()
             .map(loaded -> loaded.group(1))
+            .filter(name -> !name.contains("$$Lambda"))
             .toList();
     assertThat(needed).hasSizeGreaterThan(80);
     assertThat(Files.readAllLines(Built.agent().resolveSibling("../classes-of-a-start.txt")))

@@ -7,10 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A web application without classes: a page, and a JSP that opens a session for each visitor. */
+/** A web application: a page, and a JSP that opens a session for each visitor. */
 public final class WebArchive {
 
   private static final String DESCRIPTOR =
@@ -20,12 +21,12 @@ public final class WebArchive {
       </web-app>
       """;
 
-  private final Map<String, String> files = new LinkedHashMap<>();
+  private final Map<String, byte[]> files = new LinkedHashMap<>();
 
   private WebArchive(String descriptor) {
-    files.put("index.html", "hello\n");
-    files.put("session.jsp", "<%= session.getId().length() > 0 ? \"opened\" : \"\" %>\n");
-    files.put("WEB-INF/web.xml", DESCRIPTOR.formatted(descriptor));
+    with("index.html", "hello\n");
+    with("session.jsp", "<%= session.getId().length() > 0 ? \"opened\" : \"\" %>\n");
+    with("WEB-INF/web.xml", DESCRIPTOR.formatted(descriptor));
   }
 
   /** An application that runs. */
@@ -45,7 +46,17 @@ public final class WebArchive {
 
   /** Adds a file, such as a server's own descriptor. */
   public WebArchive with(String name, String content) {
-    files.put(name, content);
+    files.put(name, content.getBytes(UTF_8));
+    return this;
+  }
+
+  /** Adds all files below a folder, such as classes or libraries. */
+  public WebArchive with(String name, Path folder) throws IOException {
+    try (var all = Files.walk(folder)) {
+      for (var file : all.filter(Files::isRegularFile).toList()) {
+        files.put(name + "/" + folder.relativize(file), Files.readAllBytes(file));
+      }
+    }
     return this;
   }
 
@@ -57,9 +68,10 @@ public final class WebArchive {
   public Path write(Path file) throws IOException {
     var beside = file.resolveSibling(file.getFileName() + ".part");
     try (var zip = new ZipOutputStream(Files.newOutputStream(beside))) {
+      zip.setLevel(Deflater.NO_COMPRESSION);
       for (var entry : files.entrySet()) {
         zip.putNextEntry(new ZipEntry(entry.getKey()));
-        zip.write(entry.getValue().getBytes(UTF_8));
+        zip.write(entry.getValue());
         zip.closeEntry();
       }
     }

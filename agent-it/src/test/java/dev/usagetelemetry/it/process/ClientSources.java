@@ -4,6 +4,7 @@ import dev.usagetelemetry.it.artifact.Built;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Compiles sources of {@code src/test/clients} for the class path of a server. */
 public final class ClientSources {
@@ -19,6 +20,13 @@ public final class ClientSources {
    */
   public static Path compile(Path jdk, String classPath, String source, Path to)
       throws IOException {
+    return compile(jdk, classPath, List.of(source), to);
+  }
+
+  /** The same for several files. */
+  public static Path compile(Path jdk, String classPath, List<String> sources, Path to)
+      throws IOException {
+    var files = sources.stream().map(source -> Built.clients().resolve(source).toString());
     var classes = Files.createDirectories(to);
     new JavaCommand(classes)
         .program(
@@ -29,8 +37,8 @@ public final class ClientSources {
             classPath,
             // Newer JDKs look for annotation processors only where they are told to.
             "-processorpath",
-            classPath,
-            Built.clients().resolve(source).toString())
+            classPath)
+        .argument(files.toArray(String[]::new))
         .succeed();
     return classes;
   }
