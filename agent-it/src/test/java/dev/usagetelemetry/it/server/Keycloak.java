@@ -40,6 +40,9 @@ final class Keycloak extends LoggedServer {
     variables.put("KC_HTTP_PORT", Integer.toString(port));
     variables.put("KC_LOG", "console,file");
     variables.put("KC_LOG_FILE", home.resolve("PLANTED.log").toString());
+    // From 26.4 on, its Liquibase asks this address where to send analytics. Nobody answers here.
+    variables.put(
+        "LIQUIBASE_ANALYTICS_CONFIG_ENDPOINT_URL", "http://127.0.0.1:" + Ports.free(1).get(0));
     variables.put("KC_BOOTSTRAP_ADMIN_USERNAME", "PLANTED-admin");
     variables.put("KC_BOOTSTRAP_ADMIN_PASSWORD", "PLANTED-secret");
   }
