@@ -94,6 +94,24 @@ final class Hazelcast extends LoggedServer {
         .main(classes + File.pathSeparator + classPath(), "HazelcastMembers");
   }
 
+  /**
+   * A Vert.x with a member of this version inside, with its phone home on: only for {@link
+   * Offline}.
+   */
+  JavaCommand inVertx() throws IOException {
+    var libraries =
+        classPath()
+            + File.pathSeparator
+            + ServerFiles.of("vertx", Run.newest("vertx").version())
+            + "/*";
+    var source = "hazelcast/HazelcastInVertx.java";
+    var classes =
+        ClientSources.compile(run().jdk(), libraries, source, directory().resolve("program"));
+    return java(TO_FILE_AND_CONSOLE)
+        .option("-Xmx200m", "-Dhazelcast.logging.type=log4j2")
+        .main(classes + File.pathSeparator + libraries, "HazelcastInVertx");
+  }
+
   /** The command line of its clients, connected to this member. */
   @Override
   public JavaCommand tool(JavaCommand command, String words) throws IOException {

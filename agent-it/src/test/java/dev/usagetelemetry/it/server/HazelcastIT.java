@@ -9,11 +9,15 @@ import dev.usagetelemetry.it.process.Wait;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hazelcast members, alone and in a cluster of three, and the command line of its clients. */
 class HazelcastIT extends ServerTrial<Hazelcast> {
 
   private static final String SWITCH = "hazelcast.phone.home.enabled or HZ_PHONE_HOME_ENABLED";
+
+  /** Its start is in classes that the profile does not hook. */
+  private static final Run UNRECOGNIZED = Run.of("3.12.13");
 
   HazelcastIT() {
     super("hazelcast", "alone", 3, Hazelcast::alone);
@@ -107,6 +111,22 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
       assertThat(process.console()).contains(OwnSwitch.notSent(SWITCH));
       assertThat(offline.receiver().bodies()).isEmpty();
     }
+  }
+
+  @Test
+  void a_framework_with_hazelcast_3_inside_sends() throws Exception {
+    var server = server(UNRECOGNIZED, directory);
+    try (var offline = new Offline(directory)) {
+      offline.start(server, server.inVertx());
+      offline.receiver().awaitAny();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hazelcast.phone.home.enabled", "hazelcast.version.check.enabled"})
+  void either_switch_of_hazelcast_3_stops_the_framework_around_it(String name) throws Exception {
+    var server = server(UNRECOGNIZED, directory);
+    Offline.assertOptsOut(server, server.inVertx().option("-D" + name + "=false"), SWITCH);
   }
 
   @Test
