@@ -212,6 +212,7 @@ public final class JavaCommand {
         || variable.equals("JDK_JAVA_OPTIONS")
         || variable.equals("_JAVA_OPTIONS")
         || variable.equals("DO_NOT_TRACK")
+        || variable.equals("RHT_INSIGHTS_JAVA_OPT_OUT")
         || variable.startsWith("USAGE_TELEMETRY_")
         || variable.endsWith("_TELEMETRY_OPTOUT");
   }

@@ -42,9 +42,16 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
   private static final String OPT_IN = "TELEMETRY_OPTIN";
   private static final String OPT_IN_FOR_ALL = "USAGE_TELEMETRY_OPTIN";
 
-  /** https://consoledonottrack.com, this agent's own, and its switch if its value is unclear. */
+  /**
+   * This agent's own, https://consoledonottrack.com, the agent's switch if its value is unclear,
+   * and the one with which Red Hat's builds of many servers stop their reports.
+   */
   private static final List<String> FOR_ALL =
-      List.of("USAGE_TELEMETRY_OPTOUT", "DO_NOT_TRACK", "USAGE_TELEMETRY_DISABLED");
+      List.of(
+          "USAGE_TELEMETRY_OPTOUT",
+          "DO_NOT_TRACK",
+          "USAGE_TELEMETRY_DISABLED",
+          "RHT_INSIGHTS_JAVA_OPT_OUT");
 
   /** The variables that count for a message: these, and those that answer for every product. */
   static ProductVariables ofMessage(Set<String> optOuts, String optIn) {

@@ -28,6 +28,7 @@ class ObjectionsTest {
     "wildfly.telemetry.optout, yes, true",
     "spring.boot.telemetry.optout, yes, true",
     "usage.telemetry.optIn, no, true",
+    "rht.insights.java.opt-out, true, true",
     "do.not.track, false, false",
     "kafka.telemetry.optout, true, false",
     "hikaricp.telemetry.optout, true, false",

@@ -49,6 +49,7 @@ class ProductVariablesTest {
         "kafka-telemetry-optout",
         "usage.telemetry.opt-out",
         "usage.telemetry.OPTOUT",
+        "RHT_INSIGHTS_JAVA_OPT_OUT",
         "usage.telemetry.disabled"
       })
   void a_misspelled_name_opts_out_among_the_variables_and_the_system_properties(String name) {
