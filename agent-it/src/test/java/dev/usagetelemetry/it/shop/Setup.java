@@ -21,6 +21,7 @@ public final class Setup {
   /** Sets up a shop whose active profile is {@code prod}, and that says nothing about us. */
   public Setup() {
     line("application.properties", "spring.profiles.active=prod");
+    line("application.yml", "shop: open");
     variables.put("MICRONAUT_ENVIRONMENTS", "prod");
   }
 

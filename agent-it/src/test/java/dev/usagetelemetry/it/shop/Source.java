@@ -36,7 +36,8 @@ enum Source {
         PROPERTIES.write(setting, to);
         FILE_OF_A_PROFILE.write(setting.harmless(), to);
       }
-      case ARGUMENT -> to.arguments.add("--" + name + "=" + value);
+      // Spring Boot 1.5 refuses "--name=".
+      case ARGUMENT -> to.arguments.add("--" + name + (value.isEmpty() ? "" : "=" + value));
       case SPRING_JSON -> to.variables.put("SPRING_APPLICATION_JSON", json);
       case MICRONAUT_JSON -> to.variables.put("MICRONAUT_APPLICATION_JSON", json);
       case PREFIX_OF_A_PROFILE -> to.line("application.properties", "%prod." + name + "=" + value);

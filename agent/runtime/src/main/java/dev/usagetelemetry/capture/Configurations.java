@@ -120,7 +120,18 @@ public final class Configurations {
         sources.add(source);
       }
     }
+    if (api == Api.MICRONAUT) {
+      sources.addAll(filesOfMicronaut(configuration));
+    }
     return sources;
+  }
+
+  /** Micronaut lists one source for each name, and application.yml has that of its neighbors. */
+  private List<?> filesOfMicronaut(Object environment) {
+    if (members.field(environment, "refreshablePropertySources") instanceof List<?> files) {
+      return new ArrayList<>(files);
+    }
+    throw new ReadingFailed("does not list its files");
   }
 
   private Set<String> soughtIn(Object source) {
