@@ -17,8 +17,6 @@ final class OverwrittenJar {
   /** Linux tells the start of a process to a second. */
   private static final Duration UNSURE = Duration.ofSeconds(2);
 
-  private static final String OURS = "dev/usagetelemetry/entry/Premain.class";
-
   private OverwrittenJar() {}
 
   /** Works only on Linux, which lists the open files of a process. */
@@ -44,7 +42,7 @@ final class OverwrittenJar {
 
   private static boolean isAgent(Path file) {
     try (var jar = new JarFile(file.toFile(), false)) {
-      return jar.getEntry(OURS) != null;
+      return jar.getEntry(AgentCopy.PREMAIN) != null;
     } catch (IOException noJarAnyMore) {
       return false;
     }

@@ -23,7 +23,7 @@ public final class PreviewCommand extends Command {
       description = {
         "The id of a process that has the agent, or a command that starts a server. The command"
             + " runs with the agent, opted out, until there is a message. Except on Linux, it must"
-            + " stay in the foreground."
+            + " stay in the foreground and keep its environment."
       })
   private List<String> words = List.of();
 
@@ -46,7 +46,7 @@ public final class PreviewCommand extends Command {
       throw usageError("give a process id, or -- and a command");
     }
     if (!isProcessId(words)) {
-      return show(TrialRun.run(OwnJar.option(), words));
+      return showForCommand();
     }
     var process = new Attachment(words.get(0));
     var answer = process.ask("preview");
@@ -54,6 +54,14 @@ public final class PreviewCommand extends Command {
       answer = attached(process);
     }
     return show(answer);
+  }
+
+  private int showForCommand() throws IOException, InterruptedException {
+    var agent = OwnJar.option();
+    try (var trial = Trial.of(words, err())) {
+      var status = show(TrialRun.run(trial, agent));
+      return trial.hasLeftProcesses() ? FAILURE : status;
+    }
   }
 
   private static boolean isProcessId(List<String> words) {

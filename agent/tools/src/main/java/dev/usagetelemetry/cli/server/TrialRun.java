@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
-import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.settings.BadSetting;
 import java.io.IOException;
@@ -13,17 +12,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Starts a server with the agent, opted out and with the first message due at once. Reads that
- * message from a ledger, and then ends the server.
+ * message from a ledger, or asks the agent for it if the command has changed these settings. Then
+ * ends the server.
  */
 final class TrialRun {
 
@@ -35,17 +32,13 @@ final class TrialRun {
    */
   private static final int FIRST_LINES = 1_000;
 
-  private final String agent;
+  private final Trial trial;
+  private final TrialSettings settings;
   private final Path folder;
 
-  /**
-   * Starts nothing yet.
-   *
-   * @param agent the JVM option that attaches the agent
-   * @param folder for the server's output and the ledger
-   */
-  TrialRun(String agent, Path folder) {
-    this.agent = agent;
+  private TrialRun(Trial trial, String agent, Path folder) {
+    this.trial = trial;
+    this.settings = new TrialSettings(agent, folder.resolve("ledger.json"));
     this.folder = folder;
   }
 
@@ -53,62 +46,70 @@ final class TrialRun {
    * Returns the first message, as an answer with a {@code state}. If there is no message, the
    * server's output stays on disk, so that somebody can find out why.
    *
+   * @param agent the JVM option that attaches the agent
    * @throws Command.Failed when the command cannot be run, or no server has started
    */
-  static JsonNode run(String agent, List<String> command) throws IOException, InterruptedException {
-    var run = new TrialRun(agent, Files.createTempDirectory("usage-telemetry-preview"));
-    var message = run.message(command);
+  static JsonNode run(Trial trial, String agent) throws IOException, InterruptedException {
+    var run = new TrialRun(trial, agent, Files.createTempDirectory("usage-telemetry-preview"));
+    var message = run.message();
     run.clear();
     return message;
   }
 
-  /** What makes a JVM load the agent, opted out, and write a message to a ledger at once. */
-  static Map<String, String> environment(String agent, Path ledger) {
-    var options = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
-    var environment = new HashMap<String, String>();
-    environment.put("JAVA_TOOL_OPTIONS", (options + " " + OwnJar.inVariable(agent)).strip());
-    environment.put("USAGE_TELEMETRY_OPTOUT", "true");
-    environment.put("USAGE_TELEMETRY_FIRST_REPORT", "PT1S");
-    environment.put("USAGE_TELEMETRY_LEDGER", ledger.toString());
-    return environment;
-  }
-
-  private JsonNode message(List<String> command) throws IOException, InterruptedException {
-    var process = start(command);
+  private JsonNode message() throws IOException, InterruptedException {
+    var process = start();
     try {
+      var search = new ServerSearch(process, settings, ServerSearch.Way.LEDGER_OR_QUESTION);
       Progress.show("Waiting for the server to start");
-      process.letRunUntil(() -> hasMessage() || isRefused(), TO_START);
+      process.letRunUntil(() -> isDecided(search), TO_START);
       Progress.done();
-      if (hasMessage()) {
-        return answer(process.jvms());
-      } else if (isRefused()) {
-        throw failed("the agent stays off in the process that the command started", "");
-      } else if (!process.isAlive()) {
-        throw failed("the command ended before a server started", "");
-      }
-      throw failed(
-          "no server that matches a profile started in " + TO_START.toMinutes() + " minutes",
-          whyUnseen(process.jvms()));
+      return result(process, search);
     } finally {
       process.end();
     }
   }
 
-  private StartedCommand start(List<String> command) throws IOException {
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+  private StartedCommand start() throws IOException {
+    var builder = new ProcessBuilder(trial.command().words()).redirectErrorStream(true);
     builder.redirectOutput(output().toFile());
-    builder.environment().putAll(environment(agent, ledger()));
+    builder.environment().putAll(settings.variables());
     try {
-      return StartedCommand.of(builder);
+      return trial.start(builder);
     } catch (Command.Failed notFound) {
       clear();
       throw notFound;
     }
   }
 
-  /** The agent creates the file a moment before it writes the first line, in one piece. */
-  private boolean hasMessage() {
-    return ledger().toFile().length() > 0;
+  private boolean isDecided(ServerSearch search) {
+    search.look();
+    return settings.hasMessage() || isRefused() || search.hasStartedServer() || search.isHopeless();
+  }
+
+  private JsonNode result(StartedCommand process, ServerSearch search) throws IOException {
+    if (settings.hasMessage()) {
+      return answer(search);
+    } else if (isRefused()) {
+      throw failed("the agent stays off in the process that the command started", "");
+    }
+    var cause = search.cause();
+    if (search.hasStartedServer()) {
+      for (var answer : search.answers("preview")) {
+        if (AskingCommand.isIn(AgentState.STARTED, answer)) {
+          return answer;
+        }
+      }
+    }
+    if (cause.isPresent()) {
+      throw failed(cause.get().what(), cause.get().furtherLines(trial.command()));
+    } else if (!process.isAlive()) {
+      throw failed(
+          "the command ended" + process.describeFailure() + " before a server started",
+          Hints.ofEarlyEnd(trial.command(), output()));
+    }
+    throw failed(
+        "no server that matches a profile started in " + TO_START.toMinutes() + " minutes",
+        whyUnseen(search.answers("explain")));
   }
 
   /**
@@ -124,8 +125,8 @@ final class TrialRun {
     }
   }
 
-  private JsonNode answer(List<String> jvms) throws IOException {
-    var entry = JsonMapper.shared().readTree(Files.readAllLines(ledger()).get(0));
+  private JsonNode answer(ServerSearch search) throws IOException {
+    var entry = JsonMapper.shared().readTree(Files.readAllLines(settings.ledger()).get(0));
     var none = JsonNodeFactory.instance.objectNode();
     var answer = JsonNodeFactory.instance.objectNode();
     answer.put("state", AgentState.STARTED.token());
@@ -134,7 +135,7 @@ final class TrialRun {
     // Only the server itself can tell why a field has no value.
     answer.set(
         "absent",
-        answers(jvms, "preview").stream()
+        search.answers("preview").stream()
             .filter(each -> each.has("absent"))
             .findFirst()
             .map(each -> each.get("absent"))
@@ -142,22 +143,8 @@ final class TrialRun {
     return answer;
   }
 
-  /** Asks each JVM of the command. None has to answer: what it would say only explains more. */
-  private static List<JsonNode> answers(List<String> jvms, String question) {
-    var answers = new ArrayList<JsonNode>();
-    for (var jvm : jvms) {
-      try {
-        answers.add(new Attachment(jvm).ask(question));
-      } catch (IOException | Command.Failed notToBeAsked) {
-        // Another one may answer.
-      }
-    }
-    return answers;
-  }
-
   /** Lines on the state of each hook, to append to an error message. */
-  private static String whyUnseen(List<String> jvms) {
-    var answers = answers(jvms, "explain");
+  private static String whyUnseen(List<JsonNode> answers) {
     for (var answer : answers) {
       if (answer.has("hooks")) {
         var lines = new StringBuilder("\nHooks of " + answer.at("/profile").asString());
@@ -179,6 +166,8 @@ final class TrialRun {
       var said =
           lines
               .filter(line -> line.startsWith("Usage telemetry"))
+              // Not the heading of a message.
+              .filter(line -> !line.endsWith(":"))
               .findFirst()
               .map(line -> new String(line.getBytes(ISO_8859_1), UTF_8));
       return new Command.Failed(
@@ -193,10 +182,6 @@ final class TrialRun {
       }
     }
     Files.delete(folder);
-  }
-
-  private Path ledger() {
-    return folder.resolve("ledger.json");
   }
 
   private Path output() {

@@ -30,6 +30,12 @@ import tools.jackson.databind.json.JsonMapper;
     description = "Runs a server with and without the agent, and reports the differences.")
 public final class VerifyCommand extends Command {
 
+  /** With an endpoint, so that only the opt-out prevents sending. */
+  private static final Map<String, String> SPED_UP =
+      Map.of(
+          "USAGE_TELEMETRY_INTERVAL", "PT2S",
+          "USAGE_TELEMETRY_ENDPOINT", "https://usage-telemetry.invalid/");
+
   @Parameters(
       arity = "1..*",
       paramLabel = "-- COMMAND",
@@ -55,36 +61,25 @@ public final class VerifyCommand extends Command {
     if (seconds < 1) {
       throw usageError("--seconds must be 1 or more");
     }
+    try (var trial = Trial.of(command, err())) {
+      return verify(trial);
+    }
+  }
+
+  private int verify(Trial trial) throws IOException, InterruptedException {
     var folder = Files.createTempDirectory("usage-telemetry-verify");
     var time = Duration.ofSeconds(seconds);
     var strace = SystemCallLog.isStraceAvailable();
+    var ledger = folder.resolve("ledger.json");
+    var runs = new VerifyRuns(trial, new TrialSettings(OwnJar.option(), ledger), folder);
     // Not under strace, which would hide that there is no such program.
     Progress.show("Running without the agent");
-    var first =
-        WatchedRun.of(command, folder.resolve("without"), Map.of(), false, time, () -> true);
+    var first = runs.without("without", false, time);
     Progress.show("Running with the agent, opted out");
-    var ledger = folder.resolve("ledger.json");
-    var with =
-        WatchedRun.of(
-            command,
-            folder.resolve("with"),
-            environment(ledger),
-            strace,
-            time,
-            // Under strace a server may take several times as long to start.
-            () -> Files.exists(ledger));
-    if (!Files.exists(ledger)) {
-      throw new Failed(
-          "the agent recognized no server within "
-              + with.runTime().toSeconds()
-              + " s, so there is nothing to verify; the output is in "
-              + folder);
-    }
+    var with = runs.with(SPED_UP, strace, time);
     // As slow and as long as the one with the agent: some servers warn about slow steps.
     Progress.show("Running without the agent again");
-    var again =
-        WatchedRun.of(
-            command, folder.resolve("without-again"), Map.of(), strace, with.runTime(), () -> true);
+    var again = runs.without("without-again", strace, with.runTime());
     Progress.done();
 
     var messages = messages(ledger);
@@ -104,16 +99,13 @@ public final class VerifyCommand extends Command {
         first.err() + "\n" + again.err(),
         printed);
     checkShutdown(with, first, again);
+    if (first.hadAgent() || again.hadAgent()) {
+      report.addSkipped(
+          "a run without any agent: the command or your JAVA_TOOL_OPTIONS attaches one, so all"
+              + " three runs had it, opted out");
+    }
     out().println(json ? report.json(folder) : report.text(command, folder));
     return report.hasFailures() ? FAILURE : SUCCESS;
-  }
-
-  private static Map<String, String> environment(Path ledger) throws IOException {
-    var environment = TrialRun.environment(OwnJar.option(), ledger);
-    environment.put("USAGE_TELEMETRY_INTERVAL", "PT2S");
-    // An endpoint, so that only the opt-out prevents sending.
-    environment.put("USAGE_TELEMETRY_ENDPOINT", "https://usage-telemetry.invalid/");
-    return environment;
   }
 
   private static List<JsonNode> messages(Path ledger) throws IOException {

@@ -5,10 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
 
 /**
  * One run of a command for some seconds, watched from outside: its output, how it ended and, if
@@ -18,45 +14,10 @@ import java.util.function.BooleanSupplier;
  * @param runTime time until it was asked to end
  * @param shutdownTime how long it took to end once it was asked to
  * @param exit status, -1 if it had to be killed
+ * @param hadAgent whether a JVM was seen with the agent in its options
  */
-record WatchedRun(Path folder, Duration runTime, Duration shutdownTime, int exit) {
-
-  /**
-   * Runs it.
-   *
-   * @param folder for its output; is created
-   * @param environment variables to add to those of this process
-   * @param calls whether strace watches it
-   * @param time how long it runs
-   * @param enough whether it may end then; if not, it runs up to three times as long
-   */
-  static WatchedRun of(
-      List<String> command,
-      Path folder,
-      Map<String, String> environment,
-      boolean calls,
-      Duration time,
-      BooleanSupplier enough)
-      throws IOException, InterruptedException {
-    Files.createDirectories(folder);
-    var line = new ArrayList<String>();
-    if (calls) {
-      line.addAll(SystemCallLog.command(folder.resolve("calls.txt")));
-    }
-    line.addAll(command);
-    var builder =
-        new ProcessBuilder(line)
-            .redirectOutput(folder.resolve("out.txt").toFile())
-            .redirectError(folder.resolve("err.txt").toFile());
-    builder.environment().putAll(environment);
-    var process = StartedCommand.of(builder);
-    var begin = System.nanoTime();
-    process.letRunUntil(() -> false, time);
-    process.letRunUntil(enough, time.multipliedBy(2));
-    var lasted = Duration.ofNanos(System.nanoTime() - begin);
-    var ended = calls ? process.endDescendants() : process.end();
-    return new WatchedRun(folder, lasted, ended.took(), ended.exit());
-  }
+record WatchedRun(
+    Path folder, Duration runTime, Duration shutdownTime, int exit, boolean hadAgent) {
 
   String out() throws IOException {
     return printed("out.txt");

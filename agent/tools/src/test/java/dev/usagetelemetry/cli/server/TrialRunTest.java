@@ -3,6 +3,8 @@ package dev.usagetelemetry.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +45,9 @@ class TrialRunTest {
   }
 
   private static JsonNode run(String script) throws Exception {
-    return TrialRun.run("-javaagent:none.jar", List.of("sh", "-c", script));
+    var remarks = new PrintWriter(Writer.nullWriter());
+    try (var trial = Trial.of(List.of("sh", "-c", script), remarks)) {
+      return TrialRun.run(trial, "-javaagent:none.jar");
+    }
   }
 }

@@ -1,0 +1,76 @@
+package dev.usagetelemetry.cli.server;
+
+import dev.usagetelemetry.cli.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Says what cannot be assured for a command, before it starts. */
+final class Caveats {
+
+  private static final String HEADING =
+      "What the command starts is opted out, and is stopped at the end. That is not assured for:";
+
+  private Caveats() {}
+
+  /**
+   * Does nothing if the command starts the server itself.
+   *
+   * @throws Command.Failed if somebody else would, so that nothing at all can be assured
+   */
+  static void refuseHandover(TypedCommand command) {
+    var program = command.handover();
+    if (program.isPresent()) {
+      throw new Command.Failed(
+          "nothing was started: a server that \""
+              + program.get()
+              + "\" starts cannot be opted out or stopped from here. Give the command that starts"
+              + " the JVM, on the machine or in the container where it runs.");
+    }
+  }
+
+  /** The lines to print; none if all is assured. */
+  static List<String> of(TypedCommand command, ProcessMark.Strength mark) {
+    var caveats = new ArrayList<String>();
+    switch (mark) {
+      case OWN_FILTER -> {}
+      case SHARED_FILTER ->
+          caveats.add(
+              "stopping a background process with a cleared environment or of another user,"
+                  + " since many such commands run at this moment");
+      case VARIABLE_ONLY ->
+          caveats.add(
+              "a server that runs in the background or with a changed environment, since this"
+                  + " system has no /proc/self/coredump_filter to mark it");
+    }
+    if (!command.isJava()) {
+      caveats.addAll(ofAScript(command, mark));
+    }
+    if (caveats.isEmpty()) {
+      return List.of();
+    }
+    caveats.replaceAll(caveat -> "  " + caveat);
+    caveats.add(0, HEADING);
+    return caveats;
+  }
+
+  private static List<String> ofAScript(TypedCommand command, ProcessMark.Strength mark) {
+    var caveats = new ArrayList<String>();
+    caveats.add(
+        command
+            .possibleHandover()
+            .map("a server that \"%s\" starts, which this command may run"::formatted)
+            .orElse(
+                "a server that a service manager, a container engine or another machine starts"));
+    if (mark != ProcessMark.Strength.VARIABLE_ONLY) {
+      caveats.add("an earlier release of the agent, if the command changes its environment");
+    }
+    if (command.mentions(ProcessMark.FILTER)) {
+      caveats.add(
+          "a server with a changed environment, since this command may set coredump_filter");
+    }
+    if (!ProcessFiles.own().isOfRoot()) {
+      caveats.add("stopping a process of another user, which only root or an administrator may do");
+    }
+    return caveats;
+  }
+}

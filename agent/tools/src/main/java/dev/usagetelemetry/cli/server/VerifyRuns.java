@@ -1,0 +1,128 @@
+package dev.usagetelemetry.cli.server;
+
+import dev.usagetelemetry.cli.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Makes the runs of {@code verify}.
+ *
+ * @param folder in which each run gets one for its output
+ */
+record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
+
+  /** Returns when a run has lasted long enough. */
+  private interface Watch {
+    void letRun(StartedCommand process, ServerSearch search)
+        throws IOException, InterruptedException;
+  }
+
+  /**
+   * Runs the command as it is, but opted out: it may have an agent of its own.
+   *
+   * @param calls whether strace watches it
+   */
+  WatchedRun without(String name, boolean calls, Duration time)
+      throws IOException, InterruptedException {
+    return run(name, Map.of(), calls, (process, search) -> letRun(process, search, time));
+  }
+
+  /**
+   * Runs it with the agent. Until there is a message, it runs up to three times as long: under
+   * strace a server may take several times as long to start.
+   *
+   * @param variables to add to the settings
+   * @throws Command.Failed if there is no message
+   */
+  WatchedRun with(Map<String, String> variables, boolean calls, Duration time)
+      throws IOException, InterruptedException {
+    var all = new HashMap<>(settings.variables());
+    all.putAll(variables);
+    return run(
+        "with",
+        all,
+        calls,
+        (process, search) -> {
+          var begin = System.nanoTime();
+          process.letRunUntil(() -> isDecided(search), time.multipliedBy(3));
+          var waited = Duration.ofNanos(System.nanoTime() - begin);
+          if (!settings.hasMessage()) {
+            throw noMessage(process, search, waited);
+          }
+          letRun(process, search, time.minus(waited));
+        });
+  }
+
+  private boolean isDecided(ServerSearch search) {
+    search.look();
+    return settings.hasMessage() || search.isHopeless();
+  }
+
+  private void letRun(StartedCommand process, ServerSearch search, Duration time)
+      throws InterruptedException {
+    process.letRunUntil(
+        () -> {
+          search.look();
+          return search.reasonToEnd().isPresent();
+        },
+        time);
+    var reason = search.reasonToEnd();
+    if (reason.isPresent()) {
+      throw failed(reason.get().what(), reason.get().furtherLines(trial.command()));
+    }
+  }
+
+  private Command.Failed noMessage(StartedCommand process, ServerSearch search, Duration waited)
+      throws IOException {
+    var cause = search.cause();
+    if (cause.isPresent()) {
+      return failed(cause.get().what(), cause.get().furtherLines(trial.command()));
+    }
+    var unseen = "the agent recognized no server within " + waited.toSeconds() + " s";
+    return process.isAlive()
+        ? failed(unseen, "")
+        : failed(
+            unseen + ", and the command ended" + process.describeFailure(),
+            Hints.ofEarlyEnd(trial.command(), folder.resolve("with").resolve("err.txt")));
+  }
+
+  private Command.Failed failed(String what, String hints) {
+    return new Command.Failed(
+        what + "; nothing is verified, and the output is in " + folder + hints);
+  }
+
+  private WatchedRun run(String name, Map<String, String> variables, boolean calls, Watch watch)
+      throws IOException, InterruptedException {
+    var own = Files.createDirectories(folder.resolve(name));
+    var line = new ArrayList<String>();
+    if (calls) {
+      line.addAll(SystemCallLog.command(own.resolve("calls.txt")));
+    }
+    line.addAll(trial.command().words());
+    var builder =
+        new ProcessBuilder(line)
+            .redirectOutput(own.resolve("out.txt").toFile())
+            .redirectError(own.resolve("err.txt").toFile());
+    builder.environment().putAll(variables);
+    var process = trial.start(builder);
+    var search = new ServerSearch(process, settings, ServerSearch.Way.LEDGER);
+    var begin = System.nanoTime();
+    Duration lasted;
+    StartedCommand.Ended ended;
+    try {
+      watch.letRun(process, search);
+      lasted = Duration.ofNanos(System.nanoTime() - begin);
+    } finally {
+      ended = calls ? process.endDescendants() : process.end();
+    }
+    if (trial.hasLeftProcesses()) {
+      throw failed("the command cannot be stopped", "");
+    }
+    return new WatchedRun(own, lasted, ended.took(), ended.exit(), search.hasSeenAgent());
+  }
+}
