@@ -192,7 +192,7 @@ class FootprintIT {
         counted.classes(),
         counted.metaspaceKb());
 
-    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 205 : 180);
+    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 205 : 185);
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
         .contains("dev.usagetelemetry.capture.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");

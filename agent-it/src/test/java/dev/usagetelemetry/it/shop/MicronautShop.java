@@ -32,6 +32,7 @@ public final class MicronautShop extends Shop {
                 Source.FILE_OF_A_PROFILE,
                 Source.PLACEHOLDER,
                 Source.OVERRIDDEN,
+                Source.OVERRIDDEN_PLACEHOLDER,
                 Source.MICRONAUT_JSON));
     if (shape != Shape.DEPLOYED) {
       sources.add(Source.ARGUMENT);

@@ -25,6 +25,12 @@ public final class Setup {
     variables.put("MICRONAUT_ENVIRONMENTS", "prod");
   }
 
+  /** Adds a line to {@code application.properties}. */
+  public Setup withProperty(String line) {
+    line("application.properties", line);
+    return this;
+  }
+
   /** Adds to a file in the place where the framework looks for its configuration. */
   void line(String file, String text) {
     files.merge(file, text + "\n", String::concat);

@@ -10,6 +10,8 @@ enum Source {
   PLACEHOLDER,
   /** In a file, while a source that the framework prefers says the opposite. */
   OVERRIDDEN,
+  /** Both of these. */
+  OVERRIDDEN_PLACEHOLDER,
   ARGUMENT,
   SPRING_JSON,
   MICRONAUT_JSON,
@@ -34,6 +36,10 @@ enum Source {
       }
       case OVERRIDDEN -> {
         PROPERTIES.write(setting, to);
+        FILE_OF_A_PROFILE.write(setting.harmless(), to);
+      }
+      case OVERRIDDEN_PLACEHOLDER -> {
+        PLACEHOLDER.write(setting, to);
         FILE_OF_A_PROFILE.write(setting.harmless(), to);
       }
       // Spring Boot 1.5 refuses "--name=".

@@ -34,6 +34,7 @@ public final class SpringBootShop extends Shop {
                 Source.FILE_OF_A_PROFILE,
                 Source.PLACEHOLDER,
                 Source.OVERRIDDEN,
+                Source.OVERRIDDEN_PLACEHOLDER,
                 Source.SPRING_JSON));
     sources.addAll(
         shape == Shape.DEPLOYED

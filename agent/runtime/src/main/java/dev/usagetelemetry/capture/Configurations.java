@@ -72,7 +72,11 @@ public final class Configurations {
    *
    * @throws ReadingFailed if it is no configuration, or the framework fails
    */
-  public List<Map.Entry<String, String>> valuesIn(Object configuration) {
+  public List<Map.Entry<String, String>> valuesIn(Object captured) {
+    var configuration = SpringContexts.environmentOf(captured, members);
+    if (configuration == null) {
+      return List.of();
+    }
     Thread.currentThread().setContextClassLoader(configuration.getClass().getClassLoader());
     var api = apiOf(configuration);
     var sources = sourcesOf(configuration, api);
@@ -161,7 +165,6 @@ public final class Configurations {
     return name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
   }
 
-  /** A value with a placeholder stands for what the framework makes of it. */
   private List<String> valuesOf(String name, Object configuration, List<Object> sources, Api api) {
     var values = new ArrayList<String>(0);
     var effective = effective(name, configuration, api);
@@ -170,11 +173,24 @@ public final class Configurations {
     }
     for (var source : sources) {
       var written = members.call(source, api.value, name);
-      if (written != null && (effective == null || !written.toString().contains("${"))) {
-        values.add(written.toString());
+      if (written != null) {
+        var text = written.toString();
+        var resolved = text.contains("${") ? resolved(text, effective, configuration, api) : text;
+        values.add(resolved == null ? text : resolved.toString());
       }
     }
     return values;
+  }
+
+  /** What the framework makes of placeholders. MicroProfile tells it only for the winning value. */
+  private @Nullable Object resolved(
+      String text, @Nullable Object effective, Object configuration, Api api) {
+    if (api == Api.MICROPROFILE) {
+      return effective;
+    }
+    var resolver =
+        api == Api.SPRING ? configuration : members.call(configuration, "getPlaceholderResolver");
+    return resolver == null ? null : opened(members.call(resolver, "resolvePlaceholders", text));
   }
 
   private @Nullable Object effective(String name, Object configuration, Api api) {
@@ -186,7 +202,10 @@ public final class Configurations {
       }
       return members.call(found, "getValue");
     }
-    var found = members.call(configuration, "getProperty", name, String.class);
+    return opened(members.call(configuration, "getProperty", name, String.class));
+  }
+
+  private static @Nullable Object opened(@Nullable Object found) {
     return found instanceof Optional<?> optional ? optional.orElse(null) : found;
   }
 }

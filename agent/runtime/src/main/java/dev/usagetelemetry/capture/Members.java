@@ -143,6 +143,9 @@ final class Members {
         return field;
       }
     }
+    if (!isStatic) {
+      StandIns.requireNoProxy(start);
+    }
     return null;
   }
 

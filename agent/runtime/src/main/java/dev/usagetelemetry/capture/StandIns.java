@@ -50,7 +50,14 @@ final class StandIns {
    * @param type of the object
    */
   static void requireOwn(Field field, Class<?> type) {
-    if (field.getDeclaringClass() != type && IS_STAND_IN.get(type)) {
+    if (field.getDeclaringClass() != type) {
+      requireNoProxy(type);
+    }
+  }
+
+  /** Refuses to take a field for missing: the target of a proxy may have it. */
+  static void requireNoProxy(Class<?> type) {
+    if (IS_STAND_IN.get(type)) {
       throw new ReadingFailed("is a field of a proxy: call a getter instead");
     }
   }
@@ -90,13 +97,14 @@ final class StandIns {
         isItself |= each.getName().contains(mark);
       }
     }
-    return !isItself && !Proxy.isProxyClass(type) && isGenerated(type);
+    return Proxy.isProxyClass(type) || (!isItself && isGenerated(type));
   }
 
   /** At run time, or by a build that marks it or names it after its superclass. */
   private static boolean isGenerated(Class<?> type) {
     var parent = type.getSuperclass();
     return parent != null
+        && !PureCalls.isJdk(parent)
         && (type.isSynthetic()
             || isNamedAfter(parent, type)
             || (!hasClassFile(type) && (hasClassFile(parent) || isGenerated(parent))));

@@ -26,10 +26,9 @@ final class Objections {
     this.reporting = reporting;
   }
 
-  /** What its own switch says. A product that has stopped has no settings to read. */
+  /** What its own switch says. Only a product that has stopped need not answer. */
   List<Statement> ofItsSwitch() {
-    var activity = activity();
-    if (activity == Activity.NONE || activity == Activity.STOPPED) {
+    if (activity() == Activity.NONE) {
       return List.of();
     }
     var setting = product.optOutSetting().orElseThrow();
@@ -38,7 +37,7 @@ final class Objections {
           ? List.of(said(Key.OPTOUT, "true", Origin.Kind.PRODUCT_SETTING, setting))
           : List.of();
     } catch (ReadingFailed unknown) {
-      return unreadable(setting, unknown);
+      return activity() == Activity.STOPPED ? List.of() : unreadable(setting, unknown);
     }
   }
 

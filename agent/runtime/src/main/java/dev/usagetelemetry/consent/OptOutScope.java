@@ -133,16 +133,22 @@ final class OptOutScope {
   /**
    * Whether a product's switch only takes that product out of the message. A maker who embeds
    * Hazelcast turns its call home off, and that is no operator's "no" to the maker. In a framework
-   * or a container, the agent knows of no maker.
+   * or a container the agent knows of no maker, and a built-in product that does not list it may
+   * run it for an application.
    */
   private boolean isOnlyAPart(Head product, Head reporting) {
     if (product.id().equals(reporting.id()) || product.isOptOutForWholeJvm()) {
       return false;
     }
-    var isVendors = brandedFor.contains(reporting.id());
-    return product.rank() == Rank.COMPONENT
-        || (isVendors && !brandedFor.contains(product.id()))
-        || ((isVendors || reporting.rank() == Rank.PRODUCT) && reporting.outranks(product));
+    if (product.rank() == Rank.COMPONENT) {
+      return true;
+    } else if (brandedFor.contains(reporting.id())) {
+      return !brandedFor.contains(product.id()) || reporting.outranks(product);
+    }
+    return reporting.rank() == Rank.PRODUCT
+        && (products.hasCustomProfile(reporting)
+            ? reporting.outranks(product)
+            : reporting.parts().contains(product.id()));
   }
 
   private void addSwitch(Head product, Head reporting, List<Statement> to) {

@@ -43,6 +43,11 @@ public interface Products {
     return Optional.empty();
   }
 
+  /** Whether somebody has given the agent a profile for a product. */
+  default boolean hasCustomProfile(Head product) {
+    return false;
+  }
+
   /** How far a product has come, in the process in which another one reports. */
   default Activity activityOf(Head product, Head reporting) {
     return Activity.NONE;

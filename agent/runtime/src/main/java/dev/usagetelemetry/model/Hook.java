@@ -108,6 +108,11 @@ public record Hook(
     return effect == Effect.COUNT || effect == Effect.RAISE || effect == Effect.LOWER;
   }
 
+  /** Whether it adds the configuration of an application, and does not drop one. */
+  public boolean capturesConfiguration() {
+    return meaning == Meaning.CONFIGURATION && effect == Effect.KEEP_ALL;
+  }
+
   /** Whether it needs {@link #valueToCapture}. */
   public boolean takesValue() {
     return !counts() || !texts.isEmpty();

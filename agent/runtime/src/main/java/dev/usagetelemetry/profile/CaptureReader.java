@@ -95,7 +95,8 @@ final class CaptureReader {
       // With other conditions on its way down, the level would drift.
       add(hooks, keys.require("until"), slot, taken, condition, after, Effect.LOWER, meaning);
     } else if (until != null && effect == Effect.KEEP_ALL) {
-      add(hooks, until, slot, taken, null, "", Effect.DROP, Meaning.NOTHING);
+      var ofTheEnd = meaning == Meaning.CONFIGURATION ? meaning : Meaning.NOTHING;
+      add(hooks, until, slot, taken, null, "", Effect.DROP, ofTheEnd);
     } else if (until != null) {
       throw until.error("\"until\" works only with \"keep\": \"all\" or \"peak\"");
     }

@@ -171,7 +171,7 @@ public final class Server {
   public List<Hook> configurationHooks() {
     var hooks = new ArrayList<Hook>(0);
     for (var hook : hooks()) {
-      if (hook.meaning() == Hook.Meaning.CONFIGURATION && !hook.isIn(hooks)) {
+      if (hook.capturesConfiguration() && !hook.isIn(hooks)) {
         hooks.add(hook);
       }
     }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * could not be shown, the loop tries again before the next message, and sends nothing until it
  * succeeds.
  *
- * <p>{@link #serverStopped} and {@link #serverStarted} are called on the server's own threads; they
- * set a field and never wait.
+ * <p>{@link #serverStopped}, {@link #serverStarted} and {@link #askForConsent} are called on the
+ * server's own threads; they set a field and never wait.
  */
 public final class TelemetryLoop implements Runnable {
 
@@ -50,6 +50,7 @@ public final class TelemetryLoop implements Runnable {
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
 
+  private volatile boolean isToAsk;
   private volatile Phase phase;
   private volatile @Nullable Thread runner;
 
@@ -84,6 +85,12 @@ public final class TelemetryLoop implements Runnable {
   /** The server has stopped or is stopping: nothing is collected, logged or sent from here on. */
   public void serverStopped() {
     enter(new Phase(false, false, ticker.nanos()));
+  }
+
+  /** Makes the loop ask for consent without a message, so that a "no" is heard and kept. */
+  public void askForConsent() {
+    isToAsk = true;
+    LockSupport.unpark(runner);
   }
 
   /** How long it is until the next message; empty while the server is stopped. */
@@ -142,9 +149,23 @@ public final class TelemetryLoop implements Runnable {
   /** Waits until the given time or the end of the phase; returns whether the phase still lasts. */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
-      ticker.parkUntil(nanos);
+      if (isToAsk) {
+        isToAsk = false;
+        tryAsk();
+      } else {
+        ticker.parkUntil(nanos);
+      }
     }
     return phase == now;
+  }
+
+  /** The next message asks again, and reports a failure. */
+  private void tryAsk() {
+    try {
+      sender.consent();
+    } catch (Throwable failure) {
+      swallowed.note("asking for consent", failure);
+    }
   }
 
   private void tryDisclose() {

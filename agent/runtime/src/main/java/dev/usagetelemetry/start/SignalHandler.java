@@ -103,8 +103,14 @@ final class SignalHandler implements SignalReceiver {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());
       }
+      var isNew = !server.isRunning();
       server.started();
       wake();
+      if (isNew) {
+        askForConsent();
+      }
+    } else if (hook.capturesConfiguration()) {
+      askForConsent();
     } else if (hook.meaning() == Hook.Meaning.STOPPING
         && !server.captured().runsAfterStopOf(taken)) {
       server.stopping();
@@ -119,6 +125,14 @@ final class SignalHandler implements SignalReceiver {
     var fresh = new Server(hook.profile());
     var other = context.servers().putIfAbsent(hook.profile(), fresh);
     return other == null ? fresh : other;
+  }
+
+  /** What has just arrived may say no, and be gone again before the next message. */
+  private void askForConsent() {
+    var running = telemetry;
+    if (running != null) {
+      running.askForConsent();
+    }
   }
 
   private synchronized void wake() {

@@ -77,6 +77,11 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
+  public boolean hasCustomProfile(Head product) {
+    return context.profiles().customIds().contains(product.id());
+  }
+
+  @Override
   public Activity activityOf(Head product, Head reporting) {
     var server = context.servers().get(product.id());
     if (server != null && server.hasEverStarted()) {

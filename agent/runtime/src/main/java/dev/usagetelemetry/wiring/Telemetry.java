@@ -44,6 +44,7 @@ public final class Telemetry implements Runnable {
 
   private final AgentContext context;
   private volatile @Nullable TelemetryStatus status;
+  private volatile @Nullable TelemetryLoop running;
 
   public Telemetry(AgentContext context) {
     this.context = context;
@@ -59,6 +60,14 @@ public final class Telemetry implements Runnable {
   /** The state of the telemetry; null until the agent knows which server this JVM is. */
   public @Nullable TelemetryStatus status() {
     return status;
+  }
+
+  /** Makes the thread ask for consent soon. Before the disclosure, it will do that anyway. */
+  public void askForConsent() {
+    var loop = running;
+    if (loop != null) {
+      loop.askForConsent();
+    }
   }
 
   @Override
@@ -128,6 +137,7 @@ public final class Telemetry implements Runnable {
             context.swallowed());
     known.setLoop(loop);
     status = known;
+    running = loop;
     server.setLoop(loop);
     atShutdown(server);
     return loop;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.model.Profile;
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.description.modifier.SyntheticState;
@@ -80,6 +82,20 @@ class StandInsTest {
           .isInstanceOf(ReadingFailed.class)
           .hasMessageContaining("proxy");
     }
+  }
+
+  @Test
+  void a_field_that_a_proxy_of_an_interface_lacks_is_unknown_and_not_absent() {
+    var proxy =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {IntSupplier.class},
+            (at, method, all) -> 8);
+    IntSupplier lambda = () -> 8;
+
+    assertThatThrownBy(() -> OneServer.read("server.workers exists", PROFILE, proxy))
+        .hasMessageContaining("proxy");
+    assertThat(OneServer.read("server.workers exists", PROFILE, lambda)).isEqualTo(false);
   }
 
   @ParameterizedTest

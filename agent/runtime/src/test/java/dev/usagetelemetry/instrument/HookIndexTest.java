@@ -62,7 +62,7 @@ class HookIndexTest {
     assertThat(hooks)
         .filteredOn(hook -> index.lines(hook.className().replace('.', '/')) != null)
         .extracting(Hook::meaning)
-        .containsExactly(Hook.Meaning.CONFIGURATION);
+        .containsExactly(Hook.Meaning.CONFIGURATION, Hook.Meaning.CONFIGURATION);
   }
 
   /** A hook of another profile. */

@@ -46,7 +46,7 @@ final class Jvm {
     return agent(PROFILES);
   }
 
-  /** The same with a profile of the operator's. */
+  /** The same with a file or a folder of the operator's profiles. */
   AgentContext agentWith(Path profile) throws BadSetting, IOException {
     return agent(Profiles.read(List.of(profile.toFile())));
   }

@@ -33,6 +33,15 @@ class WhoseNoCountsTest {
       }
       """;
 
+  private static final String MAKER =
+      """
+      {
+        "id": "maker", "product": "Maker",
+        "capture": { "server": { "on": "exit of maker.Main.start()", "means": "started" } },
+        "message": {}
+      }
+      """;
+
   private static final class Options {
     @SuppressWarnings("UnusedVariable") // The profile reads it.
     volatile boolean quiet;
@@ -54,8 +63,9 @@ class WhoseNoCountsTest {
     "framework, false, tomcat,      , true",
     "container, false, spring-boot, , true",
     "product,   false, h2,          , true",
-    "framework, false, kafka,       , false",
-    "framework, true,  kafka,       , true",
+    "framework, false, wildfly,     , true",
+    "framework, false, maker,       , false",
+    "framework, true,  maker,       , true",
     "component, false, tomcat,      , false",
     "component, true,  tomcat,      , true",
     "framework, false, tomcat,      tomcat, false",
@@ -123,6 +133,17 @@ class WhoseNoCountsTest {
   }
 
   @Test
+  void a_product_that_has_stopped_still_says_no() throws Exception {
+    load("framework", false);
+    captureOptions();
+    options.quiet = true;
+    grid.started();
+    grid.stopping();
+
+    assertThat(agent.consentFor(head("tomcat")).describe()).isEqualTo("opted out by grid.quiet");
+  }
+
+  @Test
   void a_version_that_no_hook_fits_is_a_no() throws Exception {
     load("framework", false);
     grid.recordUnavailable(hooks.get(0));
@@ -142,7 +163,7 @@ class WhoseNoCountsTest {
   }
 
   @Test
-  void a_class_that_other_products_share_and_a_product_that_has_stopped_say_nothing()
+  void a_class_that_other_products_share_and_a_stopped_product_without_an_answer_say_nothing()
       throws Exception {
     load("framework", false);
     grid.recordPlaced(hooks.get(1));
@@ -184,11 +205,10 @@ class WhoseNoCountsTest {
   }
 
   private void load(String rank, boolean wholeJvm) throws Exception {
-    var file =
-        Files.writeString(
-            directory.resolve("grid.json"), GRID.formatted(rank, condition, wholeJvm));
+    Files.writeString(directory.resolve("grid.json"), GRID.formatted(rank, condition, wholeJvm));
     jvm.arguments = "endpoint=https://telemetry.example.org/";
-    agent = jvm.agentWith(file);
+    Files.writeString(directory.resolve("maker.json"), MAKER);
+    agent = jvm.agentWith(directory);
     hooks = agent.profiles().get("grid").hooks();
     agent.servers().put("grid", grid);
   }
