@@ -22,6 +22,10 @@
     <module>agent/lowering</module>
     <module>agent</module>
     <module>agent/maven-plugin</module>
+    <module>collector/parent</module>
+    <module>collector/core</module>
+    <module>collector/backends</module>
+    <module>collector/fleet</module>
     <module>collector</module>
     <module>agent-it</module>
   </modules>

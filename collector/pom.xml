@@ -3,43 +3,33 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.usagetelemetry</groupId>
-    <artifactId>usage-telemetry</artifactId>
+    <artifactId>usage-telemetry-collector-parent</artifactId>
     <version>1.0.0-rc.2</version>
+    <relativePath>parent</relativePath>
   </parent>
 
   <artifactId>usage-telemetry-collector</artifactId>
   <name>Usage Telemetry Agent: the receiving side</name>
 
-  <properties>
-    <vertx.version>5.2.5</vertx.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
-    <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
-    <duckdb.platform/>
-    <echarts.version>5.3.1</echarts.version>
-    <kafka-clients.version>4.4.0</kafka-clients.version>
-    <jackson2.version>2.23.1</jackson2.version>
-    <slf4j.version>2.0.20</slf4j.version>
-    <spring-boot.version>4.2.1</spring-boot.version>
-  </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <!-- Libraries that others bring in two versions. -->
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-core</artifactId>
-        <version>${jackson2.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
+  <!-- The command line and the one jar, with the tests that need that jar, the built-in schemas or a
+       synthetic fleet. -->
 
   <dependencies>
+    <dependency>
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-collector-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-collector-backends</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-collector-fleet</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <!-- Only for the build order: some tests run the agent's jar. -->
       <groupId>dev.usagetelemetry</groupId>
@@ -55,72 +45,8 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-      <version>${vertx.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>${micrometer.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <version>${kafka-clients.version}</version>
-    </dependency>
-    <dependency>
-      <!-- Kafka's client needs this library and the next one for OAuth, but declares neither. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>${jackson2.version}</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.bitbucket.b_c</groupId>
-      <artifactId>jose4j</artifactId>
-      <version>${jose4j.version}</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.duckdb</groupId>
-      <artifactId>duckdb_jdbc</artifactId>
-      <version>${duckdb.version}</version>
-      <classifier>${duckdb.platform}</classifier>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
-    </dependency>
-    <dependency>
-      <!-- The newest version that is a Maven artifact; its script is copied into the page. -->
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>echarts</artifactId>
-      <version>${echarts.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
 
     <dependency>
@@ -131,13 +57,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-collector-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -152,14 +75,6 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- One style for the pages of the collector and of a ledger. -->
-        <directory>${project.basedir}/../agent/tools/src/main/resources/documents</directory>
-        <targetPath>page</targetPath>
-        <includes>
-          <include>page.css</include>
-        </includes>
       </resource>
       <resource>
         <directory>${project.basedir}/..</directory>
@@ -193,44 +108,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Extracts the script that draws charts from its package. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>echarts</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>echarts</artifactId>
-                  <version>${echarts.version}</version>
-                  <includes>**/dist/echarts.common.min.js,**/echarts/*/LICENSE,**/echarts/*/NOTICE</includes>
-                  <outputDirectory>${project.build.outputDirectory}/page</outputDirectory>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>^.*/dist/echarts\.common\.min\.js$</pattern>
-                      <replacement>echarts.js</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>^.*/(LICENSE|NOTICE)$</pattern>
-                      <replacement>echarts-$1</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <!-- A jar that seems up to date would keep older copies of the other modules. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>
             <manifest>

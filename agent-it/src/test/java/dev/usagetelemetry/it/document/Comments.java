@@ -19,12 +19,23 @@ final class Comments {
   private static final Pattern CODE = Pattern.compile("<pre>.*?</pre>|\\{@\\w+ [^}]*}");
   private static final Pattern TAGS = Pattern.compile("<[^>]+>|@(?:param|throws) \\S+|@return");
 
+  private static final List<String> MODULES =
+      List.of(
+          "agent/runtime",
+          "agent/tools",
+          "agent",
+          "agent-it",
+          "collector/core",
+          "collector/backends",
+          "collector/fleet",
+          "collector");
+
   private Comments() {}
 
   /** Each comment as one line of prose, by file and line. */
   static Map<String, String> in(Path project) throws IOException {
     var comments = new TreeMap<String, String>();
-    for (var module : List.of("agent/runtime", "agent/tools", "agent", "agent-it", "collector")) {
+    for (var module : MODULES) {
       try (var files = Files.walk(project.resolve(module).resolve("src"))) {
         for (var file : files.filter(Comments::mayHaveComments).toList()) {
           var source = Files.readString(file);

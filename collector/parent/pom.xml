@@ -1,0 +1,66 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.usagetelemetry</groupId>
+    <artifactId>usage-telemetry</artifactId>
+    <version>1.0.0-rc.2</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>usage-telemetry-collector-parent</artifactId>
+  <packaging>pom</packaging>
+  <name>Usage Telemetry Agent: what the collector's modules share</name>
+
+  <properties>
+    <vertx.version>5.2.5</vertx.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
+    <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
+    <duckdb.platform/>
+    <echarts.version>5.3.1</echarts.version>
+    <kafka-clients.version>4.4.0</kafka-clients.version>
+    <jackson2.version>2.23.1</jackson2.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- Libraries that others bring in two versions. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson2.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>${slf4j.version}</version>
+    </dependency>
+
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
