@@ -285,6 +285,8 @@
               <include>src/*/java/**/*.java</include>
               <include>src/dispatcher/**/*.java</include>
               <include>src/test/clients/**/*.java</include>
+              <include>servers/*/test/*.java</include>
+              <include>servers/*/programs/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
@@ -435,6 +437,13 @@
       <id>servers</id>
       <properties>
         <tests.excluded>footprint</tests.excluded>
+        <skipCollectorTests>true</skipCollectorTests>
+        <skipUnitTests>true</skipUnitTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>server-pages</id>
+      <properties>
         <skipCollectorTests>true</skipCollectorTests>
         <skipUnitTests>true</skipUnitTests>
       </properties>

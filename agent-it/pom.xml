@@ -139,6 +139,26 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The starter and the tests of each server are in its folder. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../servers</compileSourceRoot>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>dev/**/*.java</include>
+                <include>*/test/*.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -279,6 +299,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pserver-pages: writes the manual's pages from the folders of the servers. -->
+      <id>server-pages</id>
+      <properties>
+        <it.tests>**/ProfileVersionsIT.java,**/ServerPagesIT.java,**/UnseenValuesPageIT.java</it.tests>
+        <it.write-pages>true</it.write-pages>
+        <tests.excluded/>
+        <!-- The pages need what ProfileVersionsIT writes. -->
+        <it.forks>1</it.forks>
+      </properties>
     </profile>
     <profile>
       <!-- mvn verify -Pservers -Pall-versions: each server in all listed versions. -->

@@ -52,12 +52,12 @@
   <target name="lay-out">
     <delete dir="${layout}" quiet="true"/>
     <unzip src="${runtime}" dest="${layout}">
-      <patternset includes="dev/usagetelemetry/entry/*.class" excludes="**/package-info.class,**/HookedClasses.class,**/PackWriter.class"/>
+      <patternset includes="dev/usagetelemetry/entry/*.class" excludes="**/package-info.class,**/HookedClasses.class"/>
     </unzip>
     <module jar="${runtime}">
       <exclude name="dev/usagetelemetry/entry/**"/>
       <exclude name="dev/usagetelemetry/java8/**"/>
-      <exclude name="dev/usagetelemetry/profile/IndexWriter*"/>
+      <exclude name="dev/usagetelemetry/build/**"/>
     </module>
     <copy todir="${layout}/agent">
       <fileset dir="${basedir}/runtime/target/dispatcher-classes" includes="**/*.class"/>
@@ -129,7 +129,7 @@
     <property name="to-lower" value="${project.build.directory}/to-lower"/>
     <delete dir="${to-lower}" quiet="true"/>
     <unzip src="${runtime}" dest="${to-lower}">
-      <patternset includes="dev/**/*.class" excludes="dev/usagetelemetry/entry/**,**/IndexWriter*,**/package-info.class"/>
+      <patternset includes="dev/**/*.class" excludes="dev/usagetelemetry/entry/**,dev/usagetelemetry/build/**,**/package-info.class"/>
     </unzip>
     <copy todir="${to-lower}">
       <fileset dir="${basedir}/runtime/target/dispatcher-classes" includes="**/*.class"/>
@@ -149,7 +149,7 @@
       <arg file="${layout}/dev/usagetelemetry/entry/Typed.class"/>
     </java>
 
-    <java classname="dev.usagetelemetry.entry.PackWriter" classpath="${runtime}" failonerror="true">
+    <java classname="dev.usagetelemetry.build.PackWriter" classpath="${runtime}" failonerror="true">
       <arg file="${layout}"/>
       <arg file="${basedir}/classes-of-a-start.txt"/>
     </java>

@@ -234,7 +234,7 @@
                     <replace dir="${project.build.directory}/manual" token=" -- " value=" \-- "/>
                     <copy todir="${project.build.directory}/sources">
                       <fileset dir="runtime/src/main/java"/>
-                      <fileset dir="runtime/src/main/resources"/>
+                      <fileset dir="runtime/target/classes" excludes="**/*.class"/>
                       <fileset dir="runtime/src/dispatcher/java"/>
                       <fileset dir="runtime/target/generated-sources/entry"/>
                       <fileset dir="tools/src/main/java"/>

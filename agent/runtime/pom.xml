@@ -163,8 +163,8 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- Writes a constant with the classes to look out for. Comes before the compiler, which
-             compiles the entry with this constant. -->
+        <!-- Takes in the profiles of servers/, and writes a constant with the classes to look out
+             for. Comes before the compiler, which compiles the entry with this constant. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -175,8 +175,9 @@
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>dev.usagetelemetry.profile.IndexWriter</mainClass>
+              <mainClass>dev.usagetelemetry.build.IndexWriter</mainClass>
               <arguments>
+                <argument>${project.basedir}/../../servers</argument>
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${project.build.directory}/generated-sources/entry</argument>
               </arguments>
@@ -195,6 +196,10 @@
               <!-- Names of local variables cost each server 37 KB of metaspace, and no stack trace
                    shows them. -->
               <debuglevel>lines,source</debuglevel>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/build/java</compileSourceRoot>
+              </compileSourceRoots>
               <compilerArgs combine.children="append">
                 <!-- Without it, the first "a" + b of a JVM loads 30 classes, in premain of every tool. -->
                 <arg>-XDstringConcat=inline</arg>

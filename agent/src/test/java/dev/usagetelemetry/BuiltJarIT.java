@@ -240,8 +240,9 @@ class BuiltJarIT {
 
   @Test
   void every_profile_of_the_sources_is_there_and_every_one_is_in_the_index() throws IOException {
-    try (var sources = Files.list(Path.of("runtime/src/main/resources/profiles"))) {
-      var profiles = sources.map(file -> file.getFileName().toString()).toList();
+    try (var sources = Files.list(Path.of("../servers"))) {
+      var profiles =
+          sources.filter(Files::isDirectory).map(folder -> folder.getFileName() + ".json").toList();
       assertThat(files())
           .filteredOn(name -> name.startsWith("agent/profiles/"))
           .containsExactlyInAnyOrderElementsOf(

@@ -37,8 +37,8 @@ class DocumentLinksTest {
 
   private static List<Path> pages() throws IOException {
     var pages = new ArrayList<Path>();
-    for (var folder : List.of(PROJECT, PROJECT.resolve("docs"))) {
-      try (Stream<Path> files = Files.walk(folder, folder.equals(PROJECT) ? 1 : 4)) {
+    for (var folder : List.of(PROJECT, PROJECT.resolve("servers"), PROJECT.resolve("docs"))) {
+      try (Stream<Path> files = Files.walk(folder, folder.endsWith("docs") ? 4 : 1)) {
         files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
       }
     }

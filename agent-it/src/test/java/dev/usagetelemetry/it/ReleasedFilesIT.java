@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Json;
 import dev.usagetelemetry.it.artifact.ReleasedFiles;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EventStore;
@@ -13,6 +14,7 @@ import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +50,20 @@ class ReleasedFilesIT {
     if (Boolean.getBoolean("it.write-pages")) {
       var version = AgentTool.in(directory).run("version").out().split(" ", 5)[3];
       new ReleasedFiles(Built.releasedFiles().resolve(version), directory).write();
+      for (var id : ServerFolder.serverIds()) {
+        noteReleasedFields(id);
+      }
     }
     assertThat(releases()).isNotEmpty();
+  }
+
+  /** An operator's yes names a set of fields, and has to hold when the profile gets more. */
+  private void noteReleasedFields(String id) throws IOException {
+    var file = new ServerFolder(id).file("released-fields.txt");
+    var sets =
+        new LinkedHashSet<>(Files.exists(file) ? Files.readAllLines(file) : List.<String>of());
+    sets.add(AgentTool.in(directory).succeed("dictionary " + id + " --format fields").strip());
+    Files.write(file, sets);
   }
 
   @ParameterizedTest

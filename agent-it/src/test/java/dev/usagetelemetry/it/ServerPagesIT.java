@@ -3,15 +3,20 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.GeneratedPart;
 import dev.usagetelemetry.it.artifact.Json;
 import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.Differences;
+import dev.usagetelemetry.it.cost.ServerTable;
 import dev.usagetelemetry.it.process.AgentTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +44,8 @@ class ServerPagesIT {
   private static final String ELSEWHERE =
       "\nAlso [the fields of every server](README.md#what-every-server-adds).\n";
 
+  private static final Pattern KIND = Pattern.compile("\\A<!-- kind: (.+) -->\n");
+
   private static String shared;
 
   @BeforeAll
@@ -47,11 +54,15 @@ class ServerPagesIT {
   }
 
   static List<String> servers() throws IOException {
-    return Built.profileIds().stream().filter(TestedVersions::hasVersions).toList();
+    return ServerFolder.serverIds();
+  }
+
+  static List<String> selected() throws IOException {
+    return ServerFolder.selected().stream().map(ServerFolder::host).distinct().toList();
   }
 
   @ParameterizedTest
-  @MethodSource("servers")
+  @MethodSource("selected")
   void the_page_of_a_server_is_up_to_date(String id) throws Exception {
     var page = pages().resolve(id + ".md");
     if (Boolean.getBoolean("it.write-pages")) {
@@ -62,10 +73,13 @@ class ServerPagesIT {
   }
 
   @Test
-  void the_list_of_servers_ends_with_the_fields_that_all_have() throws Exception {
+  void the_list_of_servers_has_each_folder_its_cost_and_the_fields_that_all_have()
+      throws Exception {
     var page = pages().resolve("README.md");
-    var old = Files.readString(page);
-    var fresh = old.substring(0, old.indexOf(SHARED_HEAD)) + SHARED_HEAD + shared.strip() + "\n";
+    var fresh = Files.readString(page);
+    fresh = new GeneratedPart(page, "from each page.md").replacedIn(fresh, tableOfKinds());
+    fresh = new GeneratedPart(page, "from each footprint.txt").replacedIn(fresh, ServerTable.all());
+    fresh = fresh.substring(0, fresh.indexOf(SHARED_HEAD)) + SHARED_HEAD + shared.strip() + "\n";
     if (Boolean.getBoolean("it.write-pages")) {
       Files.writeString(page, fresh);
     }
@@ -85,14 +99,14 @@ class ServerPagesIT {
   }
 
   private static String page(String id) throws IOException {
-    var profile = Json.file(Built.profiles().resolve(id + ".json"));
+    var profile = Json.file(new ServerFolder(id).profile());
     var product = profile.at("/product").asString();
     return """
-        <!-- Made by ServerPagesIT from %2$s.json, versions.txt and page.md: do not edit. -->
+        <!-- Made by ServerPagesIT from servers/%2$s: do not edit. -->
         # %1$s
 
-        Profile: [%2$s.json](../../agent/runtime/src/main/resources/profiles/%2$s.json). \
-        Tested: %3$s ([expected messages](../../agent-it/src/test/resources/servers/%2$s)).
+        [Profile](../../servers/%2$s/profile.json). \
+        Tested: %3$s ([expected messages](../../servers/%2$s/expected)).
 
         """
             .formatted(product, id, String.join(", ", TestedVersions.of(id)) + oldJava(id))
@@ -100,7 +114,30 @@ class ServerPagesIT {
         + SHARED.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
         + "\n"
         + differences(id)
-        + Files.readString(Built.handwrittenPage(id));
+        + KIND.matcher(ownText(id)).replaceFirst("");
+  }
+
+  private static String ownText(String id) throws IOException {
+    return Files.readString(new ServerFolder(id).file("page.md"));
+  }
+
+  private static String product(String id) throws IOException {
+    return Json.file(new ServerFolder(id).profile()).at("/product").asString();
+  }
+
+  private static String tableOfKinds() throws IOException {
+    var links = new TreeMap<String, List<String>>();
+    for (var id : servers()) {
+      var kind = KIND.matcher(ownText(id));
+      assertThat(kind.find()).as("servers/%s/page.md begins with <!-- kind: ... -->", id).isTrue();
+      links
+          .computeIfAbsent(kind.group(1), first -> new ArrayList<>())
+          .add("[%s](%s.md)".formatted(product(id), id));
+    }
+    var table = new StringBuilder("| kind | servers |\n|---|---|\n");
+    links.forEach(
+        (kind, all) -> table.append("| %s | %s |\n".formatted(kind, String.join(", ", all))));
+    return table.toString();
   }
 
   /** A paragraph that names the product's own switch, or says that it has none. */

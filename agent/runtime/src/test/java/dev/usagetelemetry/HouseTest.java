@@ -53,9 +53,6 @@ class HouseTest {
           "attach",
           "start");
 
-  /** These are not in the jar and never run in a server's JVM. */
-  private static final String RUNS_IN_THE_BUILD = ".*\\.(profile\\.IndexWriter|entry\\.PackWriter)";
-
   /** By then, the server has chosen its default file system. */
   private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED =
       ".*\\.file\\.(OpenFiles|FileWriters)";
@@ -71,6 +68,7 @@ class HouseTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(location -> !location.contains("/usagetelemetry/build/"))
           .importPackages("dev.usagetelemetry");
 
   @Test
@@ -79,7 +77,6 @@ class HouseTest {
       var later = ROOMS.subList(i + 1, ROOMS.size()).stream().map(room -> ROOT + room + "..");
       noClasses()
           .that(resideInAPackage(ROOT + ROOMS.get(i) + ".."))
-          .and(not(nameMatching(RUNS_IN_THE_BUILD)))
           .should()
           .dependOnClassesThat(resideInAnyPackage(later.toArray(String[]::new)))
           .check(CLASSES);
@@ -165,7 +162,6 @@ class HouseTest {
   void only_one_room_opens_files_that_a_setting_names() {
     noClasses()
         .that(not(resideInAPackage(ROOT + "file..")))
-        .and(not(nameMatching(RUNS_IN_THE_BUILD)))
         .and(not(nameMatching(LOOKS_AT_OPEN_DESCRIPTORS)))
         // It stands for the JDK's own methods.
         .and(not(nameMatching(".*\\.java8\\.IoBackports\\$OfFiles")))
@@ -250,7 +246,6 @@ class HouseTest {
         .or(resideInAnyPackage(ROOT + "settings..", ROOT + "profile..", ROOT + "model.."))
         .or(resideInAnyPackage(ROOT + "recognize..", ROOT + "wiring..", ROOT + "attach.."))
         .or(resideInAPackage(ROOT + "start.."))
-        .and(not(nameMatching(RUNS_IN_THE_BUILD)))
         .and(not(nameMatching(ASKED_WHEN_THE_SERVER_HAS_LOGGED)))
         .should()
         .dependOnClassesThat(

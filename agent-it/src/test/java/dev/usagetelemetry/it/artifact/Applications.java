@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Builds the projects in {@code src/test/applications} as a user would, with the framework's own
- * Maven plug-in.
- */
+/** Builds projects as a user would, with the framework's own Maven plug-in. */
 public final class Applications {
 
   private Applications() {}
@@ -19,13 +16,13 @@ public final class Applications {
   /**
    * Builds a project.
    *
-   * @param project its folder in {@code src/test/applications}
+   * @param project as for {@link Built#application}
    * @param properties of the build, such as the framework's version
    * @return the {@code target} folder of the build
    */
   public static Path build(String project, Map<String, String> properties) throws IOException {
     var sorted = new TreeMap<>(properties);
-    var sources = Built.applications().resolve(project);
+    var sources = Built.application(project);
     var folder =
         MavenCache.folder(
             project + "-" + String.join("-", sorted.values()),

@@ -26,6 +26,13 @@ public final class Artifacts {
     return fetch(name, "copy-dependencies", Dependencies.of(coordinates), "").resolve("lib");
   }
 
+  /** The folder with the jars that a server's {@code libraries.txt} lists, and those they need. */
+  public static Path libraries(ServerFolder server, String version) throws IOException {
+    var artifacts =
+        server.lines("libraries.txt").stream().map(line -> line.replace("VERSION", version));
+    return folder(server.id() + "-" + version, artifacts.toArray(String[]::new));
+  }
+
   /**
    * A distribution, unpacked.
    *

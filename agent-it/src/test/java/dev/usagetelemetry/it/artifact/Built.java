@@ -1,10 +1,7 @@
 package dev.usagetelemetry.it.artifact;
 
 import dev.usagetelemetry.it.process.Jdk;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Paths of the files that the build has made, and of the folders that tests may write to. */
 public final class Built {
@@ -36,40 +33,37 @@ public final class Built {
     return path("it.target");
   }
 
-  /** Sources of the programs that use servers. */
-  public static Path clients() {
-    return path("it.module").resolve("src/test/clients");
+  /** The folders of the built-in profiles. */
+  static Path servers() {
+    return path("it.module").resolveSibling("servers");
   }
 
-  /** Projects of programs that are built with a framework's own Maven plug-in. */
-  static Path applications() {
-    return path("it.module").resolve("src/test/applications");
+  /**
+   * The source of a program that a test compiles with a server's libraries.
+   *
+   * @param name {@code ID/File.java} for one in {@code servers/ID/programs}; otherwise below {@code
+   *     src/test/clients}
+   */
+  public static Path source(String name) {
+    var path = name.split("/", 2);
+    var server = new ServerFolder(path[0]);
+    return server.has("programs")
+        ? server.file("programs").resolve(path[1])
+        : path("it.module").resolve("src/test/clients").resolve(name);
   }
 
-  /** The profiles that are built into the agent. */
-  public static Path profiles() {
-    return path("it.module").resolveSibling("agent/runtime/src/main/resources/profiles");
+  /** A Maven project: the application of a server, or one below {@code src/test/applications}. */
+  static Path application(String name) {
+    var server = new ServerFolder(name);
+    return server.has("application")
+        ? server.file("application")
+        : path("it.module").resolve("src/test/applications").resolve(name);
   }
 
   /** The message of an EventStoreDB node, as its vendor shows it. */
   public static Path referenceMessage() {
     return path("it.module")
         .resolveSibling("agent/runtime/src/test/resources/reference-message.json");
-  }
-
-  /** The ids of those profiles, in order. */
-  public static List<String> profileIds() throws IOException {
-    try (var files = Files.list(profiles())) {
-      return files
-          .map(file -> file.getFileName().toString().replace(".json", ""))
-          .sorted()
-          .toList();
-    }
-  }
-
-  /** The hand-written part of a server's page. */
-  public static Path handwrittenPage(String id) {
-    return path("it.module").resolve("src/test/resources/servers").resolve(id).resolve("page.md");
   }
 
   /** Profiles as a vendor would write them, for servers without a built-in one. */

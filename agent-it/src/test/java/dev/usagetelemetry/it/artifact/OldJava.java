@@ -17,11 +17,11 @@ public record OldJava(String version, List<Integer> releases) {
 
   /** Empty for a server that needs Java 17, or is only tested there. */
   public static Optional<OldJava> of(String server) throws IOException {
-    var file = "/servers/" + server + "/old-java.txt";
-    if (OldJava.class.getResource(file) == null) {
+    var folder = new ServerFolder(server);
+    if (!folder.has("old-java.txt")) {
       return Optional.empty();
     }
-    var words = Resource.lines(file).get(0).split(" ", -1);
+    var words = folder.lines("old-java.txt").get(0).split(" ", -1);
     return Optional.of(
         new OldJava(words[0], Stream.of(words).skip(1).map(Integer::valueOf).toList()));
   }

@@ -25,19 +25,7 @@ public final class TestedVersions {
   }
 
   private static List<String> lines(String server) throws IOException {
-    return Resource.lines(list(server));
-  }
-
-  /**
-   * Whether there is a list. Components have no list: they are tested in the servers that have
-   * them.
-   */
-  public static boolean hasVersions(String server) {
-    return TestedVersions.class.getResource(list(server)) != null;
-  }
-
-  private static String list(String server) {
-    return "/servers/" + server + "/versions.txt";
+    return new ServerFolder(server).lines("versions.txt");
   }
 
   /** The versions that this run tests: the newest, or all with {@code -Pall-versions}. */

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +58,6 @@ public final class Differences {
   }
 
   private static Path file(String server) {
-    return Built.handwrittenPage(server).resolveSibling("differences.txt");
+    return new ServerFolder(server).file("differences.txt");
   }
 }

@@ -3,7 +3,7 @@ package dev.usagetelemetry.it.assertion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Json;
-import dev.usagetelemetry.it.artifact.Resource;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.RealServer;
 import java.io.IOException;
@@ -14,10 +14,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The message that a server should send in one of its roles, from a JSON file next to the list of
- * its versions. The keys are those of the message, in its order; one that ends in {@code ?} may be
- * absent. Texts in angle brackets are {@linkplain Matcher matchers}; everything else must be equal.
- * Or a {@linkplain #part part} of a message.
+ * The message that a server should send in one of its roles, from {@code servers/ID/expected}. The
+ * keys are those of the message, in its order; one that ends in {@code ?} may be absent. Texts in
+ * angle brackets are {@linkplain Matcher matchers}; everything else must be equal. Or a {@linkplain
+ * #part part} of a message.
  */
 public final class ExpectedMessage {
 
@@ -38,7 +38,7 @@ public final class ExpectedMessage {
    */
   public static ExpectedMessage of(RealServer server, String role) throws IOException {
     return new ExpectedMessage(
-        Json.file(Resource.file("/servers/" + server.id() + "/" + role + ".json")),
+        Json.file(new ServerFolder(server.id()).file("expected/" + role + ".json")),
         server.version(),
         true);
   }

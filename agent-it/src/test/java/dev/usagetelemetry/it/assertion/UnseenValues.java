@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.assertion;
 
-import dev.usagetelemetry.it.artifact.Resource;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -14,10 +14,10 @@ public record UnseenValues(List<FieldValue> values, String reason) {
 
   /** The lines of a server; none if it has no such file. */
   public static List<UnseenValues> of(String server) throws IOException {
-    var file = "/servers/" + server + "/unseen.txt";
-    return UnseenValues.class.getResource(file) == null
-        ? List.of()
-        : Resource.lines(file).stream().map(UnseenValues::parse).toList();
+    var folder = new ServerFolder(server);
+    return folder.has("unseen.txt")
+        ? folder.lines("unseen.txt").stream().map(UnseenValues::parse).toList()
+        : List.of();
   }
 
   static UnseenValues parse(String line) {

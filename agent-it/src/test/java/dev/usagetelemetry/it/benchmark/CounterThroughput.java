@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.benchmark;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Kafka;
@@ -118,7 +119,7 @@ public final class CounterThroughput {
     var capture = "\"requests\": { \"on\": \"entry of " + method + "(..)\", \"keep\": \"count\" },";
     return Files.writeString(
         folder.resolve("counting.json"),
-        Files.readString(Built.profiles().resolve(server.id() + ".json"))
+        Files.readString(new ServerFolder(server.id()).profile())
             .replace("\"capture\": {", "\"capture\": {" + capture)
             .replace(
                 "\"message\": {", "\"message\": { \"requests\": { \"count\": \"requests\" },"));

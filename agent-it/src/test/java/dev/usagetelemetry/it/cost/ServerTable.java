@@ -2,14 +2,13 @@ package dev.usagetelemetry.it.cost;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.GeneratedPart;
-import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.host.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 
-/** Collects a table row from each server test, and shows the table when all are done. */
+/** The table of what the agent costs each server, from the row in each server's folder. */
 public final class ServerTable {
 
   private static final String HEAD =
@@ -18,43 +17,46 @@ public final class ServerTable {
       |---|---|---|---|---|
       """;
 
+  private static final String ROW = "footprint.txt";
+
   private ServerTable() {}
 
   static void add(RealServer server, int nodes, Footprint added) throws IOException {
     var row =
         String.format(
             Locale.ROOT,
-            "| %s | %s | %d | %+d | %+.1f MB |%n",
-            server.id(),
+            "| %s | %d | %+d | %+.1f MB |\n",
             server.version(),
             nodes,
             added.classes(),
             added.metaspaceKb() / 1024);
-    System.out.print(row);
-    Files.writeString(Files.createDirectories(rows()).resolve(server.id() + ".md"), row);
+    System.out.print("| " + server.id() + " " + row);
+    Files.writeString(new ServerFolder(server.id()).file(ROW), row);
   }
 
-  private static Path rows() {
-    return Built.target().resolve("server-table");
+  /** A server that nobody has measured has no row. */
+  public static String all() throws IOException {
+    var table = new StringBuilder(HEAD);
+    for (var folder : ServerFolder.all()) {
+      if (folder.has(ROW)) {
+        table
+            .append("| ")
+            .append(folder.id())
+            .append(' ')
+            .append(folder.lines(ROW).get(0))
+            .append('\n');
+      }
+    }
+    return table.toString();
   }
 
   /**
-   * Prints the rows so far. If every server has one, puts them into the list of servers.
+   * Puts the rows into the list of servers.
    *
    * @param unused none
    */
   public static void main(String[] unused) throws IOException {
-    var table = new StringBuilder(HEAD);
-    var isComplete = true;
-    for (var id : Built.profileIds().stream().filter(TestedVersions::hasVersions).toList()) {
-      var row = rows().resolve(id + ".md");
-      isComplete &= Files.exists(row);
-      table.append(Files.exists(row) ? Files.readString(row) : "");
-    }
-    System.out.println("\n" + table);
-    if (isComplete) {
-      var page = Built.documents().resolve("servers/README.md");
-      new GeneratedPart(page, "written by mvn verify -Pfootprints").replace(table.toString());
-    }
+    var page = Built.documents().resolve("servers/README.md");
+    new GeneratedPart(page, "from each " + ROW).replace(all());
   }
 }

@@ -54,7 +54,7 @@ final class Comments {
   }
 
   private static boolean mayHaveComments(Path file) {
-    return file.toString().matches(".*(?:\\.java|/resources/profiles/[^/]+\\.json)");
+    return file.toString().matches(".*(?:\\.java|/profile\\.json)");
   }
 
   private static String prose(String comment) {

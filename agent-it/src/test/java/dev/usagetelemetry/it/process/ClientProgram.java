@@ -18,9 +18,9 @@ public final class ClientProgram implements AutoCloseable {
   }
 
   /**
-   * Starts a program of {@code src/test/clients}.
+   * Starts a program from its source.
    *
-   * @param source such as {@code zookeeper/ZooKeeperClient.java}
+   * @param source as for {@link Built#source}, such as {@code zookeeper/ZooKeeperClient.java}
    */
   public static ClientProgram start(
       Path directory, String classPath, String source, String... arguments) throws IOException {
@@ -31,7 +31,7 @@ public final class ClientProgram implements AutoCloseable {
   public static ClientProgram start(
       JavaCommand command, String classPath, String source, String... arguments)
       throws IOException {
-    var file = Built.clients().resolve(source).toString();
+    var file = Built.source(source).toString();
     var libraries = classPath + ":" + Built.jar("example-programs.jar");
     return new ClientProgram(command.option("-Xmx200m").main(libraries, file, arguments).start());
   }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Compiles sources of {@code src/test/clients} for the class path of a server. */
+/** Compiles {@linkplain Built#source sources} for the class path of a server. */
 public final class ClientSources {
 
   private ClientSources() {}
@@ -26,7 +26,7 @@ public final class ClientSources {
   /** The same for several files. */
   public static Path compile(Path jdk, String classPath, List<String> sources, Path to)
       throws IOException {
-    var files = sources.stream().map(source -> Built.clients().resolve(source).toString());
+    var files = sources.stream().map(source -> Built.source(source).toString());
     var classes = Files.createDirectories(to);
     new JavaCommand(classes)
         .program(

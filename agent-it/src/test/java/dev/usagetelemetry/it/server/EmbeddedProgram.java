@@ -2,8 +2,8 @@ package dev.usagetelemetry.it.server;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A program that serves with a framework: the one source of {@code src/test/clients/ID}, in the
+ * A program that serves with a framework: the one source of {@code servers/ID/programs}, in the
  * package {@code planted}. Its arguments are a port, where it also takes commands, and a key store.
  */
 final class EmbeddedProgram extends LoggedServer {
@@ -46,7 +46,7 @@ final class EmbeddedProgram extends LoggedServer {
       throws IOException {
     super(id, run, directory, " is up\n");
     this.complete = complete;
-    try (var sources = Files.list(Built.clients().resolve(id))) {
+    try (var sources = Files.list(new ServerFolder(id).file("programs"))) {
       this.name = sources.findFirst().orElseThrow().getFileName().toString().replace(".java", "");
     }
     String jars;

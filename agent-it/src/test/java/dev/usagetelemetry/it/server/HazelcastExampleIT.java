@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Resource;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.ClientSources;
@@ -70,7 +71,7 @@ class HazelcastExampleIT {
             directory.resolve("classes"));
     var command =
         new JavaCommand(directory)
-            .option("-Xmx200m", "@" + Resource.file("/servers/hazelcast/jvm.options"))
+            .option("-Xmx200m", "@" + new ServerFolder("hazelcast").config("jvm.options"))
             .option(
                 "-Dhazelcast.config="
                     + VendorServer.configure(directory.resolve("hazelcast.xml"), ports))
@@ -79,7 +80,7 @@ class HazelcastExampleIT {
             .option("-Dserver.log=" + directory.resolve("server.log"))
             .option(
                 "-Dlog4j2.configurationFile="
-                    + Resource.file("/servers/" + LoggedServer.TO_FILE_AND_CONSOLE))
+                    + Resource.file("/logging/" + LoggedServer.TO_FILE_AND_CONSOLE))
             .main(classes + File.pathSeparator + classPath(), "HazelcastWithReport");
     var begin = System.nanoTime();
     try (var server = new VendorServer("hazelcast", command, directory)) {

@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.host.RealServer;
 import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -15,7 +16,7 @@ import java.util.Map;
 
 /**
  * A server whose log says that it is up. It runs in its own directory, and what it needs to start
- * is in the folder of the list of its versions.
+ * is in {@code servers/ID/config}.
  */
 abstract class LoggedServer implements RealServer {
 
@@ -69,13 +70,13 @@ abstract class LoggedServer implements RealServer {
     return files() + "/*";
   }
 
-  /** One of its own files, next to the list of its versions. */
+  /** One of its configuration files, as it is in its folder. */
   final Path resource(String name) {
-    return Resource.file("/servers/" + id + "/" + name);
+    return new ServerFolder(id).config(name);
   }
 
   /**
-   * Writes a configuration file from the one of that name next to the list of its versions.
+   * Writes a configuration file from the one of that name in its folder.
    *
    * @param file relative to its directory
    * @param values for what stands there as <code>${name}</code>; {@code directory} is one, too
@@ -103,19 +104,19 @@ abstract class LoggedServer implements RealServer {
    * @param logging {@link #TO_FILE} or {@link #TO_FILE_AND_CONSOLE}, as its distribution does
    */
   final JavaCommand java(String logging) {
-    return java().option("-Dlog4j2.configurationFile=" + Resource.file("/servers/" + logging));
+    return java().option("-Dlog4j2.configurationFile=" + Resource.file("/logging/" + logging));
   }
 
   /**
    * Adds its JDK and the options of its distribution's own scripts, if there is a file {@code
-   * jvm.options} next to the list of its versions.
+   * config/jvm.options}.
    */
   final JavaCommand withStockOptions(JavaCommand command) {
-    var name = "/servers/" + id + "/jvm.options";
+    var options = resource("jvm.options");
     // They open modules, and Java 8 reads no file of options.
-    return getClass().getResource(name) == null || run.feature() == 8
+    return !Files.exists(options) || run.feature() == 8
         ? command.on(run.jdk())
-        : command.on(run.jdk()).option("@" + Resource.file(name));
+        : command.on(run.jdk()).option("@" + options);
   }
 
   /** A main class from its jars, unless a server overrides this. */
@@ -127,7 +128,7 @@ abstract class LoggedServer implements RealServer {
   /**
    * Starts a client with its libraries.
    *
-   * @param program name of a class in {@code src/test/clients/ID}
+   * @param program name of a class in {@code servers/ID/programs}
    */
   final ClientProgram client(String program, String... arguments) throws IOException {
     return ClientProgram.start(directory, classPath(), id + "/" + program + ".java", arguments);

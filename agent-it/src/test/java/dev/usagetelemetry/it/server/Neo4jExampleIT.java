@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -41,7 +41,7 @@ class Neo4jExampleIT {
     var jdk = Run.of(VERSION).within(21, Integer.MAX_VALUE).jdk();
     var ports = Ports.free(2);
     var conf = VendorServer.configure(directory.resolve("conf/neo4j.conf"), ports).getParent();
-    Files.copy(Resource.file("/servers/neo4j/user-logs.xml"), conf.resolve("user-logs.xml"));
+    Files.copy(new ServerFolder("neo4j").config("user-logs.xml"), conf.resolve("user-logs.xml"));
     Files.writeString(
         Files.createDirectories(directory.resolve("import")).resolve("PLANTED.csv"), "1\n2\n");
     var classes =
@@ -50,7 +50,7 @@ class Neo4jExampleIT {
     var command =
         new JavaCommand(directory)
             .on(jdk)
-            .option("-Xmx400m", "@" + Resource.file("/servers/neo4j/jvm.options"))
+            .option("-Xmx400m", "@" + new ServerFolder("neo4j").config("jvm.options"))
             .variable("NEO4J_UDC_PACKAGING", "k8s")
             .main(
                 classes + File.pathSeparator + classPath(),

@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,24 +13,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The main test of each server that is at home on Java 8 or 11, on those JDKs. */
+/** The main test of each server that has an {@code old-java.txt}, on those JDKs. */
 class OldJavaServersIT {
 
   @TempDir Path directory;
 
   static List<Arguments> runs() throws IOException {
     var runs = new ArrayList<Arguments>();
-    for (var trial :
-        List.of(
-            new TomcatIT(),
-            new KafkaVersionsIT(),
-            new ZooKeeperIT(),
-            new SpringBootIT(),
-            new HadoopIT(),
-            new HBaseIT(),
-            new HiveIT())) {
-      for (var run : OldJava.runs(trial.id())) {
-        runs.add(Arguments.of(Named.of(trial.id(), trial), run));
+    for (var id : ServerFolder.serverIds()) {
+      if (OldJava.of(id).isPresent()) {
+        for (var run : OldJava.runs(id)) {
+          runs.add(Arguments.of(Named.of(id, ServerTrial.of(id)), run));
+        }
       }
     }
     return runs;

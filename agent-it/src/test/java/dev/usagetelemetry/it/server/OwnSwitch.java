@@ -2,7 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.RealServer;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -25,7 +25,7 @@ final class OwnSwitch {
    * nothing.
    */
   static String ignoredIn(String settings, String id, Path directory) throws IOException {
-    var builtIn = Files.readString(Built.profiles().resolve(id + ".json"));
+    var builtIn = Files.readString(new ServerFolder(id).profile());
     var without = builtIn.replaceFirst("(?s)\n  \"optOut\": \\{.*?\n  },", "");
     var file = Files.writeString(Files.createDirectories(directory).resolve(id + ".json"), without);
     return "profiles=" + file + (settings.isEmpty() ? "" : "," + settings);

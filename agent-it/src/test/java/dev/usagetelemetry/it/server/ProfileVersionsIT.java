@@ -2,14 +2,13 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.Differences;
 import dev.usagetelemetry.it.assertion.ProfileResolves;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,24 +19,16 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ProfileVersionsIT {
 
-  /** Components, each with a server that contains it. */
-  private static final Map<String, String> HOSTS =
-      Map.of(
-          "agroal", "quarkus",
-          "hikaricp", "spring-boot",
-          "infinispan-embedded", "keycloak",
-          "jgroups", "keycloak",
-          "tomcat-jdbc", "tomcat");
-
-  static List<String> profiles() throws IOException {
-    return Built.profileIds();
+  static List<ServerFolder> profiles() throws IOException {
+    return ServerFolder.selected();
   }
 
   @ParameterizedTest
   @MethodSource("profiles")
-  void every_field_resolves_in_the_oldest_and_the_newest_version_or_is_said_to_be_absent(String id)
-      throws Exception {
-    var server = HOSTS.getOrDefault(id, id);
+  void every_field_resolves_in_the_oldest_and_the_newest_version_or_is_said_to_be_absent(
+      ServerFolder folder) throws Exception {
+    var id = folder.id();
+    var server = folder.host();
     var versions = new TreeMap<String, Path>();
     for (var version : List.of(TestedVersions.oldest(server), TestedVersions.newest(server))) {
       versions.put(version, ServerFiles.of(server, version));

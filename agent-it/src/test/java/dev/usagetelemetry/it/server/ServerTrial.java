@@ -2,8 +2,8 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.assertion.QuietLog;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The tests that every server needs: its first message is as expected, its counts follow its users,
@@ -39,6 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(Lifecycle.PER_CLASS) // so that each server can list its own versions
 @TestMethodOrder(OrderAnnotation.class)
 abstract class ServerTrial<S extends RealServer> {
+
+  private static final String PACKAGE = ServerTrial.class.getPackageName();
 
   @TempDir Path directory;
 
@@ -65,6 +69,25 @@ abstract class ServerTrial<S extends RealServer> {
   /** Prepares a server in a directory of its own. */
   interface Setup<S> {
     S of(Run run, Path directory) throws IOException;
+  }
+
+  /** The trial in the folder of a server. Its class has the name of its file. */
+  static ServerTrial<?> of(String id) throws IOException {
+    try (var files = Files.list(new ServerFolder(id).file("test"))) {
+      return files
+          .map(file -> file.getFileName().toString().replace(".java", ""))
+          .map(name -> ReflectionSupport.tryToLoadClass(PACKAGE + "." + name))
+          .flatMap(loaded -> loaded.toOptional().stream())
+          .filter(ServerTrial.class::isAssignableFrom)
+          .map(type -> (ServerTrial<?>) ReflectionSupport.newInstance(type))
+          .findFirst()
+          .orElseThrow(() -> new AssertionError("servers/" + id + "/test has no ServerTrial"));
+    }
+  }
+
+  /** The folder with a version's jars, at any depth. Override it if no list can describe them. */
+  Path files(String version) throws IOException {
+    return ServerFiles.listed(id, version);
   }
 
   final String id() {
@@ -154,10 +177,11 @@ abstract class ServerTrial<S extends RealServer> {
     try (var closed = new Socket()) {
       closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       var lines =
-          Resource.lines("/servers/" + id + "/tools.txt").stream()
-              .map(line -> line.replace("${directory}", directory.toString()))
-              .map(line -> line.replace("${closed}", Integer.toString(closed.getLocalPort())))
-              .map(line -> line.replace("${taken}", Integer.toString(Ports.taken())));
+          new ServerFolder(id)
+              .lines("tools.txt").stream()
+                  .map(line -> line.replace("${directory}", directory.toString()))
+                  .map(line -> line.replace("${closed}", Integer.toString(closed.getLocalPort())))
+                  .map(line -> line.replace("${taken}", Integer.toString(Ports.taken())));
       Silence.in(directory).assertSameResults(lines.toList(), server(newest(), directory)::tool);
     }
   }

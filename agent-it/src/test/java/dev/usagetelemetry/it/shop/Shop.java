@@ -1,6 +1,6 @@
 package dev.usagetelemetry.it.shop;
 
-import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
@@ -63,7 +63,7 @@ public abstract sealed class Shop permits SpringBootShop, QuarkusShop, Micronaut
 
   /** It reads a field and a getter of a proxy, and a field of a bean whose class is generated. */
   public static Path engineProfile() {
-    return Built.clients().resolveSibling("resources/shop/engine.json");
+    return Resource.file("/shop/engine.json");
   }
 
   @Override

@@ -14,15 +14,15 @@ import java.util.Map;
  * entries and took a sixth of the processor time of a JVM that prints a line. Packed classes also
  * take a third less space, and a start inflates two entries instead of 150.
  */
-final class Pack {
+public final class Pack {
 
   /** The name of the pack for a server's start. Its files have their full path as name. */
-  static final String STARTUP = "start";
+  public static final String STARTUP = "start";
 
   /** The folder with a second copy of the classes that need Java 17, rewritten for older JVMs. */
-  static final String LOWERED = "java8/";
+  public static final String LOWERED = "java8/";
 
-  static final String LOWERED_STARTUP = LOWERED + STARTUP;
+  public static final String LOWERED_STARTUP = LOWERED + STARTUP;
 
   private static final int LEVELS = 3;
 
@@ -79,7 +79,7 @@ final class Pack {
    * The index of the slash between the folder of a pack and the file's name in it; negative if the
    * file is in no folder.
    */
-  static int endOfFolder(String path) {
+  public static int endOfFolder(String path) {
     for (String library : WHOLE) {
       if (path.startsWith(library)) {
         return library.length() - 1;
@@ -94,7 +94,7 @@ final class Pack {
   }
 
   /** The jar entry that holds the pack of a folder, or the pack for a start. */
-  static String entryOf(String folder) {
+  public static String entryOf(String folder) {
     return "agent/".concat(folder.replace('/', '.')).concat(".pack");
   }
 }

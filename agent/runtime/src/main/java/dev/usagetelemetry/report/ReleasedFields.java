@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * The sets of fields that the built-in profiles had in earlier releases. Operators have said yes to
  * their names, and that holds when a profile gets further fields.
  *
- * <p>The file has a line for each product and release: the id, a tab, and the output of {@code
- * dictionary ID --format fields}.
+ * <p>The build joins the file from those of the servers. It has a line for each product and
+ * release: the id, a tab, and the output of {@code dictionary ID --format fields}.
  */
 public final class ReleasedFields {
 

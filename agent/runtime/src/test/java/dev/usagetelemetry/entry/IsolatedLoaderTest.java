@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.Jars;
+import dev.usagetelemetry.build.PackWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -19,6 +19,7 @@ import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,44 +40,8 @@ class EveryProfileTest {
   private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
   private static final int OF_EACH = 3;
 
-  /** The kinds of installations of a product, besides a server alone. */
-  private static final String CLUSTERS =
-      """
-      activemq       networked*2
-      artemis        leader follower
-      cassandra      one-of-three*3
-      elasticsearch  leader follower*6
-      flink          job-manager job-manager:Candidate task-manager*50
-      flink          job-manager
-      hadoop         name-node name-node:Candidate data-node*50
-      hadoop         name-node resource-manager data-node*3
-      hazelcast      leader follower*2
-      hbase          master backup-master region-server*50
-      hbase          standalone
-      hive           alone:Leader alone:Candidate
-      ignite         leader follower*2
-      infinispan     leader follower
-      kafka          alone alone:Follower*2
-      kafka-connect  leader follower*4
-      keycloak       leader follower*3
-      opensearch     leader follower*2
-      payara-micro   leader follower
-      pulsar         standalone standalone:Follower*4
-      rocketmq       broker broker:Follower name-server
-      rocketmq       broker*3 name-server
-      solr           leader follower*4
-      spark          master worker*50 driver
-      tomcat         delta*3
-      trino          coordinator worker*50
-      trino          coordinator
-      wildfly        leader follower
-      zookeeper      leader follower*2
-      """;
-
-  /**
-   * Their messages never say which installation a driver, a name server or a second leader is of.
-   */
-  private static final Set<String> NEVER_EXACT = Set.of("hadoop", "rocketmq", "spark");
+  /** A line of {@code clusters.txt}: the messages can only give a range of installations. */
+  private static final String INEXACT = "inexact";
 
   @TempDir Path folder;
 
@@ -127,19 +91,20 @@ class EveryProfileTest {
             });
   }
 
-  private static boolean canKnow(Product product, ExpectedCluster.Mode mode) {
+  private static boolean canKnow(Product product, ExpectedCluster.Mode mode) throws IOException {
     var isRounded =
         mode == ExpectedCluster.Mode.STRICT
             || (mode == ExpectedCluster.Mode.COARSE && !product.hasNodes());
     var hasOneLeader = product.leaders().equals(Optional.of(Leaders.ONE));
-    return !NEVER_EXACT.contains(product.id())
+    return !ExpectedCluster.kinds(product).contains(INEXACT)
         && (!isRounded
             || hasOneLeader
             || kinds(product).stream().allMatch(roles -> roles.size() == 1));
   }
 
   private static List<StoredMessage> messages(
-      Products products, Product product, ExpectedCluster.Mode mode) throws RefusedRequest {
+      Products products, Product product, ExpectedCluster.Mode mode)
+      throws RefusedRequest, IOException {
     var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
     var messages = new ArrayList<StoredMessage>();
     for (var roles : kinds(product)) {
@@ -156,14 +121,17 @@ class EveryProfileTest {
     return messages;
   }
 
-  private static List<List<String>> kinds(Product product) {
+  private static List<List<String>> kinds(Product product) throws IOException {
     var kinds = new ArrayList<List<String>>();
     if (ExpectedCluster.has(product, "alone")) {
       kinds.add(List.of("alone"));
     }
-    for (var line : CLUSTERS.lines().filter(each -> each.startsWith(product.id() + " ")).toList()) {
+    for (var line : ExpectedCluster.kinds(product)) {
+      if (line.equals(INEXACT)) {
+        continue;
+      }
       var roles = new ArrayList<String>();
-      for (var word : Pattern.compile(" +").splitAsStream(line).skip(1).toList()) {
+      for (var word : Pattern.compile(" +").splitAsStream(line).toList()) {
         var times = word.split("\\*", 2);
         roles.addAll(
             Collections.nCopies(times.length == 1 ? 1 : Integer.parseInt(times[1]), times[0]));

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.schema.Product;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes the messages of a cluster from those that the tests of the real servers expect. */
 final class ExpectedCluster {
 
-  private static final Path EXPECTED = Path.of("../agent-it/src/test/resources/servers");
+  private static final Path SERVERS = Path.of("../servers");
 
   /** How much a message tells. */
   enum Mode {
@@ -43,12 +44,24 @@ final class ExpectedCluster {
   }
 
   static boolean has(Product product, String role) {
-    return Files.exists(EXPECTED.resolve(product.id()).resolve(role + ".json"));
+    return Files.exists(expected(product, role));
+  }
+
+  private static Path expected(Product product, String role) {
+    return SERVERS.resolve(product.id()).resolve("expected/" + role + ".json");
+  }
+
+  /** The lines of its {@code clusters.txt}: its kinds of installations besides a server alone. */
+  static List<String> kinds(Product product) throws IOException {
+    var file = SERVERS.resolve(product.id()).resolve("clusters.txt");
+    return Files.exists(file)
+        ? Files.readAllLines(file).stream().filter(line -> !line.startsWith("#")).toList()
+        : List.of();
   }
 
   String message(int node) {
     var role = roles.get(node).split(":", 2);
-    var file = EXPECTED.resolve(product.id()).resolve(role[0] + ".json");
+    var file = expected(product, role[0]);
     var message = (ObjectNode) JsonMapper.shared().readTree(file);
     if (role.length > 1) {
       message.withObject("/cluster").put("nodeState", role[1]);

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 /**
  * Finds out from its body whether a method of the server does more than read: whether it, or a
  * method that it calls, writes a field, or starts, opens, changes or waits for something. A getter
- * that computes a value once and keeps it only reads, and so do those in {@code getters.txt}.
+ * that computes a value once and keeps it only reads, and so do those in a server's {@code
+ * getters.txt}.
  */
 public final class MethodEffect {
 
   /** Calls within calls; a getter that goes deeper is followed only to here. */
   private static final int DEEPEST = 3;
 
-  /** As {@code CLASS#METHOD}; the file says why each is harmless. */
+  /** As {@code CLASS#METHOD}; the servers' folders say why each is harmless. */
   private static final Set<String> HOUSEKEEPING =
       Objects.requireNonNull(OwnJar.text("/documents/getters.txt"))
           .lines()
-          .filter(line -> !line.startsWith("#"))
           .collect(Collectors.toUnmodifiableSet());
 
   private final ClassFiles classes;
