@@ -28,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the jar that we ship. */
 class BuiltJarIT {
 
-  private static final long MOST_BYTES = 4_000_000;
-  private static final int MOST_ENTRIES = 100;
+  private static final long MAX_BYTES = 4_000_000;
+  private static final int MAX_ENTRIES = 100;
   private static final int JAVA_7 = 51;
   private static final int JAVA_8 = 52;
   private static final int JAVA_17 = 61;
@@ -116,8 +116,8 @@ class BuiltJarIT {
 
   @Test
   void it_is_small_and_has_few_entries_for_a_jvm_to_read() throws IOException {
-    assertThat(Files.size(FILE)).isLessThanOrEqualTo(MOST_BYTES);
-    assertThat(jar.size()).isLessThanOrEqualTo(MOST_ENTRIES);
+    assertThat(Files.size(FILE)).isLessThanOrEqualTo(MAX_BYTES);
+    assertThat(jar.size()).isLessThanOrEqualTo(MAX_ENTRIES);
   }
 
   @Test

@@ -4,8 +4,8 @@ import static java.util.Comparator.comparing;
 
 import dev.usagetelemetry.instrument.HookLine;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.HeadLine;
 import dev.usagetelemetry.profile.ProfileException;
+import dev.usagetelemetry.profile.ProfileHeaderLine;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.settings.Key;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class IndexWriter {
   public static void main(String[] arguments) throws IOException {
     var classes = Path.of(arguments[1]);
     var hooks = new ArrayList<String>();
-    var heads = new ArrayList<String>();
+    var headers = new ArrayList<String>();
     var released = new ArrayList<String>();
     var getters = new ArrayList<String>();
     // A server may have been removed since the last build.
@@ -62,14 +62,14 @@ public final class IndexWriter {
         var profile = profile(text, folder.getFileName().toString());
         write(classes.resolve("profiles/" + profile.id() + ".json"), text);
         profile.hooks().forEach(hook -> hooks.add(HookLine.write(hook)));
-        heads.add(HeadLine.write(profile.head()));
+        headers.add(ProfileHeaderLine.write(profile.header()));
         lines(folder.resolve("released-fields.txt"))
             .forEach(set -> released.add(profile.id() + "\t" + set));
         getters.addAll(lines(folder.resolve("getters.txt")));
       }
     }
     write(classes.resolve("profiles.index"), hooks);
-    write(classes.resolve("profiles.heads"), heads);
+    write(classes.resolve("profiles.heads"), headers);
     write(classes.resolve("dev/usagetelemetry/report/released-fields.txt"), released);
     write(classes.resolve("documents/getters.txt"), getters);
     write(

@@ -65,7 +65,7 @@ public final class Answers {
     answer.writeStringProperty("product", profile.product());
     if (!question.equals("status")) {
       preview(
-          status == null ? new Reporting(context, server, profile.head()) : status.reporting(),
+          status == null ? new Reporting(context, server, profile.header()) : status.reporting(),
           answer);
     }
     if (question.equals("explain")) {
@@ -128,7 +128,7 @@ public final class Answers {
     var others = new TreeMap<String, String>();
     for (var server : context.servers().values()) {
       if (server != chosen) {
-        var rank = lower(context.profiles().head(server.profile()).rank());
+        var rank = lower(context.profiles().header(server.profile()).rank());
         others.put(
             server.profile(),
             server.isRunning() ? rank + ", started" : rank + ", loaded but not started");
@@ -142,8 +142,8 @@ public final class Answers {
     var loaded = new InstrumentedClasses(context.instrumentation()).loaded();
     var overloads = new Overloads(List.of(loaded));
     for (var hook : profile.hooks()) {
-      var meant = server.hasCaptured(hook) ? "" : overloads.describeOthers(hook);
-      hooks.put(hook.describe(), server.stateOf(hook) + meant);
+      var hint = server.hasCaptured(hook) ? "" : overloads.describeOthers(hook);
+      hooks.put(hook.describe(), server.stateOf(hook) + hint);
     }
     writeTexts("hooks", hooks, answer);
   }

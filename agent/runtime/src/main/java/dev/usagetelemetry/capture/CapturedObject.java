@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class CapturedObject {
 
   /** For a text. A longer one may take half of the server's memory. */
-  private static final int MOST_LETTERS = 1_000;
+  private static final int MAX_LETTERS = 1_000;
 
   private final WeakReference<Object> object;
   private final @Nullable Object value;
@@ -40,7 +40,7 @@ final class CapturedObject {
   /** Whether it is an immutable value of a JDK type. */
   private static boolean isValue(Object object) {
     return object instanceof String text
-        ? text.length() <= MOST_LETTERS
+        ? text.length() <= MAX_LETTERS
         : object instanceof Boolean
             || object instanceof Character
             || (object instanceof Number

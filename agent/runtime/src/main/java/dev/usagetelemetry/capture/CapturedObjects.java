@@ -93,7 +93,7 @@ public final class CapturedObjects {
   /** The living objects of a slot that keeps all. */
   public List<Object> all(String slot) {
     var set = sets.get(slot);
-    return set == null ? List.of() : set.living();
+    return set == null ? List.of() : set.liveElements();
   }
 
   /** The server that has started stays the server while it runs; a later one waits. */
@@ -159,8 +159,8 @@ public final class CapturedObjects {
     if (set == null) {
       return single(slot);
     }
-    var living = set.living();
-    return living.isEmpty() && isGone(slot) ? null : new ManyValues(living);
+    var liveElements = set.liveElements();
+    return liveElements.isEmpty() && isGone(slot) ? null : new ManyValues(liveElements);
   }
 
   /**
@@ -183,7 +183,7 @@ public final class CapturedObjects {
   /** When an object was captured and last seen, if it is gone now. */
   @Nullable CapturedObject findGoneObject(String slot) {
     var set = sets.get(slot);
-    if (set != null && !set.living().isEmpty()) {
+    if (set != null && !set.liveElements().isEmpty()) {
       return null;
     }
     var kept = singles.get(slot);

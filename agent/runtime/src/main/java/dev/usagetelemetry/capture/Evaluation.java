@@ -314,9 +314,9 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
       case UNEQUAL -> both(expr, it, (left, right) -> !Comparing.equal(left, right));
       case LESS -> both(expr, it, (left, right) -> Comparing.order(left, right) < 0);
       case GREATER -> both(expr, it, (left, right) -> Comparing.order(left, right) > 0);
-      case STARTS -> both(expr, it, (text, part) -> text(text).startsWith(text(part)));
-      case ENDS -> both(expr, it, (text, part) -> text(text).endsWith(text(part)));
-      case CONTAINS -> both(expr, it, (text, part) -> text(text).contains(text(part)));
+      case STARTS -> both(expr, it, (text, substring) -> text(text).startsWith(text(substring)));
+      case ENDS -> both(expr, it, (text, substring) -> text(text).endsWith(text(substring)));
+      case CONTAINS -> both(expr, it, (text, substring) -> text(text).contains(text(substring)));
       case IN -> both(expr, it, (value, several) -> isAmong(value, elements.of(several)));
       case PLUS -> both(expr, it, (left, right) -> Numbers.sum(left, right, false));
       case MINUS -> both(expr, it, (left, right) -> Numbers.sum(left, right, true));
@@ -351,7 +351,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   @Override
   public @Nullable Object numberIn(Expr.NumberIn expr, @Nullable Object it) {
     return several.step(
-        value(expr.of(), it), text -> TextValue.number(text, expr.least(), expr.most()));
+        value(expr.of(), it), text -> TextValue.number(text, expr.min(), expr.max()));
   }
 
   @Override

@@ -254,11 +254,11 @@ final class Members {
   }
 
   /** A bridge method has a less precise return type. The closest overload wins, as in Java. */
-  private static boolean isBetter(Method method, Method than, @Nullable Object[] arguments) {
-    return than.isBridge()
+  private static boolean isBetter(Method method, Method other, @Nullable Object[] arguments) {
+    return other.isBridge()
         || (!method.isBridge()
             && MethodArguments.fitCloser(
-                method.getParameterTypes(), than.getParameterTypes(), arguments));
+                method.getParameterTypes(), other.getParameterTypes(), arguments));
   }
 
   private static @Nullable Object invoke(

@@ -143,14 +143,14 @@ public final class Readings {
   }
 
   /**
-   * @param becomesAmount whether the value is sent as a number or a version
+   * @param canRevealText whether the value is sent as a number or a version
    */
-  @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean becomesAmount) {
+  @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {
       var value = evaluate(alternative, it);
-      if (value != null && becomesAmount && derived.isDerived(alternative)) {
+      if (value != null && canRevealText && derived.isDerived(alternative)) {
         throw new ReadingFailed("was derived from text, and can only be compared").at(alternative);
-      } else if (becomesAmount
+      } else if (canRevealText
           && value instanceof String text
           && VersionText.beginsWithAddress(text)
           && derived.isFromVariable(alternative)) {
@@ -216,7 +216,7 @@ public final class Readings {
     if (counts.has(capture)) {
       return "this version does not have what " + capture + " counts";
     } else if (captured.isFull(capture)) {
-      return capture + " had more than " + WeakIdentitySet.MOST + " objects";
+      return capture + " had more than " + WeakIdentitySet.MAX_SIZE + " objects";
     }
     var gone = captured.findGoneObject(capture);
     return gone == null

@@ -17,12 +17,12 @@ final class TextValue {
    *
    * @return null if there is none, or if it is outside the bounds in the profile
    */
-  static @Nullable Long number(Object value, int least, int most) {
+  static @Nullable Long number(Object value, int min, int max) {
     var number = Numbers.of(value);
     try {
       var whole =
           number == null ? Long.parseLong(Comparing.text(value).strip()) : number.longValue();
-      return whole >= least && whole <= most ? whole : null;
+      return whole >= min && whole <= max ? whole : null;
     } catch (NumberFormatException noWholeNumber) {
       return null;
     }

@@ -18,7 +18,7 @@ final class WeakIdentitySet {
   /**
    * More would cost the host memory and time: each object has a reference here until it is gone.
    */
-  static final int MOST = 100_000;
+  static final int MAX_SIZE = 100_000;
 
   private final Map<Key, Key> keys = new HashMap<>();
   private final ReferenceQueue<Object> cleared = new ReferenceQueue<>();
@@ -35,7 +35,7 @@ final class WeakIdentitySet {
       return;
     }
     expunge();
-    if (keys.size() == MOST) {
+    if (keys.size() == MAX_SIZE) {
       full = true;
       keys.clear();
       return;
@@ -53,15 +53,15 @@ final class WeakIdentitySet {
     return keys.containsKey(new Key(object, null));
   }
 
-  synchronized List<Object> living() {
-    var living = new ArrayList<>();
+  synchronized List<Object> liveElements() {
+    var liveElements = new ArrayList<>();
     for (var key : keys.keySet()) {
       var object = key.get();
       if (object != null) {
-        living.add(object);
+        liveElements.add(object);
       }
     }
-    return living;
+    return liveElements;
   }
 
   private void expunge() {

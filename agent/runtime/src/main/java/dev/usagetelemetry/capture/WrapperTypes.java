@@ -19,28 +19,28 @@ import org.jspecify.annotations.Nullable;
  * class files and looks the types up by name.
  */
 public enum WrapperTypes {
-  OPTIONAL(Optional.class, Inside.ITS_ARGUMENT),
-  OPTIONAL_INT(OptionalInt.class, Inside.A_NUMBER),
-  OPTIONAL_LONG(OptionalLong.class, Inside.A_NUMBER),
-  OPTIONAL_DOUBLE(OptionalDouble.class, Inside.A_NUMBER),
-  ATOMIC_BOOLEAN(AtomicBoolean.class, Inside.A_FLAG),
-  ATOMIC_INTEGER(AtomicInteger.class, Inside.A_NUMBER),
-  ATOMIC_LONG(AtomicLong.class, Inside.A_NUMBER),
-  ATOMIC_REFERENCE(AtomicReference.class, Inside.ITS_ARGUMENT),
-  REFERENCE(Reference.class, Inside.ITS_ARGUMENT),
-  FUTURE(Future.class, Inside.ITS_ARGUMENT);
+  OPTIONAL(Optional.class, Embedded.ITS_ARGUMENT),
+  OPTIONAL_INT(OptionalInt.class, Embedded.A_NUMBER),
+  OPTIONAL_LONG(OptionalLong.class, Embedded.A_NUMBER),
+  OPTIONAL_DOUBLE(OptionalDouble.class, Embedded.A_NUMBER),
+  ATOMIC_BOOLEAN(AtomicBoolean.class, Embedded.A_FLAG),
+  ATOMIC_INTEGER(AtomicInteger.class, Embedded.A_NUMBER),
+  ATOMIC_LONG(AtomicLong.class, Embedded.A_NUMBER),
+  ATOMIC_REFERENCE(AtomicReference.class, Embedded.ITS_ARGUMENT),
+  REFERENCE(Reference.class, Embedded.ITS_ARGUMENT),
+  FUTURE(Future.class, Embedded.ITS_ARGUMENT);
 
   /** The type of the value in a box, according to the declaration. */
-  public enum Inside {
+  public enum Embedded {
     ITS_ARGUMENT,
     A_NUMBER,
     A_FLAG
   }
 
   private final Class<?> type;
-  private final Inside inside;
+  private final Embedded inside;
 
-  WrapperTypes(Class<?> type, Inside inside) {
+  WrapperTypes(Class<?> type, Embedded inside) {
     this.type = type;
     this.inside = inside;
   }
@@ -72,7 +72,7 @@ public enum WrapperTypes {
     return type.getName();
   }
 
-  public Inside inside() {
+  public Embedded inside() {
     return inside;
   }
 

@@ -186,14 +186,14 @@ public sealed interface Consent {
   }
 
   /** Whether an opt-in is required: any place can demand it, and no other can undo that. */
-  static boolean isAsked(Collection<Statement> said, Settings settings) {
+  static boolean isAsked(Collection<Statement> statements, Settings settings) {
     return (settings.policy().isPresent() && settings.policy().get().requiresOptIn())
-        || asks(said, null);
+        || asks(statements, null);
   }
 
   /** Whether a source with this authority demands an opt-in; if it is null, any source. */
-  private static boolean asks(Collection<Statement> said, @Nullable Authority by) {
-    for (var each : said) {
+  private static boolean asks(Collection<Statement> statements, @Nullable Authority by) {
+    for (var each : statements) {
       if (each.key().equals(Key.CONSENT)
           && Brand.requiresOptIn(each.value())
           && (by == null || by == each.authority())) {
@@ -208,7 +208,7 @@ public sealed interface Consent {
    * endpoint. A missing opt-in also wins over a missing endpoint: a message that only lacks an
    * endpoint may be sent later, but one without consent may not.
    *
-   * @param said by anybody, until now, with what the {@link ProductVariables} say
+   * @param statements by anybody, until now, with what the {@link ProductVariables} say
    * @param settings with the endpoint and the organization's policy: it may forbid sending or
    *     replace a missing yes, but never overrules a "no"
    * @param profile id of the profile that reports
@@ -216,18 +216,18 @@ public sealed interface Consent {
    * @param now in milliseconds since 1970; a collection ends at midnight UTC
    */
   static Consent decide(
-      Collection<Statement> said,
+      Collection<Statement> statements,
       Settings settings,
       String profile,
       @Nullable OptIn question,
       long now) {
     var policy = settings.policy().orElse(null);
-    var isAsked = isAsked(said, settings);
+    var isAsked = isAsked(statements, settings);
     // An operator who declines need not know that nobody asks, or that two copies do.
-    var isNoOptOut = !isAsked || asks(said, Authority.OPT_OUT_ONLY);
+    var isNoOptOut = !isAsked || asks(statements, Authority.OPT_OUT_ONLY);
     var out = new ArrayList<Statement>(0);
     var notUnderstood = new ArrayList<String>(0);
-    for (var each : said) {
+    for (var each : statements) {
       if (each.optsOut() || (isNoOptOut && each.declines())) {
         out.add(each);
         if (each.optsOut() && !Typed.saysYes(each.value())) {
@@ -246,7 +246,7 @@ public sealed interface Consent {
     if (until.isPresent() && TimeUnit.MILLISECONDS.toDays(now) >= until.get().toEpochDay()) {
       return new Over(until.get());
     }
-    var answer = isAsked ? requireNonNull(question).answer(said, policy) : null;
+    var answer = isAsked ? requireNonNull(question).answer(statements, policy) : null;
     // An organization's own collector needs no yes, but a "no" counts.
     if (answer instanceof OptIn.No no && !(own.isPresent() && no.declinedBy() == null)) {
       return new NotOptedIn(no);

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.LateStatements;
@@ -30,12 +30,12 @@ public final class ConsentState {
   private final List<String> copies;
   private final Products products;
   private final OptOutScope scope;
-  private final List<Statement> said;
+  private final List<Statement> statements;
 
   /** The ids of the products whose "no" only takes them out of the messages. */
   private final Set<String> excluded = new HashSet<>();
 
-  private int heardCopies;
+  private int copiesRead;
 
   /**
    * Begins with what the settings were read from.
@@ -51,22 +51,22 @@ public final class ConsentState {
     this.copies = copies;
     this.products = products;
     this.scope = new OptOutScope(products, settings.brandedFor());
-    this.said = settings.said().all();
-    said.addAll(TrialMark.ofThisProcess());
+    this.statements = settings.statements().all();
+    statements.addAll(TrialMark.ofThisProcess());
   }
 
   /** Whether nothing is sent until somebody opts in. */
   public synchronized boolean requiresOptIn() {
     refresh();
-    return Consent.isAsked(said, settings);
+    return Consent.isAsked(statements, settings);
   }
 
   /** The variables that opt out of a product's messages, the disclosed one first. */
-  public synchronized Set<String> optOutVariables(Head reporting) {
+  public synchronized Set<String> optOutVariables(ProfileHeader reporting) {
     refresh();
     var variables = new LinkedHashSet<String>();
     variables.add(Identity.of(reporting, settings).optOutVariable());
-    ProductVariables.addConfigured(said, variables);
+    ProductVariables.addConfigured(statements, variables);
     variables.addAll(scope.variables(reporting, profilesOfCopies()));
     return variables;
   }
@@ -76,7 +76,7 @@ public final class ConsentState {
    *
    * @param fields what an opt-in is about; if null, no yes to a named set of fields counts
    */
-  public synchronized Consent decide(Head reporting, OptIn.@Nullable Fields fields) {
+  public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(with(listen(reporting)), reporting, fields);
   }
 
@@ -84,13 +84,13 @@ public final class ConsentState {
    * The same for the disclosure, which comes once. It does not say that nothing is sent only
    * because a product cannot answer yet: an hour later, it may.
    */
-  public synchronized Consent decideLasting(Head reporting, OptIn.@Nullable Fields fields) {
+  public synchronized Consent decideLasting(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     listen(reporting);
-    return decide(said, reporting, fields);
+    return decide(statements, reporting, fields);
   }
 
   /** Keeps what is said about a product's messages now, and returns what holds for now only. */
-  private List<Statement> listen(Head reporting) {
+  private List<Statement> listen(ProfileHeader reporting) {
     var variables = ProductVariables.ofMessage(optOutVariables(reporting), optIn(reporting));
     if (reporting.rank() == Rank.COMPONENT) {
       // A component's opt-out only takes its own part out of messages.
@@ -110,7 +110,7 @@ public final class ConsentState {
   }
 
   private boolean hasOptOut() {
-    for (var each : said) {
+    for (var each : statements) {
       if (each.optsOut()) {
         return true;
       }
@@ -129,43 +129,43 @@ public final class ConsentState {
     refresh();
     var optOuts = new LinkedHashSet<>(recorded);
     optOuts.addAll(scope.variablesOfRecorded(profile));
-    ProductVariables.addConfigured(said, optOuts);
+    ProductVariables.addConfigured(statements, optOuts);
     var optIn = ProductVariables.optInOf(optOuts.iterator().next(), profile);
     var answers = ProductVariables.ofMessage(optOuts, optIn).in(process);
     return decide(with(answers), profile, optIn, fields);
   }
 
   /** Whether somebody has taken a product out of the messages of the one around it. */
-  public synchronized boolean excludes(Head part, Head reporting) {
-    if (!excluded.contains(part.id()) && scope.excludes(part, reporting, process, !hasOptOut())) {
-      excluded.add(part.id());
+  public synchronized boolean excludes(ProfileHeader embedded, ProfileHeader reporting) {
+    if (!excluded.contains(embedded.id()) && scope.excludes(embedded, reporting, process, !hasOptOut())) {
+      excluded.add(embedded.id());
     }
-    return excluded.contains(part.id());
+    return excluded.contains(embedded.id());
   }
 
   /**
    * The profiles of other copies. One that cannot be read may have said no, so it counts as one.
    */
-  private List<Head> profilesOfCopies() {
-    var heads = new ArrayList<Head>(0);
-    for (var each : List.copyOf(said)) {
+  private List<ProfileHeader> profilesOfCopies() {
+    var headers = new ArrayList<ProfileHeader>(0);
+    for (var each : List.copyOf(statements)) {
       if (each.key().equals(Key.PROFILES) && each.authority() == Authority.OPT_OUT_ONLY) {
         var named = products.namedBy(each);
         if (named.isPresent()) {
-          heads.addAll(named.get());
+          headers.addAll(named.get());
         } else {
           add(List.of(each.unreadable()));
         }
       }
     }
-    return heads;
+    return headers;
   }
 
-  private String optIn(Head reporting) {
+  private String optIn(ProfileHeader reporting) {
     return Identity.of(reporting, settings).optInVariable(reporting.id());
   }
 
-  private Consent decide(List<Statement> all, Head reporting, OptIn.@Nullable Fields fields) {
+  private Consent decide(List<Statement> all, ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(all, reporting.id(), optIn(reporting), fields);
   }
 
@@ -176,7 +176,7 @@ public final class ConsentState {
   }
 
   private List<Statement> with(List<Statement> more) {
-    var all = new ArrayList<>(said);
+    var all = new ArrayList<>(statements);
     all.addAll(more);
     return all;
   }
@@ -189,9 +189,9 @@ public final class ConsentState {
     if (!properties.isEmpty()) {
       add(LateStatements.inReplacedOptions(process));
     }
-    for (; heardCopies < copies.size(); heardCopies++) {
-      var arguments = copies.get(heardCopies);
-      if (!arguments.equals(settings.said().arguments())) {
+    for (; copiesRead < copies.size(); copiesRead++) {
+      var arguments = copies.get(copiesRead);
+      if (!arguments.equals(settings.statements().arguments())) {
         add(LateStatements.inArgumentsOfCopy(arguments));
       }
       if (copies.size() > 1) {
@@ -200,19 +200,19 @@ public final class ConsentState {
     }
   }
 
-  private void add(List<Statement> statements) {
-    for (var each : statements) {
+  private void add(List<Statement> later) {
+    for (var each : later) {
       if (isNew(each)) {
-        said.add(each);
+        statements.add(each);
         if (each.key().equals(Key.CONFIG) && !each.value().isEmpty()) {
-          said.addAll(LateStatements.inFile(each));
+          statements.addAll(LateStatements.inFile(each));
         }
       }
     }
   }
 
   private boolean isNew(Statement statement) {
-    for (var each : said) {
+    for (var each : statements) {
       if (each.repeats(statement)) {
         return false;
       }

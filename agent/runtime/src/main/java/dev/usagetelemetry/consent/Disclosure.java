@@ -79,22 +79,22 @@ public final class Disclosure {
   }
 
   private static String will(Identity identity) {
-    return atBegin(identity.company()) + " collects " + data(identity) + PURPOSE;
+    return capitalized(identity.company()) + " collects " + data(identity) + PURPOSE;
   }
 
   private static String would(Identity identity) {
-    return atBegin(identity.company()) + " would like to collect " + data(identity) + PURPOSE;
+    return capitalized(identity.company()) + " would like to collect " + data(identity) + PURPOSE;
   }
 
   private static String data(Identity identity) {
     return (identity.isAnonymous() ? "anonymous " : "")
         + DATA
         + subject(identity)
-        + (identity.isPart() ? "," : "");
+        + (identity.isEmbedded() ? "," : "");
   }
 
   private static String subject(Identity identity) {
-    return identity.isPart() ? identity.product() + ", a part of this server" : identity.product();
+    return identity.isEmbedded() ? identity.product() + ", a part of this server" : identity.product();
   }
 
   private static String choice(Identity identity, Consent.Granted granted) {
@@ -141,7 +141,7 @@ public final class Disclosure {
   }
 
   /** Capitalizes a company that is described and not named, such as "your organization". */
-  private static String atBegin(String company) {
+  private static String capitalized(String company) {
     return company.startsWith("the ") || company.startsWith("your ")
         ? Character.toUpperCase(company.charAt(0)) + company.substring(1)
         : company;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile.Rank;
@@ -14,7 +14,7 @@ import java.util.ArrayList;
  *
  * @param product the product as its users call it, such as {@code Apache Kafka}
  * @param company who collects the data
- * @param isPart whether it is a framework or a container, in a product that the agent cannot name
+ * @param isEmbedded whether it is a framework or a container, in a product that the agent cannot name
  * @param moreInformation the URL with more information; empty if nobody has given one
  * @param command the command of the jar that shows what is collected
  * @param optOutVariable the environment variable that an operator sets to opt out
@@ -26,7 +26,7 @@ import java.util.ArrayList;
 public record Identity(
     String product,
     String company,
-    boolean isPart,
+    boolean isEmbedded,
     String moreInformation,
     String command,
     String optOutVariable,
@@ -43,28 +43,28 @@ public record Identity(
   /**
    * The names for a product, in words that are also true if its maker does not collect the data.
    */
-  public static Identity of(Head head, Settings settings) {
-    var product = settings.product().orElse(head.product());
-    var company = company(head, settings);
+  public static Identity of(ProfileHeader header, Settings settings) {
+    var product = settings.product().orElse(header.product());
+    var company = company(header, settings);
     return new Identity(
         product,
         settings.isThirdParty() ? company + " (not the maker of " + product + ")" : company,
-        head.isPlatform() && settings.product().isEmpty(),
+        header.isPlatform() && settings.product().isEmpty(),
         settings.moreInformation().isPresent()
             ? settings.moreInformation().get()
-            : head.moreInformation().orElse(""),
-        command(head, settings),
-        optOutVariable(head, settings),
-        head.optOutSetting()
-            .orElse(head.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
+            : header.moreInformation().orElse(""),
+        command(header, settings),
+        optOutVariable(header, settings),
+        header.optOutSetting()
+            .orElse(header.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
         settings.precision() == Precision.STRICT,
         promise(settings));
   }
 
   /** The jar has no dictionary for an operator's profile, or for a server without a profile. */
-  private static String command(Head head, Settings settings) {
-    return settings.profiles().isEmpty() && head.rank() != Rank.UNKNOWN
-        ? "dictionary " + head.id()
+  private static String command(ProfileHeader header, Settings settings) {
+    return settings.profiles().isEmpty() && header.rank() != Rank.UNKNOWN
+        ? "dictionary " + header.id()
         : "preview PID";
   }
 
@@ -101,16 +101,16 @@ public record Identity(
    * the usual prefix as settings. Next comes the renamed product's, then the one for the profile's
    * id.
    */
-  private static String optOutVariable(Head head, Settings settings) {
+  private static String optOutVariable(ProfileHeader header, Settings settings) {
     var variables = new ArrayList<String>();
     if (settings.optOutVariable().isPresent()) {
       variables.add(settings.optOutVariable().get());
-    } else if (head.optOutVariable().isPresent()) {
-      variables.add(head.optOutVariable().get());
+    } else if (header.optOutVariable().isPresent()) {
+      variables.add(header.optOutVariable().get());
     } else if (settings.product().isPresent()) {
       ProductVariables.addNamed(settings.product().get(), variables);
     }
-    variables.addAll(ProductVariables.of(head));
+    variables.addAll(ProductVariables.of(header));
     return variables.get(0);
   }
 
@@ -118,13 +118,13 @@ public record Identity(
    * If a policy sends messages to the organization itself, the organization collects them. If
    * nobody has named a company, the operator can at least see who receives them.
    */
-  private static String company(Head head, Settings settings) {
+  private static String company(ProfileHeader header, Settings settings) {
     if (settings.policy().isPresent() && settings.policy().get().endpoint().isPresent()) {
       return YOUR_ORGANIZATION;
     } else if (settings.company().isPresent()) {
       return settings.company().get();
-    } else if (head.company().isPresent()) {
-      return head.company().get();
+    } else if (header.company().isPresent()) {
+      return header.company().get();
     }
     return settings.endpoint().isPresent() ? settings.endpoint().get().host() : "the distributor";
   }

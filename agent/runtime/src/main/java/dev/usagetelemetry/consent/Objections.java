@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.consent.Products.Activity;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.Statement;
@@ -16,11 +16,11 @@ import java.util.List;
 final class Objections {
 
   private final Products products;
-  private final Head product;
-  private final Head reporting;
+  private final ProfileHeader product;
+  private final ProfileHeader reporting;
 
   /** For a product in the process in which another one, or itself, reports. */
-  Objections(Products products, Head product, Head reporting) {
+  Objections(Products products, ProfileHeader product, ProfileHeader reporting) {
     this.products = products;
     this.product = product;
     this.reporting = reporting;
@@ -34,7 +34,7 @@ final class Objections {
     var setting = product.optOutSetting().orElseThrow();
     try {
       return products.switchOptsOut(product)
-          ? List.of(said(Key.OPTOUT, "true", Origin.Kind.PRODUCT_SETTING, setting))
+          ? List.of(statement(Key.OPTOUT, "true", Origin.Kind.PRODUCT_SETTING, setting))
           : List.of();
     } catch (ReadingFailed unknown) {
       return activity() == Activity.STOPPED ? List.of() : unreadable(setting, unknown);
@@ -50,20 +50,20 @@ final class Objections {
       return List.of();
     }
     var keys = variables.keysBySpelling();
-    var noes = new ArrayList<Statement>(0);
+    var refusals = new ArrayList<Statement>(0);
     try {
       for (var value : products.configured(product, name -> keys.containsKey(Key.spelling(name)))) {
         var key = requireNonNull(keys.get(Key.spelling(value.getKey())));
         var name = value.getKey() + Identity.IN_CONFIGURATION;
-        var said = said(key, value.getValue(), Origin.Kind.PRODUCT_SETTING, name);
-        if (said.optsOut() || said.declines()) {
-          noes.add(said);
+        var statement = statement(key, value.getValue(), Origin.Kind.PRODUCT_SETTING, name);
+        if (statement.optsOut() || statement.declines()) {
+          refusals.add(statement);
         }
       }
     } catch (ReadingFailed unknown) {
       return unreadable("the configuration of " + product.product(), unknown);
     }
-    return noes;
+    return refusals;
   }
 
   private Activity activity() {
@@ -76,10 +76,10 @@ final class Objections {
         activity() == Activity.RUNNING
             ? Origin.Kind.UNREADABLE_PRODUCT_SETTING
             : Origin.Kind.UNREADY_PRODUCT_SETTING;
-    return List.of(said(Key.OPTOUT, "true", kind, what + " (" + why.describe() + ")"));
+    return List.of(statement(Key.OPTOUT, "true", kind, what + " (" + why.describe() + ")"));
   }
 
-  private static Statement said(String key, String value, Origin.Kind kind, String name) {
+  private static Statement statement(String key, String value, Origin.Kind kind, String name) {
     return new Statement(key, value, Origin.named(kind, name), Authority.OPT_OUT_ONLY);
   }
 }

@@ -104,11 +104,11 @@ public final class OptIn {
    *
    * @param policy in which the organization may have said yes for everybody
    */
-  Answer answer(Collection<Statement> said, @Nullable Policy policy) {
+  Answer answer(Collection<Statement> statements, @Nullable Policy policy) {
     var yes = new ArrayList<Statement>();
     var notUnderstood = new ArrayList<String>();
     @Nullable Set<String> only = null;
-    for (var each : said) {
+    for (var each : statements) {
       // Some platforms set a variable to the empty string if nobody has filled it in.
       if (!each.key().equals(Key.OPTIN) || each.value().isEmpty()) {
         continue;

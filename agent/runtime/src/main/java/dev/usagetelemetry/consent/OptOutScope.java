@@ -1,6 +1,6 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Statement;
@@ -38,13 +38,13 @@ final class OptOutScope {
    *
    * @param ofCopies the profiles of other copies of the agent
    */
-  Set<String> variables(Head reporting, Collection<Head> ofCopies) {
+  Set<String> variables(ProfileHeader reporting, Collection<ProfileHeader> ofCopies) {
     var known = new ArrayList<>(products.known());
     var present = new LinkedHashSet<>(brandedFor);
     present.addAll(products.around(reporting));
-    for (var head : ofCopies) {
-      known.add(head);
-      present.add(head.id());
+    for (var header : ofCopies) {
+      known.add(header);
+      present.add(header.id());
     }
     var variables = ProductVariables.of(reporting);
     var mayBeAny = reporting.isPlatform() || reporting.rank() == Rank.UNKNOWN;
@@ -69,9 +69,9 @@ final class OptOutScope {
    */
   Set<String> variablesOfRecorded(String profile) {
     var variables = new LinkedHashSet<String>();
-    for (var head : products.known()) {
-      if (head.id().equals(profile)) {
-        variables.addAll(variables(head, List.of()));
+    for (var header : products.known()) {
+      if (header.id().equals(profile)) {
+        variables.addAll(variables(header, List.of()));
       }
     }
     ProductVariables.addNamed(profile, variables);
@@ -83,15 +83,15 @@ final class OptOutScope {
    *
    * @param variables that count for these messages, however an application spells them
    */
-  List<Statement> objections(Head reporting, ProductVariables variables) {
-    var said = new ArrayList<Statement>(0);
+  List<Statement> objections(ProfileHeader reporting, ProductVariables variables) {
+    var statements = new ArrayList<Statement>(0);
     for (var product : productsAround(reporting)) {
-      if (product.optOutSetting().isPresent() && !isOnlyAPart(product, reporting)) {
-        addSwitch(product, reporting, said);
+      if (product.optOutSetting().isPresent() && !isOnlyEmbedded(product, reporting)) {
+        addSwitch(product, reporting, statements);
       }
-      addConfiguration(product, reporting, variables, said);
+      addConfiguration(product, reporting, variables, statements);
     }
-    return said;
+    return statements;
   }
 
   /**
@@ -99,19 +99,19 @@ final class OptOutScope {
    *
    * @param asksConfigurations false once nothing is sent anyway
    */
-  boolean excludes(Head part, Head reporting, ProcessValues process, boolean asksConfigurations) {
-    var said = new ArrayList<Statement>(0);
-    if (part.rank() == Rank.COMPONENT) {
-      var variables = ProductVariables.ofPart(part);
-      said.addAll(variables.in(process));
-      for (var product : asksConfigurations ? productsAround(reporting) : List.<Head>of()) {
-        addConfiguration(product, reporting, variables, said);
+  boolean excludes(ProfileHeader embedded, ProfileHeader reporting, ProcessValues process, boolean asksConfigurations) {
+    var statements = new ArrayList<Statement>(0);
+    if (embedded.rank() == Rank.COMPONENT) {
+      var variables = ProductVariables.ofEmbedded(embedded);
+      statements.addAll(variables.in(process));
+      for (var product : asksConfigurations ? productsAround(reporting) : List.<ProfileHeader>of()) {
+        addConfiguration(product, reporting, variables, statements);
       }
     }
-    if (part.optOutSetting().isPresent()) {
-      addSwitch(part, reporting, said);
+    if (embedded.optOutSetting().isPresent()) {
+      addSwitch(embedded, reporting, statements);
     }
-    for (var each : said) {
+    for (var each : statements) {
       if (each.isLasting() && (each.optsOut() || each.declines())) {
         return true;
       }
@@ -119,12 +119,12 @@ final class OptOutScope {
     return false;
   }
 
-  private List<Head> productsAround(Head reporting) {
+  private List<ProfileHeader> productsAround(ProfileHeader reporting) {
     var ids = products.around(reporting);
-    var around = new ArrayList<Head>();
-    for (var head : products.known()) {
-      if (ids.contains(head.id())) {
-        around.add(head);
+    var around = new ArrayList<ProfileHeader>();
+    for (var header : products.known()) {
+      if (ids.contains(header.id())) {
+        around.add(header);
       }
     }
     return around;
@@ -136,7 +136,7 @@ final class OptOutScope {
    * or a container the agent knows of no maker, and a built-in product that does not list it may
    * run it for an application.
    */
-  private boolean isOnlyAPart(Head product, Head reporting) {
+  private boolean isOnlyEmbedded(ProfileHeader product, ProfileHeader reporting) {
     if (product.id().equals(reporting.id()) || product.isOptOutForWholeJvm()) {
       return false;
     }
@@ -151,13 +151,13 @@ final class OptOutScope {
             : reporting.parts().contains(product.id()));
   }
 
-  private void addSwitch(Head product, Head reporting, List<Statement> to) {
+  private void addSwitch(ProfileHeader product, ProfileHeader reporting, List<Statement> to) {
     to.addAll(new Objections(products, product, reporting).ofItsSwitch());
   }
 
   /** An application speaks for the whole JVM, also in a server that it is deployed into. */
   private void addConfiguration(
-      Head product, Head reporting, ProductVariables variables, List<Statement> to) {
+      ProfileHeader product, ProfileHeader reporting, ProductVariables variables, List<Statement> to) {
     if (products.hasConfiguration(product)) {
       to.addAll(new Objections(products, product, reporting).ofItsConfiguration(variables));
     }

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.consent;
 
 import dev.usagetelemetry.file.ProcessEnvironment;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
@@ -59,13 +59,13 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
   }
 
   /** Those that take a component's part out of a message. */
-  static ProductVariables ofPart(Head component) {
+  static ProductVariables ofEmbedded(ProfileHeader component) {
     return new ProductVariables(of(component), "", List.of());
   }
 
   /** What they say in a process. */
   List<Statement> in(ProcessValues process) {
-    var said = new ArrayList<Statement>(0);
+    var statements = new ArrayList<Statement>(0);
     var keys = keysBySpelling();
     try {
       var environment = ProcessEnvironment.ofThisProcess();
@@ -75,7 +75,7 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
         if (key != null) {
           var isUnclear = environment.hasConflictingValues(name);
           var value = isUnclear ? "two values" : process.variable(name);
-          said.add(said(key, name, value, Origin.Kind.VARIABLE));
+          statements.add(statement(key, name, value, Origin.Kind.VARIABLE));
         }
       }
       for (var name : process.properties()) {
@@ -83,22 +83,22 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
         var isKnown = name.equals("usage.telemetry.optout") || name.equals("usage.telemetry.optin");
         var key = isKnown ? null : keys.get(Key.spelling(name));
         if (key != null) {
-          said.add(said(key, name, process.property(name), Origin.Kind.PROPERTY));
+          statements.add(statement(key, name, process.property(name), Origin.Kind.PROPERTY));
         }
       }
     } catch (RuntimeException unreadable) {
-      said.add(
+      statements.add(
           new Statement(
               Key.OPTOUT, "true", Origin.of(Origin.Kind.UNREADABLE_ENVIRONMENT), Authority.FULL));
     }
-    return said;
+    return statements;
   }
 
   /**
    * A misspelled variable can only say no. An empty value is not clearly "no", and neither is one
    * that has been removed meanwhile.
    */
-  private Statement said(String key, String name, @Nullable String value, Origin.Kind kind) {
+  private Statement statement(String key, String name, @Nullable String value, Origin.Kind kind) {
     // A server can set system properties at any time.
     var mayConsent =
         kind == Origin.Kind.VARIABLE && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
@@ -130,19 +130,19 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
   /**
    * The opt-out variables of one product, for each of its names, with the one to disclose first.
    */
-  public static Set<String> of(Head head) {
+  public static Set<String> of(ProfileHeader header) {
     var variables = new LinkedHashSet<String>();
-    if (head.optOutVariable().isPresent()) {
-      variables.add(head.optOutVariable().get());
+    if (header.optOutVariable().isPresent()) {
+      variables.add(header.optOutVariable().get());
     }
-    addNamed(head.id(), variables);
-    addNamed(head.product(), variables);
+    addNamed(header.id(), variables);
+    addNamed(header.product(), variables);
     return variables;
   }
 
   /** Adds the variables for the names that anybody has given to the product. */
-  static void addConfigured(Collection<Statement> said, Collection<String> to) {
-    for (var each : said) {
+  static void addConfigured(Collection<Statement> statements, Collection<String> to) {
+    for (var each : statements) {
       if (each.key().equals(Key.OPT_OUT_VARIABLE) && !each.value().isEmpty()) {
         to.add(each.value());
       } else if (each.key().equals(Key.PRODUCT)) {

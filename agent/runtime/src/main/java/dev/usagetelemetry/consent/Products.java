@@ -1,7 +1,7 @@
 package dev.usagetelemetry.consent;
 
 import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Statement;
 import java.util.List;
 import java.util.Map;
@@ -25,31 +25,31 @@ public interface Products {
     STOPPED
   }
 
-  /** The heads of all profiles. */
-  List<Head> known();
+  /** The headers of all profiles. */
+  List<ProfileHeader> known();
 
   /**
    * The ids of the products that have an operator's profile or a loaded class, and of those that
    * the reporting one runs for.
    */
-  default Set<String> around(Head reporting) {
+  default Set<String> around(ProfileHeader reporting) {
     return Set.of();
   }
 
   /**
    * The profiles that a setting of another copy of the agent names; empty if they are unreadable.
    */
-  default Optional<List<Head>> namedBy(Statement profiles) {
+  default Optional<List<ProfileHeader>> namedBy(Statement profiles) {
     return Optional.empty();
   }
 
   /** Whether somebody has given the agent a profile for a product. */
-  default boolean hasCustomProfile(Head product) {
+  default boolean hasCustomProfile(ProfileHeader product) {
     return false;
   }
 
   /** How far a product has come, in the process in which another one reports. */
-  default Activity activityOf(Head product, Head reporting) {
+  default Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
     return Activity.NONE;
   }
 
@@ -58,12 +58,12 @@ public interface Products {
    *
    * @throws ReadingFailed if that is unknown
    */
-  default boolean switchOptsOut(Head product) {
+  default boolean switchOptsOut(ProfileHeader product) {
     return false;
   }
 
   /** Whether a product brings the configuration of an application. */
-  default boolean hasConfiguration(Head product) {
+  default boolean hasConfiguration(ProfileHeader product) {
     return false;
   }
 
@@ -72,7 +72,7 @@ public interface Products {
    *
    * @throws ReadingFailed if the configuration of one of them is unknown
    */
-  default List<Map.Entry<String, String>> configured(Head product, Predicate<String> isSought) {
+  default List<Map.Entry<String, String>> configured(ProfileHeader product, Predicate<String> isSought) {
     return List.of();
   }
 }

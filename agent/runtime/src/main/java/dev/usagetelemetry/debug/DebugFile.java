@@ -28,7 +28,7 @@ public final class DebugFile {
   /** In bytes. */
   private static final int LONGEST = 1024 * 1024;
 
-  private static final int MOST_CAUSES = 8;
+  private static final int MAX_CAUSES = 8;
 
   /** Shows that this is the agent's file, not one that somebody has named by mistake. */
   private static final byte[] FIRST_LINE =
@@ -68,7 +68,7 @@ public final class DebugFile {
   void note(String where, Throwable failure) {
     try {
       write(entry(where, failure));
-    } catch (Throwable noRoomOrNoMemory) {
+    } catch (Throwable exhausted) {
       // An error here has nowhere to go.
     }
   }
@@ -99,7 +99,7 @@ public final class DebugFile {
     entry.append(Instant.now().truncatedTo(ChronoUnit.MILLIS)).append(' ').append(where);
     entry.append(" [").append(Thread.currentThread().getName()).append("]\n");
     @Nullable Throwable cause = failure;
-    for (var depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
+    for (var depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
       entry.append(depth == 0 ? "" : "caused by ").append(cause.getClass().getName()).append('\n');
       for (var frame : cause.getStackTrace()) {
         entry.append("    at ").append(frame).append('\n');

@@ -99,8 +99,8 @@ final class IsolatedLoader extends ClassLoader {
   }
 
   private static boolean isOfTheJdk(String name) {
-    for (String beginning : OF_THE_JDK) {
-      if (name.startsWith(beginning)) {
+    for (String prefix : OF_THE_JDK) {
+      if (name.startsWith(prefix)) {
         return true;
       }
     }

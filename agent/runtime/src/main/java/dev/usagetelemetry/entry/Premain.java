@@ -113,7 +113,7 @@ public final class Premain {
     try {
       boolean isOldStyle = specification != null && specification.startsWith("1.");
       return Integer.parseInt(isOldStyle ? specification.substring(2) : specification);
-    } catch (NumberFormatException unheardOf) {
+    } catch (NumberFormatException malformed) {
       return 0;
     }
   }
@@ -122,7 +122,7 @@ public final class Premain {
     try {
       Class.forName(DISPATCHER, false, null);
       return true;
-    } catch (ClassNotFoundException nobodyYet) {
+    } catch (ClassNotFoundException notDefined) {
       return false;
     }
   }

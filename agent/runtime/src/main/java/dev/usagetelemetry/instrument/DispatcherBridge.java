@@ -82,7 +82,7 @@ public final class DispatcherBridge
     try {
       Class.forName(CLASS_NAME, false, null);
       return true;
-    } catch (ClassNotFoundException nobodyYet) {
+    } catch (ClassNotFoundException notDefined) {
       return false;
     }
   }

@@ -125,8 +125,8 @@ final class Weaver {
       var frame = new Frame(access, method, descriptor);
       for (var hook : hooks) {
         // A bridge method calls the real one, so each call would count twice.
-        var isTwin = hook.counts() && (access & Opcodes.ACC_BRIDGE) != 0;
-        if (hook.matches(method, descriptor) && frame.hasValuesFor(hook) && !isTwin) {
+        var isCountedBridge = hook.counts() && (access & Opcodes.ACC_BRIDGE) != 0;
+        if (hook.matches(method, descriptor) && frame.hasValuesFor(hook) && !isCountedBridge) {
           if (!hook.isIn(placed)) {
             placed.add(hook);
           }

@@ -109,9 +109,9 @@ final class ImitatedModules implements ModuleSystem {
         || (startsWithAny(packageName, EXPORTED) && !packageName.contains(".internal"));
   }
 
-  private static boolean startsWithAny(String name, List<String> beginnings) {
-    for (var beginning : beginnings) {
-      if (name.startsWith(beginning)) {
+  private static boolean startsWithAny(String name, List<String> prefixes) {
+    for (var prefix : prefixes) {
+      if (name.startsWith(prefix)) {
         return true;
       }
     }

@@ -28,11 +28,11 @@ public final class IoBackports {
       return readNBytes(in, Integer.MAX_VALUE);
     }
 
-    public static byte[] readNBytes(InputStream in, int most) throws IOException {
+    public static byte[] readNBytes(InputStream in, int limit) throws IOException {
       var all = new ByteArrayOutputStream();
       var buffer = new byte[BUFFER];
-      while (all.size() < most) {
-        var read = in.read(buffer, 0, Math.min(buffer.length, most - all.size()));
+      while (all.size() < limit) {
+        var read = in.read(buffer, 0, Math.min(buffer.length, limit - all.size()));
         if (read < 0) {
           break;
         }

@@ -32,7 +32,7 @@ public final class Ledger {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final LedgerFiles files;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** Whether this process has already written an entry, so that the file cannot be the host's. */
   private boolean isOurs;
@@ -42,9 +42,9 @@ public final class Ledger {
     this(new LedgerFiles(file), PATIENCE);
   }
 
-  Ledger(LedgerFiles files, Duration patience) {
+  Ledger(LedgerFiles files, Duration timeout) {
     this.files = files;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
@@ -58,7 +58,7 @@ public final class Ledger {
   public void append(Entry entry) throws IOException {
     try {
       appendNow(entry);
-    } catch (UnusableFile perhapsMovedWhileItWasRead) {
+    } catch (UnusableFile maybeRotated) {
       appendNow(entry);
     }
   }
@@ -68,7 +68,7 @@ public final class Ledger {
       throw new NotALedger();
     }
     SharedAccess.createLike(files.file(), files.lock());
-    var lock = LedgerLock.take(files.lock(), patience);
+    var lock = LedgerLock.take(files.lock(), timeout);
     try {
       // A file that the host writes to or has locked is the host's. Reading it would also release
       // these locks.

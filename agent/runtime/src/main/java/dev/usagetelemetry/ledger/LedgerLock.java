@@ -56,7 +56,7 @@ final class LedgerLock {
   private static @Nullable FileLock tried(FileChannel channel) throws IOException {
     try {
       return channel.tryLock();
-    } catch (OverlappingFileLockException somebodyInThisJvm) {
+    } catch (OverlappingFileLockException lockedInThisJvm) {
       return null;
     }
   }

@@ -54,7 +54,7 @@ public record LedgerProof(
     /** Checks the next line and returns its problem, empty if nothing is wrong. */
     String follow(LedgerLine line, int position) {
       if (line.kind() == Kind.ENTRY) {
-        var problem = first == 0 ? begin(line, position) : goOn(line, position);
+        var problem = first == 0 ? begin(line, position) : continueWith(line, position);
         number = line.number();
         before = line.hash();
         return problem;
@@ -76,7 +76,7 @@ public record LedgerProof(
       return line.previousHash().equals(expected) ? "" : "entry 1 is not the start of a ledger";
     }
 
-    private String goOn(LedgerLine line, int position) {
+    private String continueWith(LedgerLine line, int position) {
       if (line.number() != number + 1) {
         return "entry " + number + " is followed by entry " + line.number();
       }

@@ -52,7 +52,7 @@ public final class LedgerRecorder implements CycleListener {
     try {
       append(id, report, null, consent);
       underWay = id;
-    } catch (IOException triedAgainWhenItHasEnded) {
+    } catch (IOException retriedLater) {
       // Then one line has both, or the failure is reported.
     }
   }
@@ -67,9 +67,9 @@ public final class LedgerRecorder implements CycleListener {
       } else {
         append(UUID.randomUUID(), report, ending.toString(), consent);
       }
-    } catch (NotALedger somebodyElses) {
+    } catch (NotALedger foreign) {
       hasGivenUp = true;
-      throw new NotRecorded(why(somebodyElses), somebodyElses);
+      throw new NotRecorded(why(foreign), foreign);
     } catch (IOException notWritten) {
       throw new NotRecorded(why(notWritten), notWritten);
     }

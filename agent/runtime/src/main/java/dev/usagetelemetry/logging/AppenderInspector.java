@@ -61,7 +61,7 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
       }
       var filters = ofFilters(appender);
       return filters == Reach.NOBODY ? filters : filters.and(ofOutput(appender));
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError notAsWeKnowIt) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
       return Reach.UNKNOWN;
     }
   }

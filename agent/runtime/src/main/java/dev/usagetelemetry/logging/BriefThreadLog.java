@@ -66,7 +66,7 @@ public final class BriefThreadLog implements Output {
       TimeUnit.NANOSECONDS.timedJoin(thread, deadline.toNanos());
     } catch (InterruptedException fromTheServer) {
       Thread.currentThread().interrupt();
-    } catch (OutOfMemoryError noThreadToBeHad) {
+    } catch (OutOfMemoryError noThread) {
       return Reach.NOBODY;
     }
     stuck = thread.isAlive() ? thread : null;

@@ -95,7 +95,7 @@ final class JulInspector {
         if (accepts(handler)) {
           best = best.or(verdict(handler.getFilter()).and(ofHandler(handler)));
         }
-      } catch (ReflectiveOperationException | RuntimeException | LinkageError notAsWeKnowIt) {
+      } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
         best = best.or(Reach.UNKNOWN);
       }
     }

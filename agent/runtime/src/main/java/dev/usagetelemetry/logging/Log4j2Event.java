@@ -121,9 +121,9 @@ final class Log4j2Event {
 
   /** What the level and the filter of one use of an appender say. */
   Reach ofUse(Object use) throws ReflectiveOperationException {
-    var least = Reflected.fieldOrNull(use, "level");
-    return least == null
-            || (int) Reflected.get(least, "intLevel") >= (int) Reflected.get(info, "intLevel")
+    var threshold = Reflected.fieldOrNull(use, "level");
+    return threshold == null
+            || (int) Reflected.get(threshold, "intLevel") >= (int) Reflected.get(info, "intLevel")
         ? ofFilter(use)
         : Reach.NOBODY;
   }

@@ -47,7 +47,7 @@ final class Log4j2Inspector {
     for (var use : uses) {
       try {
         best = best.or(ofUse(use));
-      } catch (ReflectiveOperationException | RuntimeException | LinkageError notAsWeKnowIt) {
+      } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
         best = best.or(Reach.UNKNOWN);
       }
     }

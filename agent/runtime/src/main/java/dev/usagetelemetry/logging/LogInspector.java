@@ -47,7 +47,7 @@ final class LogInspector {
       return Reflected.isA(logger, "java.util.logging.Logger")
           ? JulInspector.of(logger, text, this)
           : new LibraryLoggers(this, text, isNamedByProfile).of(logger);
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError notAsWeKnowIt) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
       return Reach.UNKNOWN;
     } finally {
       depth--;

@@ -31,8 +31,8 @@ public final class ServerClasses {
 
   /** The classes that one of the server's libraries sees. */
   ServerClasses seenBy(Class<?> library) {
-    var its = library.getClassLoader();
-    return its == null ? this : new ServerClasses(its, jvm, loaded);
+    var libraryLoader = library.getClassLoader();
+    return libraryLoader == null ? this : new ServerClasses(libraryLoader, jvm, loaded);
   }
 
   ClassLoader loader() {

@@ -64,9 +64,9 @@ public final class ServerLog implements Output {
           // asked again, since only now a stream shows that it has failed, or a file exists.
           return line.write() ? inspector.of(line) : Reach.NOBODY;
         }
-      } catch (Throwable notThisWay) {
+      } catch (Throwable unsupported) {
         // The framework is of an unknown version, half shut down, or throws. The next may work.
-        swallowed.note("logging", notThisWay);
+        swallowed.note("logging", unsupported);
       }
     }
     return Reach.NOBODY;

@@ -236,7 +236,7 @@ public sealed interface Expr {
   }
 
   /** {@code number(a, 1, 100)}: a text of the server that holds a whole number within bounds. */
-  record NumberIn(Expr of, int least, int most) implements Step {
+  record NumberIn(Expr of, int min, int max) implements Step {
     /** The widest range: with more possible numbers, a value could identify one installation. */
     public static final int MAX_RANGE = 1_000_000;
   }

@@ -11,7 +11,7 @@ import java.util.Set;
  * Describes one server product. It is also the allow-list: the agent cannot send data of the server
  * that is not in {@link #message}.
  *
- * @param head what a start needs of it
+ * @param header what a start needs of it
  * @param hooks where objects are captured
  * @param lets named intermediate values, each a list of alternative expressions
  * @param pseudonymKey the cluster's own random id, empty if it has none
@@ -24,7 +24,7 @@ import java.util.Set;
  * @param message the values to read, in the order of the profile
  */
 public record Profile(
-    Head head,
+    ProfileHeader header,
     List<Hook> hooks,
     Map<String, List<Expr>> lets,
     List<Expr> pseudonymKey,
@@ -92,25 +92,25 @@ public record Profile(
   }
 
   public String id() {
-    return head.id();
+    return header.id();
   }
 
   public String product() {
-    return head.product();
+    return header.product();
   }
 
   public Rank rank() {
-    return head.rank();
+    return header.rank();
   }
 
   /** The same readings for another product. */
-  public Profile with(Head other) {
+  public Profile with(ProfileHeader other) {
     return with(other, message);
   }
 
-  private Profile with(Head otherHead, Map<String, Entry> otherMessage) {
+  private Profile with(ProfileHeader otherHeader, Map<String, Entry> otherMessage) {
     return new Profile(
-        otherHead,
+        otherHeader,
         hooks,
         lets,
         pseudonymKey,
@@ -147,6 +147,6 @@ public record Profile(
         new Field(
             new Field.Kind.Version(), new Field.Alternatives(List.copyOf(expressions)), about));
     message.forEach(complete::putIfAbsent);
-    return with(head, complete);
+    return with(header, complete);
   }
 }

@@ -24,7 +24,7 @@ final class CaptureReader {
   static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
   /** As many as {@code ProfileReader} allows lets, and for the same reason. */
-  private static final int MOST_HOOKS = 200;
+  private static final int MAX_HOOKS = 200;
 
   private final String profile;
 
@@ -38,7 +38,7 @@ final class CaptureReader {
     for (var capture : all.entrySet()) {
       read(capture.getKey(), capture.getValue(), all.keySet(), hooks);
     }
-    if (!oneMeans(Meaning.STARTED, hooks)) {
+    if (!anyHasMeaning(Meaning.STARTED, hooks)) {
       throw captures.error("one capture must say \"means\": \"started\"");
     }
     requireNoCounterIsAsked(hooks, all);
@@ -61,7 +61,7 @@ final class CaptureReader {
     }
   }
 
-  static boolean oneMeans(Meaning meaning, List<Hook> hooks) {
+  static boolean anyHasMeaning(Meaning meaning, List<Hook> hooks) {
     for (var hook : hooks) {
       if (hook.meaning() == meaning) {
         return true;
@@ -121,8 +121,8 @@ final class CaptureReader {
       Effect effect,
       Meaning meaning)
       throws ProfileException {
-    if (hooks.size() + Keys.strings(places).size() > MOST_HOOKS) {
-      throw places.error("a profile has at most " + MOST_HOOKS + " hooks");
+    if (hooks.size() + Keys.strings(places).size() > MAX_HOOKS) {
+      throw places.error("a profile has at most " + MAX_HOOKS + " hooks");
     }
     for (var phrase : Keys.strings(places)) {
       var place = HookPhrase.place(phrase);

@@ -144,7 +144,7 @@ public final class ExprText implements Expr.Visitor<ExprText.Level, String> {
 
   @Override
   public String numberIn(Expr.NumberIn expr, @Nullable Level place) {
-    return "number(" + of(expr.of()) + ", " + expr.least() + ", " + expr.most() + ")";
+    return "number(" + of(expr.of()) + ", " + expr.min() + ", " + expr.max() + ")";
   }
 
   @Override

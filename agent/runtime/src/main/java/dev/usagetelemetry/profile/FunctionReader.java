@@ -92,16 +92,16 @@ final class FunctionReader {
   private Expr numberIn() throws ProfileException {
     var text = operand.read();
     tokens.expect(",");
-    var least = whole();
+    var min = whole();
     tokens.expect(",");
-    var most = whole();
-    if (least > most || (long) most - least > Expr.NumberIn.MAX_RANGE) {
+    var max = whole();
+    if (min > max || (long) max - min > Expr.NumberIn.MAX_RANGE) {
       throw tokens.refused(
           "the bounds of number(text, least, most) can be at most "
               + Expr.NumberIn.MAX_RANGE
               + " apart");
     }
-    return new Expr.NumberIn(text, least, most);
+    return new Expr.NumberIn(text, min, max);
   }
 
   private int whole() throws ProfileException {

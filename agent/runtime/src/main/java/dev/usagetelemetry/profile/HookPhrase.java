@@ -205,8 +205,8 @@ final class HookPhrase {
       // Without its package, the class would match nothing, and nobody would know why.
       throw phrase.error("\"" + name + "\" needs its package, as in java.lang.String");
     }
-    for (var part : name.split("\\.", -1)) {
-      identifier(phrase, part);
+    for (var segment : name.split("\\.", -1)) {
+      identifier(phrase, segment);
     }
     return name;
   }

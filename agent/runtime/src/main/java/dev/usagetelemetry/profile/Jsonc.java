@@ -22,11 +22,11 @@ public sealed interface Jsonc {
   /**
    * The line of a part, or of the innermost enclosing part if there is no such part.
    *
-   * @param part its keys, such as {@code message.cluster.nodeId}
+   * @param path its keys, such as {@code message.cluster.nodeId}
    */
-  default int lineOf(String part) {
+  default int lineOf(String path) {
     var found = this;
-    for (var key : part.split("\\.", -1)) {
+    for (var key : path.split("\\.", -1)) {
       var inner = found instanceof Obj object ? object.members().get(key) : null;
       if (inner == null) {
         return found.line();

@@ -111,7 +111,7 @@ public final class MethodNames {
           || (first.equals("get") && actsBehind("or", words))
           || (first.equals("get") && !rest.isEmpty() && gets(rest, arguments));
     }
-    var upon = arguments > 0 || !Collections.disjoint(OBJECTS, rest);
+    var hasObject = arguments > 0 || !Collections.disjoint(OBJECTS, rest);
     // For example, log(name) finds a logger.
     var looksUp = arguments > 0 && List.of("log", "lookup", "resolve").contains(first);
     return actsBehind("and", words)
@@ -121,8 +121,8 @@ public final class MethodNames {
         || isNext(words)
         || (!rest.isEmpty() && AT_THE_END.contains(words.get(words.size() - 1)))
         || (ACTING.contains(first) && !looksUp)
-        || (ALSO_NOUNS.contains(first) && !looksUp && (upon || rest.isEmpty()))
-        || (UPON.contains(first) && upon);
+        || (ALSO_NOUNS.contains(first) && !looksUp && (hasObject || rest.isEmpty()))
+        || (UPON.contains(first) && hasObject);
   }
 
   /** {@code getAndSet}, {@code getOrCreate}, {@code getNextId} and {@code getSession} act. */

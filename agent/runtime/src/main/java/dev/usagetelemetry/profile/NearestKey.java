@@ -29,11 +29,11 @@ public final class NearestKey {
   public static @Nullable String find(String unknown, Collection<String> valid) {
     @Nullable String nearest = null;
     // At least one letter has to match, or "n" would be similar to "id".
-    var fewest = Math.min(unknown.length(), Math.max(2, unknown.length() / 2) + 1);
+    var minDistance = Math.min(unknown.length(), Math.max(2, unknown.length() / 2) + 1);
     for (var key : valid) {
       var changes = changes(unknown.toLowerCase(Locale.ROOT), key.toLowerCase(Locale.ROOT));
-      if (changes < fewest) {
-        fewest = changes;
+      if (changes < minDistance) {
+        minDistance = changes;
         nearest = key;
       }
     }

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.HostAndPort;
 import dev.usagetelemetry.model.Profile;
@@ -47,7 +47,7 @@ public final class ProfileReader {
   static final List<String> RANKS = List.of("product", "framework", "container", "component");
 
   /** Premain reads an operator's profiles before the host starts, so they have to be short. */
-  private static final int MOST_LETS = 200;
+  private static final int MAX_LETS = 200;
 
   private static final int LONGEST_NAME = 40;
 
@@ -105,8 +105,8 @@ public final class ProfileReader {
     var hooks = new CaptureReader(id).read(captures);
     var fields = new FieldReader(names);
     var message = fields.message(keys.require("message"), hooks, lets);
-    var head =
-        new Head(
+    var header =
+        new ProfileHeader(
             id,
             product(Keys.string(keys.require("product"))),
             Optional.ofNullable(company(keys)),
@@ -114,7 +114,7 @@ public final class ProfileReader {
             Optional.ofNullable(variable(keys)),
             OptOutReader.setting(keys.get("optOut")),
             OptOutReader.isForWholeJvm(keys.get("optOut")),
-            CaptureReader.oneMeans(Hook.Meaning.CONFIGURATION, hooks),
+            CaptureReader.anyHasMeaning(Hook.Meaning.CONFIGURATION, hooks),
             Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT")),
             parts(keys),
             names(keys, "ownCode", CODE, "a package or a class, such as com.example.server"),
@@ -126,7 +126,7 @@ public final class ProfileReader {
             new LogReader(fields).read(Keys.strings(keys.get("log"))),
             keys.isTrue("logReachesConsole"));
     return new Profile(
-        head,
+        header,
         CountedTexts.addTo(hooks, message),
         lets,
         pseudonymKey(keys, fields),
@@ -241,8 +241,8 @@ public final class ProfileReader {
     var lets = new LinkedHashMap<String, List<Expr>>();
     var json = keys.get("let");
     if (json != null) {
-      if (Keys.object(json).size() > MOST_LETS) {
-        throw json.error("a profile has at most " + MOST_LETS + " lets");
+      if (Keys.object(json).size() > MAX_LETS) {
+        throw json.error("a profile has at most " + MAX_LETS + " lets");
       }
       for (var let : Keys.object(json).entrySet()) {
         lets.put(let.getKey(), new FieldReader(Set.copyOf(names)).expressions(let.getValue()));

@@ -71,9 +71,9 @@ final class Tokens {
   }
 
   ProfileException error(String problem) {
-    var meant = OtherLanguages.hintAt(text, from);
-    if (meant != null) {
-      return refused(meant);
+    var hint = OtherLanguages.hintAt(text, from);
+    if (hint != null) {
+      return refused(hint);
     }
     var here = kind == Kind.END ? "at the end of" : "at \"" + text.substring(from) + "\" in";
     return new ProfileException(0, problem + " " + here + " \"" + text + "\"");

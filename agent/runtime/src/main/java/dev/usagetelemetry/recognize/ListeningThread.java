@@ -30,8 +30,8 @@ public final class ListeningThread {
   }
 
   private static boolean isOfTheJvm(String className) {
-    for (var beginning : NOT_THE_PROGRAM) {
-      if (className.startsWith(beginning)) {
+    for (var prefix : NOT_THE_PROGRAM) {
+      if (className.startsWith(prefix)) {
         return true;
       }
     }

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.VersionText;
@@ -61,8 +61,8 @@ public final class NamedServer {
             ? ""
             : "\"version\": { \"version\": \"'%s'\", \"about\": \"Version of the server\" }"
                 .formatted(version);
-    var head =
-        new Head(
+    var header =
+        new ProfileHeader(
             ID,
             settings.product().get(),
             Optional.empty(),
@@ -78,7 +78,7 @@ public final class NamedServer {
             List.of(),
             false);
     try {
-      return Optional.of(ProfileReader.read(PROFILE.formatted(ID, text)).with(head));
+      return Optional.of(ProfileReader.read(PROFILE.formatted(ID, text)).with(header));
     } catch (ProfileException impossible) {
       throw new IOException("our own profile cannot be read", impossible);
     }

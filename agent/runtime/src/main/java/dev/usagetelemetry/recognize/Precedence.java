@@ -1,6 +1,6 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.schedule.Ticker;
 import dev.usagetelemetry.settings.ProcessValues;
@@ -80,7 +80,7 @@ public final class Precedence {
         continue;
       }
       begin = Math.min(begin, ticker.nanos());
-      var end = begin + patience(head(started));
+      var end = begin + timeout(header(started));
       if (ticker.nanos() >= end) {
         return started;
       }
@@ -98,10 +98,10 @@ public final class Precedence {
    * The known products that a server runs for: their code is the JVM's main class or has started
    * the server, or their start script has set a property.
    */
-  public List<Head> owners(Server server) throws IOException {
+  public List<ProfileHeader> owners(Server server) throws IOException {
     var classes = new ArrayList<>(server.starters());
     classes.add(mainClass());
-    var owners = new ArrayList<Head>(1);
+    var owners = new ArrayList<ProfileHeader>(1);
     for (var product : profiles.known()) {
       if (!product.id().equals(server.profile()) && isOwner(product, classes)) {
         owners.add(product);
@@ -110,7 +110,7 @@ public final class Precedence {
     return owners;
   }
 
-  private boolean isOwner(Head product, List<String> classes) {
+  private boolean isOwner(ProfileHeader product, List<String> classes) {
     for (var property : product.ownProperties()) {
       if (process.property(property) != null) {
         return true;
@@ -137,7 +137,7 @@ public final class Precedence {
 
   private @Nullable Server candidate() throws IOException {
     var started = highest(true);
-    return started == null || head(started).rank() == Rank.COMPONENT ? null : started;
+    return started == null || header(started).rank() == Rank.COMPONENT ? null : started;
   }
 
   /** The product of a vendor's jar whose classes are there; null without such a product. */
@@ -145,7 +145,7 @@ public final class Precedence {
     for (var id : brandedFor) {
       var server = servers.get(id);
       if (server != null && mayReport(server)) {
-        return head(server).product();
+        return header(server).product();
       }
     }
     return null;
@@ -155,9 +155,9 @@ public final class Precedence {
    * How long to wait for a higher server. A server that only the settings name must always run for
    * a minute, and waits longer if a known server may still start.
    */
-  private long patience(Head started) throws IOException {
+  private long timeout(ProfileHeader started) throws IOException {
     var seen = highest(false);
-    var isHigherExpected = seen != null && head(seen).outranks(started);
+    var isHigherExpected = seen != null && header(seen).outranks(started);
     if (started.rank() == Rank.UNKNOWN) {
       return isHigherExpected ? PATIENCE_OF_THE_UNKNOWN : PATIENCE;
     }
@@ -177,8 +177,8 @@ public final class Precedence {
   }
 
   private boolean comesBefore(Server one, Server other) throws IOException {
-    return head(one).outranks(head(other))
-        || (!head(other).outranks(head(one)) && one.startedBefore(other));
+    return header(one).outranks(header(other))
+        || (!header(other).outranks(header(one)) && one.startedBefore(other));
   }
 
   private boolean mayReport(Server server) throws IOException {
@@ -186,14 +186,14 @@ public final class Precedence {
       return false;
     }
     for (var owner : owners(server)) {
-      if (head(server).isPlatform() || owner.parts().contains(server.profile())) {
+      if (header(server).isPlatform() || owner.parts().contains(server.profile())) {
         return false;
       }
     }
     return true;
   }
 
-  private Head head(Server server) throws IOException {
-    return profiles.head(server.profile());
+  private ProfileHeader header(Server server) throws IOException {
+    return profiles.header(server.profile());
   }
 }

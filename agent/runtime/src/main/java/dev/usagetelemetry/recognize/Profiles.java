@@ -2,9 +2,9 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.HookLine;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.HeadLine;
+import dev.usagetelemetry.profile.ProfileHeaderLine;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.settings.BadSetting;
 import java.io.File;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Profiles {
 
   private static final String INDEX = "/profiles.index";
-  private static final String HEADS = "/profiles.heads";
+  private static final String HEADERS = "/profiles.heads";
   private static final String HISTORY = "/fields.history";
 
   private final HookIndex index;
@@ -39,10 +39,10 @@ public final class Profiles {
   /** Of a product that does not state its own. */
   private final Optional<String> version;
 
-  /** The heads that were requested so far. */
-  private final Map<String, Head> heads = new ConcurrentHashMap<>();
+  /** The headers that were requested so far. */
+  private final Map<String, ProfileHeader> headers = new ConcurrentHashMap<>();
 
-  private volatile @Nullable List<Head> known;
+  private volatile @Nullable List<ProfileHeader> known;
 
   private Profiles(
       HookIndex index,
@@ -103,9 +103,9 @@ public final class Profiles {
     }
   }
 
-  /** The heads of the built-in profiles, without their ways to the log. */
-  public static List<Head> builtInHeads() throws IOException {
-    return HeadLine.allWithoutLog(text(HEADS));
+  /** The headers of the built-in profiles, without their ways to the log. */
+  public static List<ProfileHeader> builtInHeaders() throws IOException {
+    return ProfileHeaderLine.allWithoutLog(text(HEADERS));
   }
 
   /** What the operator should know about their profiles, a line each. */
@@ -123,31 +123,31 @@ public final class Profiles {
   }
 
   /**
-   * The head of the profile with this id. The build has written the heads of built-in profiles, so
+   * The header of the profile with this id. The build has written the headers of built-in profiles, so
    * that the agent need not read a profile for it, unless a vendor has replaced it.
    *
    * @throws IOException when there is no such profile
    */
-  public Head head(String id) throws IOException {
-    var known = heads.get(id);
+  public ProfileHeader header(String id) throws IOException {
+    var known = headers.get(id);
     if (known == null) {
       known = find(id);
-      heads.put(id, known);
+      headers.put(id, known);
     }
     return known;
   }
 
-  /** The heads of all profiles, to tell whose process this is. Not for their ways to the log. */
-  public List<Head> known() throws IOException {
+  /** The headers of all profiles, to tell whose process this is. Not for their ways to the log. */
+  public List<ProfileHeader> known() throws IOException {
     var all = known;
     if (all == null) {
-      var read = new ArrayList<Head>();
+      var read = new ArrayList<ProfileHeader>();
       for (var profile : operators.values()) {
-        read.add(profile.head());
+        read.add(profile.header());
       }
-      for (var head : builtInHeads()) {
-        if (!operators.containsKey(head.id())) {
-          read.add(head);
+      for (var header : builtInHeaders()) {
+        if (!operators.containsKey(header.id())) {
+          read.add(header);
         }
       }
       all = List.copyOf(read);
@@ -156,12 +156,12 @@ public final class Profiles {
     return all;
   }
 
-  private Head find(String id) throws IOException {
+  private ProfileHeader find(String id) throws IOException {
     if (operators.containsKey(id)) {
-      return get(id).head();
+      return get(id).header();
     }
-    var written = HeadLine.find(id, text(HEADS));
-    return written == null ? get(id).head() : written;
+    var written = ProfileHeaderLine.find(id, text(HEADERS));
+    return written == null ? get(id).header() : written;
   }
 
   /**
@@ -194,14 +194,14 @@ public final class Profiles {
   /** The ids of all profiles. */
   public Set<String> ids() throws IOException {
     var ids = new TreeSet<>(operators.keySet());
-    text(HEADS).lines().forEach(line -> ids.add(line.split("\t", 2)[0]));
+    text(HEADERS).lines().forEach(line -> ids.add(line.split("\t", 2)[0]));
     return ids;
   }
 
   /** The profiles that may add sections to another product's message. */
   public List<Profile> components() throws IOException {
     var components = new ArrayList<Profile>();
-    for (var id : HeadLine.components(text(HEADS))) {
+    for (var id : ProfileHeaderLine.components(text(HEADERS))) {
       if (!operators.containsKey(id)) {
         components.add(get(id));
       }
@@ -219,7 +219,7 @@ public final class Profiles {
   public String history() {
     try {
       return text(HISTORY);
-    } catch (IOException theJarIsGone) {
+    } catch (IOException unreadableJar) {
       return "";
     }
   }

@@ -36,7 +36,7 @@ final class Gate {
   }
 
   /** Reads the current value of a profile's field. */
-  Optional<MessagePart> part(Field field) {
+  Optional<MessagePart> read(Field field) {
     var read = readings.read(field);
     return read == null ? Optional.empty() : Optional.ofNullable(part(read));
   }

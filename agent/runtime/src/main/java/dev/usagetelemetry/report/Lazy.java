@@ -6,18 +6,18 @@ import org.jspecify.annotations.Nullable;
 /** A value that is made when it is first needed, and only once. */
 final class Lazy<T> implements Supplier<T> {
 
-  private final Supplier<T> making;
+  private final Supplier<T> factory;
   private @Nullable T made;
 
-  Lazy(Supplier<T> making) {
-    this.making = making;
+  Lazy(Supplier<T> factory) {
+    this.factory = factory;
   }
 
   @Override
   public synchronized T get() {
     var ready = made;
     if (ready == null) {
-      ready = making.get();
+      ready = factory.get();
       made = ready;
     }
     return ready;

@@ -49,11 +49,11 @@ public sealed interface MessagePart
     }
 
     /** The first members by their pseudonyms, so that all nodes of a cluster name the same ones. */
-    Members first(int most) {
+    Members first(int limit) {
       var first = new LinkedHashMap<UUID, Value.Token>();
       states.keySet().stream()
           .sorted()
-          .limit(most)
+          .limit(limit)
           .forEach(id -> first.put(id, Objects.requireNonNull(states.get(id))));
       return new Members(first);
     }
@@ -86,7 +86,7 @@ public sealed interface MessagePart
   record VersionTally(Map<String, Long> counts) implements MessagePart {
 
     /** How many versions a message has in one tally. */
-    public static final int MOST = 32;
+    public static final int MAX_SIZE = 32;
 
     /**
      * Keeps a copy.
@@ -101,12 +101,12 @@ public sealed interface MessagePart
 
     /** The most frequent versions. */
     VersionTally bounded() {
-      var most = new TreeMap<String, Long>();
+      var frequent = new TreeMap<String, Long>();
       counts.entrySet().stream()
           .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-          .limit(MOST)
-          .forEach(each -> most.put(each.getKey(), each.getValue()));
-      return new VersionTally(most);
+          .limit(MAX_SIZE)
+          .forEach(each -> frequent.put(each.getKey(), each.getValue()));
+      return new VersionTally(frequent);
     }
   }
 

@@ -38,7 +38,7 @@ public final class ReleasedFields {
   private static String text() {
     try (var in = ReleasedFields.class.getResourceAsStream("released-fields.txt")) {
       return in == null ? "" : new String(in.readAllBytes(), UTF_8);
-    } catch (IOException theJarIsGone) {
+    } catch (IOException unreadableJar) {
       return "";
     }
   }

@@ -48,11 +48,11 @@ public final class Reporter {
   /**
    * Members of a cluster in one message. Each takes about 50 bytes, and endpoints accept 64 KiB.
    */
-  private static final int MOST_MEMBERS = 1_000;
+  private static final int MAX_MEMBERS = 1_000;
 
   private final Profile profile;
   private final Function<Occasion, Readings> newReadings;
-  private final Function<Occasion, List<Inside>> inside;
+  private final Function<Occasion, List<Embedded>> embedded;
   private final LongSupplier uptimeNanos;
   private final Detail detail;
   private final Clock clock;
@@ -68,7 +68,7 @@ public final class Reporter {
    * A reporter for the server that a profile has recognized.
    *
    * @param newReadings gives fresh readings of the profile for one report
-   * @param inside other products in this JVM, with fresh readings of them
+   * @param embedded other products in this JVM, with fresh readings of them
    * @param uptimeNanos nanoseconds since the server started, negative if unknown
    * @param clock determines the period of the pseudonyms
    * @param detail how much detail a message contains
@@ -77,14 +77,14 @@ public final class Reporter {
   public Reporter(
       Profile profile,
       Function<Occasion, Readings> newReadings,
-      Function<Occasion, List<Inside>> inside,
+      Function<Occasion, List<Embedded>> embedded,
       LongSupplier uptimeNanos,
       Clock clock,
       Detail detail,
       SwallowedErrors swallowed) {
     this.profile = profile;
     this.newReadings = newReadings;
-    this.inside = inside;
+    this.embedded = embedded;
     this.uptimeNanos = uptimeNanos;
     this.detail = detail;
     this.clock = clock;
@@ -103,7 +103,7 @@ public final class Reporter {
   }
 
   /** Another product that runs inside the server and has a profile, such as a servlet container. */
-  public record Inside(Profile profile, Readings readings) {}
+  public record Embedded(Profile profile, Readings readings) {}
 
   /**
    * One part of the message.
@@ -112,10 +112,10 @@ public final class Reporter {
    * @param leftOut why fields could not be read
    * @param absent why other fields have no value
    */
-  private record Part(
+  private record PartResult(
       Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
 
-    Part(MessagePart value) {
+    PartResult(MessagePart value) {
       this(Optional.of(value), Map.of(), Map.of());
     }
   }
@@ -134,7 +134,7 @@ public final class Reporter {
       var leftOut = new LinkedHashMap<String, String>();
       var absent = new LinkedHashMap<String, String>();
       var own = newReadings.apply(occasion);
-      var others = inside.apply(occasion);
+      var others = embedded.apply(occasion);
       collect(readings(own, others, occasion == Occasion.PREVIEW), slow(others), leftOut)
           .forEach(
               (key, part) -> {
@@ -153,20 +153,20 @@ public final class Reporter {
   }
 
   /** The results in the order of the readings, although the slow ones are read last. */
-  private Map<String, Part> collect(
-      Map<String, Callable<Part>> all, Set<String> slow, Map<String, String> leftOut) {
+  private Map<String, PartResult> collect(
+      Map<String, Callable<PartResult>> all, Set<String> slow, Map<String, String> leftOut) {
     var quick = new LinkedHashMap<>(all);
     quick.keySet().removeAll(slow);
     var later = new LinkedHashMap<>(all);
     later.keySet().retainAll(slow);
     var results = runner.collect(quick, leftOut);
     results.putAll(slowRunner.collect(later, leftOut));
-    var ordered = new LinkedHashMap<String, Part>();
+    var ordered = new LinkedHashMap<String, PartResult>();
     all.keySet().forEach(key -> ordered.compute(key, (same, none) -> results.get(key)));
     return ordered;
   }
 
-  private Set<String> slow(List<Inside> others) {
+  private Set<String> slow(List<Embedded> others) {
     var slow = new HashSet<>(profile.slow());
     for (var other : others) {
       other.profile().slow().stream()
@@ -176,28 +176,28 @@ public final class Reporter {
     return slow;
   }
 
-  private static Part countedFor(Readings own, List<Inside> others) {
+  private static PartResult countedFor(Readings own, List<Embedded> others) {
     var ofComponents =
         others.stream()
             .filter(other -> other.profile().rank() == Rank.COMPONENT)
             .flatMap(other -> other.readings().countedFor().stream());
     var span = own.countedFor().or(ofComponents::findFirst).map(TimeSpan::of);
-    return new Part(span.map(Value.Uptime::new), Map.of(), Map.of());
+    return new PartResult(span.map(Value.Uptime::new), Map.of(), Map.of());
   }
 
   private static MessagePart fitting(String key, MessagePart part, Map<String, String> leftOut) {
-    if (part instanceof MessagePart.Members all && all.states().size() > MOST_MEMBERS) {
+    if (part instanceof MessagePart.Members all && all.states().size() > MAX_MEMBERS) {
       leftOut.put(
           key,
           "%d of %d members: a message has at most %d"
-              .formatted(all.states().size() - MOST_MEMBERS, all.states().size(), MOST_MEMBERS));
-      return all.first(MOST_MEMBERS);
-    } else if (part instanceof VersionTally all && all.counts().size() > VersionTally.MOST) {
+              .formatted(all.states().size() - MAX_MEMBERS, all.states().size(), MAX_MEMBERS));
+      return all.first(MAX_MEMBERS);
+    } else if (part instanceof VersionTally all && all.counts().size() > VersionTally.MAX_SIZE) {
       leftOut.put(
           key,
           "the rarest %d of %d versions: a tally has at most %d"
               .formatted(
-                  all.counts().size() - VersionTally.MOST, all.counts().size(), VersionTally.MOST));
+                  all.counts().size() - VersionTally.MAX_SIZE, all.counts().size(), VersionTally.MAX_SIZE));
       return all.bounded();
     }
     return part;
@@ -207,11 +207,11 @@ public final class Reporter {
    * How to read each part. Other products add the sections that the server's own profile does not
    * have, if they are components. If two components have the same, the first wins.
    */
-  private Map<String, Callable<Part>> readings(
-      Readings readings, List<Inside> others, boolean explains) {
+  private Map<String, Callable<PartResult>> readings(
+      Readings readings, List<Embedded> others, boolean explains) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(readings));
     var absence = explains ? new Absence(readings) : null;
-    var all = new LinkedHashMap<String, Callable<Part>>();
+    var all = new LinkedHashMap<String, Callable<PartResult>>();
     var own = new Gate(readings, pseudonyms);
     profile.message().forEach((key, entry) -> all.put(key, () -> part(key, entry, own, absence)));
     for (var other : others) {
@@ -227,11 +227,11 @@ public final class Reporter {
       all.putIfAbsent(Profile.COUNTED_FOR, () -> countedFor(readings, others));
     }
     if (!others.isEmpty()) {
-      all.put("components", () -> new Part(versions(others, pseudonyms)));
+      all.put("components", () -> new PartResult(versions(others, pseudonyms)));
     }
     all.put(
         "environment",
-        () -> new Part(MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts())));
+        () -> new PartResult(MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts())));
     return all;
   }
 
@@ -251,11 +251,11 @@ public final class Reporter {
   }
 
   /** If a field fails, the rest of its section stays (docs/decisions/0008). */
-  private Part part(String key, Profile.Entry entry, Gate gate, @Nullable Absence absence) {
+  private PartResult part(String key, Profile.Entry entry, Gate gate, @Nullable Absence absence) {
     var leftOut = new LinkedHashMap<String, String>();
     var absent = new LinkedHashMap<String, String>();
     if (entry instanceof Field field) {
-      return new Part(value(key, field, gate, absence, absent), leftOut, absent);
+      return new PartResult(value(key, field, gate, absence, absent), leftOut, absent);
     }
     var values = new LinkedHashMap<String, Value>();
     ((Profile.Section) entry)
@@ -274,12 +274,12 @@ public final class Reporter {
                 leftOut.put(of, ReadingRunner.reason(failure));
               }
             });
-    return new Part(Optional.of(new MessagePart.Section(values)), leftOut, absent);
+    return new PartResult(Optional.of(new MessagePart.Section(values)), leftOut, absent);
   }
 
   private static Optional<MessagePart> value(
       String name, Field field, Gate gate, @Nullable Absence absence, Map<String, String> absent) {
-    var value = gate.part(field);
+    var value = gate.read(field);
     if (value.isEmpty() && absence != null) {
       absent.put(name, absence.why(field));
     }
@@ -290,12 +290,12 @@ public final class Reporter {
    * {@code {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions of the other products, by the
    * ids of their profiles, which come from a fixed list.
    */
-  private static MessagePart versions(List<Inside> others, Supplier<Pseudonyms> pseudonyms) {
+  private static MessagePart versions(List<Embedded> others, Supplier<Pseudonyms> pseudonyms) {
     var versions = new TreeMap<String, Value>();
     for (var each : others) {
       if (each.profile().message().get("version") instanceof Field field) {
         new Gate(each.readings(), pseudonyms)
-            .part(field)
+            .read(field)
             .ifPresent(version -> versions.put(key(each.profile().id()), (Value) version));
       }
     }

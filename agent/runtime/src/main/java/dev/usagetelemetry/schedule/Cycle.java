@@ -38,7 +38,7 @@ final class Cycle {
   private final Ticker ticker;
   private final List<CycleListener> listeners;
   private final SwallowedErrors swallowed;
-  private boolean saidToBeOver;
+  private boolean hasLoggedEnd;
 
   Cycle(
       MessageSender sender,
@@ -97,8 +97,8 @@ final class Cycle {
 
   /** Logs once that nothing is collected any more. */
   private void end(Consent.Over over) {
-    if (!saidToBeOver) {
-      saidToBeOver = log.info("Usage telemetry: nothing more is collected, " + over.because());
+    if (!hasLoggedEnd) {
+      hasLoggedEnd = log.info("Usage telemetry: nothing more is collected, " + over.because());
     }
   }
 

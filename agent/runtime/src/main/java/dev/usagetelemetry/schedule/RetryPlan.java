@@ -41,8 +41,8 @@ public record RetryPlan(Duration window) {
       return Optional.empty();
     }
     Duration own = made == 1 ? window.dividedBy(15) : window.dividedBy(3);
-    Duration wished = Duration.ofSeconds(Math.max(0, asked));
-    Duration delay = wished.compareTo(own) > 0 ? wished : own;
+    Duration requested = Duration.ofSeconds(Math.max(0, asked));
+    Duration delay = requested.compareTo(own) > 0 ? requested : own;
     return sinceFirst.plus(delay).compareTo(window) <= 0 ? Optional.of(delay) : Optional.empty();
   }
 }

@@ -50,7 +50,7 @@ public final class TelemetryLoop implements Runnable {
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
 
-  private volatile boolean isToAsk;
+  private volatile boolean isConsentCheckDue;
   private volatile Phase phase;
   private volatile @Nullable Thread runner;
 
@@ -89,7 +89,7 @@ public final class TelemetryLoop implements Runnable {
 
   /** Makes the loop ask for consent without a message, so that a "no" is heard and kept. */
   public void askForConsent() {
-    isToAsk = true;
+    isConsentCheckDue = true;
     LockSupport.unpark(runner);
   }
 
@@ -149,8 +149,8 @@ public final class TelemetryLoop implements Runnable {
   /** Waits until the given time or the end of the phase; returns whether the phase still lasts. */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
-      if (isToAsk) {
-        isToAsk = false;
+      if (isConsentCheckDue) {
+        isConsentCheckDue = false;
         tryAsk();
       } else {
         ticker.parkUntil(nanos);
@@ -210,7 +210,7 @@ public final class TelemetryLoop implements Runnable {
     }
     try {
       log.info("Usage telemetry: could not " + what + ": " + failure.getClass().getSimpleName());
-    } catch (Throwable memoryIsShortForThatToo) {
+    } catch (Throwable outOfMemory) {
       // Silence until the next cycle.
     }
   }

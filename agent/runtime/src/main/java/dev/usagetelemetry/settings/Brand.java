@@ -94,12 +94,12 @@ public final class Brand {
   static List<Statement> ofDistribution(File defaults) throws BadSetting {
     var origin = Origin.of(Origin.Kind.DISTRIBUTION);
     var named = new Statement("defaults", defaults.getPath(), origin, Authority.VALUE_ONLY);
-    var said = SettingsFile.read(named, origin.kind(), Key.ALL);
-    for (var each : said) {
+    var statements = SettingsFile.read(named, origin.kind(), Key.ALL);
+    for (var each : statements) {
       if (!mayHold(each.key(), each.value())) {
         throw each.bad("can only be set by an operator; to ask first, set consent=opt-in");
       }
     }
-    return said;
+    return statements;
   }
 }

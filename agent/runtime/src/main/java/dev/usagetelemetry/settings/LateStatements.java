@@ -15,7 +15,7 @@ public final class LateStatements {
 
   /** If an option is given twice, as by an image and a start script, the JVM shows the last one. */
   public static List<Statement> inReplacedOptions(ProcessValues process) {
-    var said = new ArrayList<Statement>();
+    var statements = new ArrayList<Statement>();
     try {
       for (var option : process.options()) {
         var parts = option.split("=", 2);
@@ -23,16 +23,16 @@ public final class LateStatements {
         for (var key : Statements.OF_CONSENT) {
           if (parts[0].equals("-D".concat(Key.propertyOf(key)))
               && !value.equals(process.property(Key.propertyOf(key)))) {
-            said.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
+            statements.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
           }
         }
       }
     } catch (LinkageError noManagement) {
       if (process.property(Key.propertyOf(Key.OPTOUT)) != null) {
-        said.add(statement(Key.OPTOUT, "true", Origin.Kind.UNREADABLE_JVM_OPTIONS));
+        statements.add(statement(Key.OPTOUT, "true", Origin.Kind.UNREADABLE_JVM_OPTIONS));
       }
     }
-    return said;
+    return statements;
   }
 
   /** An operator who adds {@code optout=true} may not know of another copy in the image. */

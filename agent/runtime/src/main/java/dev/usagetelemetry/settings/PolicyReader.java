@@ -32,11 +32,11 @@ final class PolicyReader {
     MODE, Key.ENDPOINT, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN
   };
 
-  private final Map<String, Statement> said;
+  private final Map<String, Statement> statements;
   private final List<BadSetting> notes;
 
-  PolicyReader(Map<String, Statement> said, List<BadSetting> notes) {
-    this.said = said;
+  PolicyReader(Map<String, Statement> statements, List<BadSetting> notes) {
+    this.statements = statements;
     this.notes = notes;
   }
 
@@ -50,7 +50,7 @@ final class PolicyReader {
     var reader = new PolicyReader(new LinkedHashMap<>(), notes);
     var named = new Statement("policy", file.getPath(), origin, Authority.FULL);
     for (var each : SettingsFile.read(named, Origin.Kind.POLICY_FILE, KEYS)) {
-      var before = reader.said.put(each.key(), each);
+      var before = reader.statements.put(each.key(), each);
       if (before != null && !before.agreesWith(each)) {
         throw each.bad("is given twice, with different values");
       }
@@ -59,7 +59,7 @@ final class PolicyReader {
   }
 
   private Statement given(String key) {
-    return said.getOrDefault(
+    return statements.getOrDefault(
         key, new Statement(key, "", Origin.of(Origin.Kind.POLICY_FILE), Authority.FULL));
   }
 
@@ -71,7 +71,7 @@ final class PolicyReader {
           case REDIRECT -> List.of(MODE, Key.ENDPOINT);
           case ALLOW -> List.of(MODE, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN);
         };
-    for (var each : said.values()) {
+    for (var each : statements.values()) {
       if (!valid.contains(each.key())) {
         throw each.bad("is not valid in this mode, valid: ".concat(String.join(", ", valid)));
       }
@@ -87,18 +87,18 @@ final class PolicyReader {
 
   private Policy allowed(Statement mode) throws BadSetting {
     Set<Endpoint> endpoints = new LinkedHashSet<>();
-    var listed = said.get(ENDPOINTS);
+    var listed = statements.get(ENDPOINTS);
     if (listed != null) {
       for (var url : items(listed, ".*", "")) {
         endpoints.add(listed.endpoint(url));
       }
     }
-    var products = items(said.get(PRODUCTS), "[a-z][a-z0-9-]{0,39}", "the id of a product");
-    var sections = items(said.get(SECTIONS), "[a-z][a-z0-9]*", "the key of a section");
+    var products = items(statements.get(PRODUCTS), "[a-z][a-z0-9-]{0,39}", "the id of a product");
+    var sections = items(statements.get(SECTIONS), "[a-z][a-z0-9]*", "the key of a section");
     if (products.isEmpty() && endpoints.isEmpty() && sections.isEmpty()) {
       throw mode.bad("allows nothing: list products, endpoints or sections");
     }
-    var optIn = said.get(Key.OPTIN);
+    var optIn = statements.get(Key.OPTIN);
     if (optIn != null && !Typed.saysYes(optIn.value())) {
       // A no could mean that nobody may send, or that everybody decides for themselves.
       throw optIn.bad("can only be true; to send nothing, set mode=log-only");

@@ -48,25 +48,25 @@ public final class Settings {
   private final @Nullable Format format;
   private final List<HeaderField> headers;
   private final @Nullable Duration spread;
-  private final Statements said;
+  private final Statements statements;
 
-  private Settings(Statements said, ProcessValues process, Map<String, String> brand)
+  private Settings(Statements statements, ProcessValues process, Map<String, String> brand)
       throws BadSetting {
-    SettingsReader reader = new SettingsReader(said);
+    SettingsReader reader = new SettingsReader(statements);
     reader.requireClearConsent();
     endpoint = reader.endpoint().orElse(null);
     product = reader.text(Key.PRODUCT).orElse(null);
     company = reader.text(Key.COMPANY).orElse(null);
     moreInformation = reader.webPage().orElse(null);
     optOutVariable = reader.variable().orElse(null);
-    profiles = List.copyOf(SettingsReader.files(said.inEffect(Key.PROFILES)));
+    profiles = List.copyOf(SettingsReader.files(statements.inEffect(Key.PROFILES)));
     firstReport = reader.duration(Key.FIRST_REPORT).orElse(null);
     interval = reader.duration(Key.INTERVAL).orElse(null);
     version = reader.version().orElse(null);
     precision = reader.precision();
     rotation = reader.text(Key.ROTATION).orElse(null);
     ledger = reader.file(Key.LEDGER).orElse(null);
-    policy = PolicyFile.read(process, said.notes(), policyFiles).orElse(null);
+    policy = PolicyFile.read(process, statements.notes(), policyFiles).orElse(null);
     console = reader.console();
     debug = reader.file(Key.DEBUG).orElse(null);
     ids = reader.ids();
@@ -74,10 +74,10 @@ public final class Settings {
     hasReceipt = reader.isOn(Key.RECEIPT);
     isThirdParty = reader.isOn(Key.THIRD_PARTY);
     brandedFor = Brand.productsOf(brand);
-    format = SettingsReader.format(said.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
-    headers = List.copyOf(SettingsReader.headers(said.inEffectForEndpoint(Key.HEADERS, brand)));
+    format = SettingsReader.format(statements.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
+    headers = List.copyOf(SettingsReader.headers(statements.inEffectForEndpoint(Key.HEADERS, brand)));
     spread = reader.duration(Key.SPREAD).orElse(null);
-    this.said = said;
+    this.statements = statements;
   }
 
   /**
@@ -238,7 +238,7 @@ public final class Settings {
   }
 
   /** All that these settings come from, with what it says about consent. */
-  public Statements said() {
-    return said;
+  public Statements statements() {
+    return statements;
   }
 }

@@ -105,13 +105,13 @@ final class SettingsFile {
    * or change a secret, pseudonyms or what a vendor has built in.
    */
   private String withoutComment(String key, String value) {
-    boolean staysWhole =
+    boolean keepsComment =
         value.indexOf('#') < 0
             || kind == Origin.Kind.VENDORS_JAR
             || Key.isAboutConsent(key)
             || key.equals(Key.HEADERS)
             || key.equals(Key.ROTATION);
-    return staysWhole ? value : value.replaceFirst("\\s+#+(\\s.*)?$", "");
+    return keepsComment ? value : value.replaceFirst("\\s+#+(\\s.*)?$", "");
   }
 
   private Origin origin(int line) {

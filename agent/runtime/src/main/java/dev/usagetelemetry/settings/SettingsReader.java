@@ -34,8 +34,8 @@ public final class SettingsReader {
   }
 
   Optional<Endpoint> endpoint() throws BadSetting {
-    Statement said = all.inEffect(Key.ENDPOINT);
-    return said == null ? Optional.empty() : Optional.of(said.endpoint(said.value()));
+    Statement statement = all.inEffect(Key.ENDPOINT);
+    return statement == null ? Optional.empty() : Optional.of(statement.endpoint(statement.value()));
   }
 
   Precision precision() throws BadSetting {
@@ -51,71 +51,71 @@ public final class SettingsReader {
   }
 
   /** Empty unless it is set: a start does not need the formats. */
-  static Optional<Format> format(@Nullable Statement said) throws BadSetting {
-    return said == null
+  static Optional<Format> format(@Nullable Statement statement) throws BadSetting {
+    return statement == null
         ? Optional.empty()
         : Optional.of(
-            Statements.oneOf(said, List.of(Format.JSON, Format.OTLP, Format.CLOUDEVENTS)));
+            Statements.oneOf(statement, List.of(Format.JSON, Format.OTLP, Format.CLOUDEVENTS)));
   }
 
   void requireClearConsent() throws BadSetting {
-    for (Statement said : all.all(Key.CONSENT)) {
-      if (Brand.requiresOptIn(said.value()) && !Key.isLike(said.value(), "opt-in")) {
-        throw said.isNot("opt-out or opt-in");
+    for (Statement statement : all.all(Key.CONSENT)) {
+      if (Brand.requiresOptIn(statement.value()) && !Key.isLike(statement.value(), "opt-in")) {
+        throw statement.isNot("opt-out or opt-in");
       }
     }
   }
 
   /** One line of text, since it is shown to the operator. */
   Optional<String> text(String key) throws BadSetting {
-    Statement said = all.inEffect(key);
-    if (said == null) {
+    Statement statement = all.inEffect(key);
+    if (statement == null) {
       return Optional.empty();
     }
-    String text = said.value();
+    String text = statement.value();
     if (text.indexOf(AsciiLocale.UNDECODED) >= 0) {
       text = AsciiLocale.readable(text);
     }
     String fault = ShownText.fault(text);
     if (fault != null) {
-      throw said.bad(fault);
+      throw statement.bad(fault);
     }
     return Optional.of(text);
   }
 
   Optional<String> webPage() throws BadSetting {
-    Statement said = all.inEffect(Key.MORE_INFORMATION);
-    if (said != null && !HostAndPort.isWebPage(said.value())) {
-      throw said.bad("is not an http or https URL");
+    Statement statement = all.inEffect(Key.MORE_INFORMATION);
+    if (statement != null && !HostAndPort.isWebPage(statement.value())) {
+      throw statement.bad("is not an http or https URL");
     }
     return text(Key.MORE_INFORMATION);
   }
 
   /** Accepts names that every shell can set, but no opt-in variable. */
   Optional<String> variable() throws BadSetting {
-    Statement said = all.inEffect(Key.OPT_OUT_VARIABLE);
-    if (said == null) {
+    Statement statement = all.inEffect(Key.OPT_OUT_VARIABLE);
+    if (statement == null) {
       return Optional.empty();
-    } else if (!said.value().matches("[A-Za-z_][A-Za-z0-9_]*")) {
-      throw said.bad("is not the name of an environment variable");
-    } else if (said.value().contains("TELEMETRY_OPTIN")) {
-      throw said.bad("is the name of a variable that opts in");
+    } else if (!statement.value().matches("[A-Za-z_][A-Za-z0-9_]*")) {
+      throw statement.bad("is not the name of an environment variable");
+    } else if (statement.value().contains("TELEMETRY_OPTIN")) {
+      throw statement.bad("is the name of a variable that opts in");
     }
-    return Optional.of(said.value());
+    return Optional.of(statement.value());
   }
 
   /**
    * Separated like a class path, since paths may contain blanks. A comma or semicolon separates too
    * if there is no file with this name.
    */
-  public static List<File> files(@Nullable Statement said) throws BadSetting {
+  public static List<File> files(@Nullable Statement statement) throws BadSetting {
     List<File> files = new ArrayList<>(0);
-    if (said != null) {
-      for (String path : said.value().split(File.pathSeparator, -1)) {
+    if (statement != null) {
+      for (String path : statement.value().split(File.pathSeparator, -1)) {
         boolean isOne = new File(Typed.text(path)).exists();
         for (String each : path.split(isOne ? "\\z" : "[,;]", -1)) {
           if (!Typed.text(each).isEmpty()) {
-            files.add(file(said, Typed.text(each)));
+            files.add(file(statement, Typed.text(each)));
           }
         }
       }
@@ -124,30 +124,30 @@ public final class SettingsReader {
   }
 
   Optional<File> file(String key) throws BadSetting {
-    Statement said = all.inEffect(key);
-    return said == null ? Optional.empty() : Optional.of(file(said, said.value()));
+    Statement statement = all.inEffect(key);
+    return statement == null ? Optional.empty() : Optional.of(file(statement, statement.value()));
   }
 
-  private static File file(Statement said, String path) throws BadSetting {
+  private static File file(Statement statement, String path) throws BadSetting {
     if (path.matches("(?s).*[\\x00-\\x1f].*")) {
-      throw said.bad("has a tab or line end, as \\t and \\n mean in a file; write / or \\\\");
+      throw statement.bad("has a tab or line end, as \\t and \\n mean in a file; write / or \\\\");
     } else if (!path.matches("[ -~]*") && !NamedFile.canBeNamed(path)) {
-      throw said.bad("names a file that ".concat(NamedFile.NO_LOCALE));
+      throw statement.bad("names a file that ".concat(NamedFile.NO_LOCALE));
     }
     return new File(path);
   }
 
   /** Loads no java.time classes unless a duration is set. */
   Optional<Duration> duration(String key) throws BadSetting {
-    Statement said = all.inEffect(key);
-    if (said == null) {
+    Statement statement = all.inEffect(key);
+    if (statement == null) {
       return Optional.empty();
-    } else if (key.equals(Key.SPREAD) && said.value().matches("0|(?i:P0D|PT0[SMH])")) {
+    } else if (key.equals(Key.SPREAD) && statement.value().matches("0|(?i:P0D|PT0[SMH])")) {
       // Overrides a vendor's spread.
       return Optional.of(Duration.ZERO);
     }
     try {
-      Duration duration = Duration.parse(said.value());
+      Duration duration = Duration.parse(statement.value());
       if (duration.compareTo(Duration.ofMillis(100)) >= 0
           && duration.compareTo(Duration.ofDays(3650)) <= 0) {
         return Optional.of(duration);
@@ -155,75 +155,75 @@ public final class SettingsReader {
     } catch (RuntimeException notADuration) {
       // Reported below, with what is allowed.
     }
-    throw said.isNot("an ISO-8601 duration from PT0.1S to P3650D, such as PT24H");
+    throw statement.isNot("an ISO-8601 duration from PT0.1S to P3650D, such as PT24H");
   }
 
   /** Header fields hold secret keys, and every user of a machine can read a command line. */
-  static List<HeaderField> headers(@Nullable Statement said) throws BadSetting {
-    if (said == null) {
+  static List<HeaderField> headers(@Nullable Statement statement) throws BadSetting {
+    if (statement == null) {
       return List.of();
     }
-    Origin.Kind kind = said.origin().kind();
+    Origin.Kind kind = statement.origin().kind();
     if (kind == Origin.Kind.ARGUMENTS || kind == Origin.Kind.PROPERTIES) {
-      throw said.bad("could be read by others; set it in the environment or in a file");
+      throw statement.bad("could be read by others; set it in the environment or in a file");
     }
     try {
-      return HeaderField.parse(said.value());
+      return HeaderField.parse(statement.value());
     } catch (IllegalArgumentException problem) {
-      throw said.bad(String.valueOf(problem.getMessage()));
+      throw statement.bad(String.valueOf(problem.getMessage()));
     }
   }
 
   /** Loads no regular expression classes unless a version is set. */
   Optional<String> version() throws BadSetting {
-    Statement said = all.inEffect(Key.VERSION);
-    Optional<String> version = said == null ? Optional.empty() : VersionText.find(said.value());
-    if (said != null && version.isEmpty()) {
-      throw said.isNot("a version such as 2.4.1");
+    Statement statement = all.inEffect(Key.VERSION);
+    Optional<String> version = statement == null ? Optional.empty() : VersionText.find(statement.value());
+    if (statement != null && version.isEmpty()) {
+      throw statement.isNot("a version such as 2.4.1");
     }
     return version;
   }
 
   /** If {@code privacy} is set, it can only be strict, and no other setting weakens it. */
   private boolean isStrict() throws BadSetting {
-    Statement said = all.inEffect(Key.PRIVACY);
-    if (said != null && !Key.isLike(said.value(), "strict")) {
-      throw said.bad("can only be strict");
+    Statement statement = all.inEffect(Key.PRIVACY);
+    if (statement != null && !Key.isLike(statement.value(), "strict")) {
+      throw statement.bad("can only be strict");
     }
-    return said != null;
+    return statement != null;
   }
 
   Optional<LocalDate> until() throws BadSetting {
-    Statement said = all.inEffect(Key.UNTIL);
-    if (said == null) {
+    Statement statement = all.inEffect(Key.UNTIL);
+    if (statement == null) {
       return Optional.empty();
     }
     try {
-      return Optional.of(LocalDate.parse(said.value()));
+      return Optional.of(LocalDate.parse(statement.value()));
     } catch (RuntimeException notADay) {
-      throw said.isNot("a date such as 2027-06-30");
+      throw statement.isNot("a date such as 2027-06-30");
     }
   }
 
   boolean isOn(String key) throws BadSetting {
-    Statement said = all.inEffect(key);
-    if (said == null || Typed.saysNo(said.value())) {
+    Statement statement = all.inEffect(key);
+    if (statement == null || Typed.saysNo(statement.value())) {
       return false;
-    } else if (Typed.saysYes(said.value())) {
+    } else if (Typed.saysYes(statement.value())) {
       return true;
     }
-    throw said.isNot("true or false");
+    throw statement.isNot("true or false");
   }
 
   /** Only an operator may choose to see less, not a vendor. */
   ConsoleMode console() throws BadSetting {
-    Statement said = all.inEffect(Key.CONSOLE);
+    Statement statement = all.inEffect(Key.CONSOLE);
     ConsoleMode mode =
-        Statements.oneOf(said, List.of(ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER));
+        Statements.oneOf(statement, List.of(ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER));
     if (mode == ConsoleMode.NEVER
-        && said != null
-        && said.origin().kind() == Origin.Kind.VENDORS_JAR) {
-      throw said.bad("cannot be never: only an operator can choose that");
+        && statement != null
+        && statement.origin().kind() == Origin.Kind.VENDORS_JAR) {
+      throw statement.bad("cannot be never: only an operator can choose that");
     }
     return mode;
   }

@@ -86,12 +86,12 @@ public final class Statements {
    * counts only for the vendor's own endpoint.
    */
   @Nullable Statement inEffectForEndpoint(String key, Map<String, String> brand) {
-    Statement said = inEffect(key);
+    Statement statement = inEffect(key);
     Statement endpoint = inEffect(Key.ENDPOINT);
-    return said == null
-            || said.origin().kind() != Origin.Kind.VENDORS_JAR
+    return statement == null
+            || statement.origin().kind() != Origin.Kind.VENDORS_JAR
             || (endpoint != null && endpoint.value().equals(brand.get(Key.ENDPOINT)))
-        ? said
+        ? statement
         : null;
   }
 
@@ -100,19 +100,19 @@ public final class Statements {
    *
    * @param allowed no array, whose enum the verifier would load even if the call is never made
    */
-  static <E extends Enum<E>> E oneOf(@Nullable Statement said, List<E> allowed) throws BadSetting {
-    if (said == null) {
+  static <E extends Enum<E>> E oneOf(@Nullable Statement statement, List<E> allowed) throws BadSetting {
+    if (statement == null) {
       return allowed.get(0);
     }
     StringBuilder words = new StringBuilder();
     for (int i = 0; i < allowed.size(); i++) {
-      if (Key.isLike(said.value(), allowed.get(i).name())) {
+      if (Key.isLike(statement.value(), allowed.get(i).name())) {
         return allowed.get(i);
       }
       words.append(i == 0 ? "" : i == allowed.size() - 1 ? " or " : ", ");
       words.append(allowed.get(i).name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
-    throw said.isNot(words.toString());
+    throw statement.isNot(words.toString());
   }
 
   /** What all places say about a key. */
@@ -143,15 +143,15 @@ public final class Statements {
 
   /** What the system properties say about consent now: a server may set them at any time. */
   public static List<Statement> inCurrentProperties(ProcessValues process) {
-    List<Statement> said = new ArrayList<>(0);
+    List<Statement> statement = new ArrayList<>(0);
     for (String key : OF_CONSENT) {
       String value = process.property(Key.propertyOf(key));
       if (value != null) {
-        said.add(
+        statement.add(
             new Statement(key, value, Origin.of(Origin.Kind.PROPERTIES), Authority.OPT_OUT_ONLY));
       }
     }
-    return said;
+    return statement;
   }
 
   private void add(String key, String value, Origin.Kind kind, Authority authority) {
@@ -160,38 +160,38 @@ public final class Statements {
 
   /** What the file says that {@code config} names. */
   static List<Statement> inFile(Statement config) throws BadSetting {
-    List<Statement> said = SettingsFile.read(config, Origin.Kind.CONFIGURATION_FILE, Key.ALL);
-    for (Statement each : said) {
+    List<Statement> statement = SettingsFile.read(config, Origin.Kind.CONFIGURATION_FILE, Key.ALL);
+    for (Statement each : statement) {
       if (each.key().equals(Key.CONFIG)) {
         throw each.bad("cannot name another file");
       }
     }
-    return said;
+    return statement;
   }
 
   /** Adds what one place says. The last value for a key counts; what others name can say no. */
   private void addOnce(List<Statement> place) throws BadSetting {
     int before = all.size();
-    for (Statement said : place) {
+    for (Statement statement : place) {
       for (int i = before; i < all.size(); i++) {
         Statement earlier = all.get(i);
-        if (earlier.key().equals(said.key()) && earlier.authority() != Authority.OPT_OUT_ONLY) {
+        if (earlier.key().equals(statement.key()) && earlier.authority() != Authority.OPT_OUT_ONLY) {
           all.set(i, earlier.by(Authority.OPT_OUT_ONLY));
-          if (!said.agreesWith(earlier) && Key.isAboutConsent(said.key())) {
-            throw said.bad("is given twice, with different values");
-          } else if (!said.agreesWith(earlier)) {
-            notes.add(said.bad("replaces an earlier one in the same place"));
+          if (!statement.agreesWith(earlier) && Key.isAboutConsent(statement.key())) {
+            throw statement.bad("is given twice, with different values");
+          } else if (!statement.agreesWith(earlier)) {
+            notes.add(statement.bad("replaces an earlier one in the same place"));
           }
         }
       }
-      all.add(said);
+      all.add(statement);
     }
   }
 
   /** Parses {@code key=value,key=value}. Ignores empty pieces. */
   static List<Statement> inArguments(String text, Origin.Kind kind, Authority authority)
       throws BadSetting {
-    List<Statement> said = new ArrayList<>(0);
+    List<Statement> statement = new ArrayList<>(0);
     Origin origin = Origin.of(kind);
     for (String piece : text.split(",", -1)) {
       int equals = piece.indexOf('=');
@@ -204,11 +204,11 @@ public final class Statements {
             "has no value; write key=value,key=value (a value with a comma can be set as a system"
                 + " property, in the environment or in the configuration file)");
       } else if (key != null) {
-        said.add(new Statement(key, piece.substring(equals + 1), origin, authority));
+        statement.add(new Statement(key, piece.substring(equals + 1), origin, authority));
       } else if (!piece.isBlank()) {
         throw new BadSetting(Key.shown(typed), origin, Key.unknown(typed, Key.ALL));
       }
     }
-    return said;
+    return statement;
   }
 }

@@ -56,7 +56,7 @@ final class SignalHandler implements SignalReceiver {
       if (answer != null) {
         AnswerFile.write(question.substring(colon + 1), answer);
       }
-    } catch (IOException theJarIsGone) {
+    } catch (IOException unreadableJar) {
       // The file stays empty.
     }
   }

@@ -60,7 +60,7 @@ final class Exchange implements Runnable {
       result = orRejected(answer, connected);
     }
     if (connected instanceof SSLSocket tls) {
-      sayGoodbye(tls);
+      closeGracefully(tls);
     }
     return result;
   }
@@ -113,10 +113,10 @@ final class Exchange implements Runnable {
   }
 
   /** Tells the peer that we close the connection on purpose. Does not wait for its reply. */
-  private static void sayGoodbye(SSLSocket tls) {
+  private static void closeGracefully(SSLSocket tls) {
     try {
       tls.shutdownOutput();
-    } catch (IOException answerIsHereAnyway) {
+    } catch (IOException ignored) {
       // Nothing depends on it.
     }
   }

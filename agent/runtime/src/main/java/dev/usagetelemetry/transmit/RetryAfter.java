@@ -23,7 +23,7 @@ final class RetryAfter {
   /** The day of the week says nothing new, and a wrong one does no harm. */
   private static final Pattern WEEKDAY = Pattern.compile("^\\p{Alpha}+,? +");
 
-  private static final long LEAST_SPREAD = 30;
+  private static final long MIN_SPREAD = 30;
 
   /** A hundred years; the agent never waits that long anyway. */
   private static final long FAR = 100L * 365 * 24 * 3600;
@@ -35,8 +35,8 @@ final class RetryAfter {
    * endpoint that was down does not hear from all servers in the same second.
    */
   static long addJitter(long seconds, SplittableRandom random) {
-    var most = Math.max(LEAST_SPREAD, seconds / 4);
-    return seconds > FAR ? seconds : seconds + random.nextLong(most + 1);
+    var maxSpread = Math.max(MIN_SPREAD, seconds / 4);
+    return seconds > FAR ? seconds : seconds + random.nextLong(maxSpread + 1);
   }
 
   /** The wait in seconds from now; empty if the value is neither a number nor a date. */

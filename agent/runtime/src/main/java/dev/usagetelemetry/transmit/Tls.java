@@ -32,22 +32,22 @@ class Tls {
   /**
    * Encrypts a connection, and checks who is at the other end.
    *
-   * @param tellsName also tells the endpoint the name of an underscored host. Without it, a server
+   * @param sendsServerName also tells the endpoint the name of an underscored host. Without it, a server
    *     with several hosts shows the certificate of another one; with it, a server in Java refuses
    *     the connection
    */
-  SSLSocket wrap(Socket connected, String named, int port, boolean tellsName) throws IOException {
+  SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName) throws IOException {
     // A certificate and a virtual host have no final dot.
     String host = named.endsWith(".") ? named.substring(0, named.length() - 1) : named;
     SSLSocket socket = (SSLSocket) factory().createSocket(connected, host, port, true);
     SSLParameters parameters = socket.getSSLParameters();
     // Without it a socket accepts a trusted certificate of any other host.
     parameters.setEndpointIdentificationAlgorithm(isUnderscored(host) ? null : "HTTPS");
-    if (tellsName && isUnderscored(host)) {
+    if (sendsServerName && isUnderscored(host)) {
       parameters.setServerNames(List.of(new HostName(host)));
     }
     socket.setSSLParameters(parameters);
-    shakeHands(socket);
+    handshake(socket);
     if (isUnderscored(host)) {
       requireNamed(socket.getSession(), host);
     }
@@ -55,7 +55,7 @@ class Tls {
   }
 
   /** Other providers, such as Bouncy Castle's for FIPS, throw exceptions of their own. */
-  private static void shakeHands(SSLSocket socket) throws IOException {
+  private static void handshake(SSLSocket socket) throws IOException {
     try {
       socket.startHandshake();
     } catch (IOException failure) {

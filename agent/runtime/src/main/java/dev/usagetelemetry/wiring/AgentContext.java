@@ -4,7 +4,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.ConsentState;
 import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.debug.SwallowedErrors;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Precedence;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.recognize.Server;
@@ -86,17 +86,17 @@ public final class AgentContext {
   }
 
   /** Whether the messages of a product may be sent now. */
-  public Consent consentFor(Head reporting) {
+  public Consent consentFor(ProfileHeader reporting) {
     return consent().decide(reporting, askedFields(reporting));
   }
 
   /** The same for its disclosure. */
-  Consent lastingConsentFor(Head reporting) {
+  Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));
   }
 
   /** Only an opt-in loads the classes for the fields. */
-  private OptIn.@Nullable Fields askedFields(Head reporting) {
+  private OptIn.@Nullable Fields askedFields(ProfileHeader reporting) {
     return consent().requiresOptIn() ? ProductFields.forOptIn(this, reporting.id()) : null;
   }
 }

@@ -32,7 +32,7 @@ final class ProductFields implements OptIn.Fields {
     try {
       return FieldSet.of(
           profiles.get(profile), profiles.components(), settings.precision(), settings.ids());
-    } catch (IOException theJarIsGone) {
+    } catch (IOException unreadableJar) {
       return new FieldSet(Map.of());
     }
   }

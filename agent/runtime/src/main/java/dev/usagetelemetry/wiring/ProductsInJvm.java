@@ -1,7 +1,7 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.consent.Products;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.SettingsReader;
@@ -29,31 +29,31 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public List<Head> known() {
+  public List<ProfileHeader> known() {
     try {
       return context.profiles().known();
-    } catch (IOException theJarIsGone) {
-      throw unreadable(theJarIsGone);
+    } catch (IOException unreadableJar) {
+      throw unreadable(unreadableJar);
     }
   }
 
   @Override
-  public Set<String> around(Head reporting) {
+  public Set<String> around(ProfileHeader reporting) {
     var ids = new LinkedHashSet<>(context.profiles().customIds());
     ids.addAll(context.servers().keySet());
     ids.addAll(owners(reporting));
     return ids;
   }
 
-  private List<String> owners(Head reporting) {
+  private List<String> owners(ProfileHeader reporting) {
     var ids = new ArrayList<String>(1);
     var server = context.servers().get(reporting.id());
     try {
-      for (var owner : server == null ? List.<Head>of() : context.precedence().owners(server)) {
+      for (var owner : server == null ? List.<ProfileHeader>of() : context.precedence().owners(server)) {
         ids.add(owner.id());
       }
-    } catch (IOException theJarIsGone) {
-      throw unreadable(theJarIsGone);
+    } catch (IOException unreadableJar) {
+      throw unreadable(unreadableJar);
     }
     return ids;
   }
@@ -63,26 +63,26 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public Optional<List<Head>> namedBy(Statement profiles) {
+  public Optional<List<ProfileHeader>> namedBy(Statement profiles) {
     try {
       var ofCopy = Profiles.read(SettingsReader.files(profiles));
-      var heads = new ArrayList<Head>();
+      var headers = new ArrayList<ProfileHeader>();
       for (var id : ofCopy.customIds()) {
-        heads.add(ofCopy.head(id));
+        headers.add(ofCopy.header(id));
       }
-      return Optional.of(heads);
+      return Optional.of(headers);
     } catch (BadSetting | IOException unreadable) {
       return Optional.empty();
     }
   }
 
   @Override
-  public boolean hasCustomProfile(Head product) {
+  public boolean hasCustomProfile(ProfileHeader product) {
     return context.profiles().customIds().contains(product.id());
   }
 
   @Override
-  public Activity activityOf(Head product, Head reporting) {
+  public Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
     var server = context.servers().get(product.id());
     if (server != null && server.hasEverStarted()) {
       return server.isRunning() ? Activity.RUNNING : Activity.STOPPED;
@@ -93,19 +93,19 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public boolean switchOptsOut(Head product) {
+  public boolean switchOptsOut(ProfileHeader product) {
     return switches().optsOut(product.id());
   }
 
   /** A profile that replaces a built-in one keeps that one's hooks for the configuration. */
   @Override
-  public boolean hasConfiguration(Head product) {
+  public boolean hasConfiguration(ProfileHeader product) {
     var server = context.servers().get(product.id());
     return product.hasConfiguration() || (server != null && !server.configurationHooks().isEmpty());
   }
 
   @Override
-  public List<Map.Entry<String, String>> configured(Head product, Predicate<String> isSought) {
+  public List<Map.Entry<String, String>> configured(ProfileHeader product, Predicate<String> isSought) {
     return switches().configured(product.id(), isSought);
   }
 

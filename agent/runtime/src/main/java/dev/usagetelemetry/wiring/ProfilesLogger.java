@@ -62,8 +62,8 @@ final class ProfilesLogger implements LogRoute {
   private Readings readings() {
     try {
       return reporting.readings();
-    } catch (IOException theJarIsGone) {
-      throw new UncheckedIOException(theJarIsGone);
+    } catch (IOException unreadableJar) {
+      throw new UncheckedIOException(unreadableJar);
     }
   }
 }

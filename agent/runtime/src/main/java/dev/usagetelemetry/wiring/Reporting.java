@@ -2,7 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
@@ -23,15 +23,15 @@ public final class Reporting implements MessageSender {
 
   private final AgentContext context;
   private final Server server;
-  private final Head head;
+  private final ProfileHeader header;
   private @Nullable Reporter reporter;
   private @Nullable Transmission transmission;
 
-  /** For a server and the head of its profile. */
-  public Reporting(AgentContext context, Server server, Head head) {
+  /** For a server and the header of its profile. */
+  public Reporting(AgentContext context, Server server, ProfileHeader header) {
     this.context = context;
     this.server = server;
-    this.head = head;
+    this.header = header;
   }
 
   /** The reporter for all messages; it creates one message at a time. */
@@ -46,12 +46,12 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Consent consent() {
-    return context.consentFor(head);
+    return context.consentFor(header);
   }
 
   @Override
   public Consent lastingConsent() {
-    return context.lastingConsentFor(head);
+    return context.lastingConsentFor(header);
   }
 
   @Override

@@ -9,7 +9,7 @@ import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Reporter;
-import dev.usagetelemetry.report.Reporter.Inside;
+import dev.usagetelemetry.report.Reporter.Embedded;
 import dev.usagetelemetry.report.Reporter.Occasion;
 import java.io.IOException;
 import java.time.Clock;
@@ -34,7 +34,7 @@ final class ServerReaders {
     return new Reporter(
         profile,
         occasion -> readings(profile, occasion == Occasion.MESSAGE),
-        this::inside,
+        this::embedded,
         server::uptimeNanos,
         Clock.systemUTC(),
         new Detail(
@@ -74,24 +74,24 @@ final class ServerReaders {
    * The other products that run in this JVM, in the same order for each message. Leaves out those
    * that somebody has opted out of, and profiles that cannot be read any more.
    */
-  private List<Inside> inside(Occasion occasion) {
-    var inside = new ArrayList<Inside>();
+  private List<Embedded> embedded(Occasion occasion) {
+    var embedded = new ArrayList<Embedded>();
     for (var other : new TreeMap<>(context.servers()).values()) {
       if (other != server && other.isRunning() && !other.profile().equals(NamedServer.ID)) {
         try {
           var profile = context.profiles().get(other.profile());
           if (!context
               .consent()
-              .excludes(profile.head(), context.profiles().head(server.profile()))) {
+              .excludes(profile.header(), context.profiles().header(server.profile()))) {
             var readers = new ServerReaders(context, other);
-            inside.add(
-                new Inside(profile, readers.readings(profile, occasion == Occasion.MESSAGE)));
+            embedded.add(
+                new Embedded(profile, readers.readings(profile, occasion == Occasion.MESSAGE)));
           }
         } catch (IOException gone) {
           // Somebody has replaced the jar while we run.
         }
       }
     }
-    return inside;
+    return embedded;
   }
 }

@@ -69,8 +69,8 @@ final class Switches {
     if (profile == null) {
       try {
         profile = context.profiles().forSwitch(server.profile());
-      } catch (IOException theJarIsGone) {
-        throw new IllegalStateException("the profile cannot be read", theJarIsGone);
+      } catch (IOException unreadableJar) {
+        throw new IllegalStateException("the profile cannot be read", unreadableJar);
       }
       profiles.put(server.profile(), profile);
     }

@@ -14,7 +14,7 @@ import dev.usagetelemetry.logging.Management;
 import dev.usagetelemetry.logging.ServerLog;
 import dev.usagetelemetry.logging.StandardError;
 import dev.usagetelemetry.logging.TelemetryLog;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.schedule.CycleListener;
@@ -80,7 +80,7 @@ public final class Telemetry implements Runnable {
       for (var note : notes(context)) {
         System.err.println("Usage telemetry: " + note);
       }
-      loop(chosen, context.profiles().head(chosen.profile()), sinceTheStart).run();
+      loop(chosen, context.profiles().header(chosen.profile()), sinceTheStart).run();
     } catch (Throwable failure) {
       context.swallowed().note("the start", failure);
       if (!SwallowedErrors.isOfAnUnreadableJar(failure)) {
@@ -108,7 +108,7 @@ public final class Telemetry implements Runnable {
   /** What an operator should correct, although the agent runs. */
   static List<String> notes(AgentContext context) throws IOException {
     var notes = new ArrayList<>(context.profiles().notes());
-    for (var note : context.settings().said().notes()) {
+    for (var note : context.settings().statements().notes()) {
       notes.add(String.valueOf(note.getMessage()));
     }
     var policy = context.settings().policy();
@@ -118,10 +118,10 @@ public final class Telemetry implements Runnable {
     return notes;
   }
 
-  private TelemetryLoop loop(Server server, Head head, Ticker ticker) {
+  private TelemetryLoop loop(Server server, ProfileHeader header, Ticker ticker) {
     var settings = context.settings();
-    var identity = Identity.of(head, settings);
-    var reporting = new Reporting(context, server, head);
+    var identity = Identity.of(header, settings);
+    var reporting = new Reporting(context, server, header);
     var known = new TelemetryStatus(server, identity, reporting, Clock.systemUTC());
     var loop =
         new TelemetryLoop(
@@ -130,10 +130,10 @@ public final class Telemetry implements Runnable {
             new Schedule(
                 settings.firstReport().orElse(Schedule.FIRST),
                 settings.interval().orElse(Schedule.INTERVAL),
-                partOf(settings.spread())),
-            log(head, server, reporting),
+                jitter(settings.spread())),
+            log(header, server, reporting),
             ticker,
-            listeners(known, reporting, head),
+            listeners(known, reporting, header),
             context.swallowed());
     known.setLoop(loop);
     status = known;
@@ -144,11 +144,11 @@ public final class Telemetry implements Runnable {
   }
 
   /** Uses the logging frameworks that the profile names, or all if it names none. */
-  private TelemetryLog log(Head head, Server server, Reporting reporting) {
+  private TelemetryLog log(ProfileHeader header, Server server, Reporting reporting) {
     // To see whether System.err still leads to standard error.
     Modules.open(context.instrumentation(), PrintStream.class);
     var order = new ArrayList<LogRoute>();
-    for (var declaration : head.log()) {
+    for (var declaration : header.log()) {
       order.add(
           declaration instanceof LogDeclaration.Framework framework
               ? LogRoute.through(framework.name(), framework.relocatedPackage())
@@ -165,11 +165,11 @@ public final class Telemetry implements Runnable {
         new BriefThreadLog(serverLog),
         new BriefThreadLog(new StandardError()),
         context.settings().console(),
-        head.logReachesConsole());
+        header.logReachesConsole());
   }
 
   /** A random part for this process. Loads no random generator unless a spread is set. */
-  private static Duration partOf(Optional<Duration> spread) {
+  private static Duration jitter(Optional<Duration> spread) {
     return spread.isEmpty()
         ? Duration.ZERO
         : Duration.ofMillis(new SplittableRandom().nextLong(spread.get().toMillis() + 1));
@@ -179,14 +179,14 @@ public final class Telemetry implements Runnable {
    * The ledger comes first, so that JMX only shows messages that are already recorded. A JVM with
    * few modules may have no JMX.
    */
-  private List<CycleListener> listeners(TelemetryStatus known, Reporting reporting, Head head) {
+  private List<CycleListener> listeners(TelemetryStatus known, Reporting reporting, ProfileHeader header) {
     var listeners = new ArrayList<CycleListener>();
     var file = context.settings().ledger();
     if (file.isPresent()) {
       var ledger = new Ledger(file.get().toPath());
       listeners.add(
           new LedgerRecorder(
-              ledger, head.id(), new EvidenceNow(context, reporting, head), Clock.systemUTC()));
+              ledger, header.id(), new EvidenceNow(context, reporting, header), Clock.systemUTC()));
     }
     listeners.add(known);
     if (ModuleLayer.boot().findModule("java.management").isPresent()) {
@@ -200,12 +200,12 @@ public final class Telemetry implements Runnable {
 
     private final AgentContext context;
     private final Reporting reporting;
-    private final Head head;
+    private final ProfileHeader header;
 
-    EvidenceNow(AgentContext context, Reporting reporting, Head head) {
+    EvidenceNow(AgentContext context, Reporting reporting, ProfileHeader header) {
       this.context = context;
       this.reporting = reporting;
-      this.head = head;
+      this.header = header;
     }
 
     @Override
@@ -214,7 +214,7 @@ public final class Telemetry implements Runnable {
           consent.describe(),
           reporting.fields(),
           consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
-          List.copyOf(context.consent().optOutVariables(head)));
+          List.copyOf(context.consent().optOutVariables(header)));
     }
   }
 

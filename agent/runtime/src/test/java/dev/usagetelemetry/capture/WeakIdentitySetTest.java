@@ -31,9 +31,9 @@ class WeakIdentitySetTest {
     set.add(one);
     set.add(one);
     set.add(two);
-    assertThat(set.living()).hasSize(2);
+    assertThat(set.liveElements()).hasSize(2);
     set.remove(one);
-    assertThat(set.living()).hasSize(1).allMatch(living -> living == two);
+    assertThat(set.liveElements()).hasSize(1).allMatch(liveElements -> liveElements == two);
     assertThat(set.contains(two)).isTrue();
     assertThat(set.contains(one)).isFalse();
   }
@@ -41,16 +41,16 @@ class WeakIdentitySetTest {
   @Test
   void gives_up_if_there_are_too_many_objects() {
     var objects = new ArrayList<Object>();
-    for (var i = 0; i < WeakIdentitySet.MOST; i++) {
+    for (var i = 0; i < WeakIdentitySet.MAX_SIZE; i++) {
       objects.add(new Hostile());
       set.add(objects.get(i));
     }
-    assertThat(set.living()).hasSize(WeakIdentitySet.MOST);
+    assertThat(set.liveElements()).hasSize(WeakIdentitySet.MAX_SIZE);
     set.add(new Hostile());
     assertThat(set.isFull()).isTrue();
-    assertThat(set.living()).isEmpty();
+    assertThat(set.liveElements()).isEmpty();
     set.add(objects.get(0));
-    assertThat(set.living()).isEmpty();
+    assertThat(set.liveElements()).isEmpty();
   }
 
   @Test
@@ -62,8 +62,8 @@ class WeakIdentitySetTest {
         .until(
             () -> {
               System.gc();
-              return set.living().size() == 1;
+              return set.liveElements().size() == 1;
             });
-    assertThat(set.living().get(0)).isSameAs(kept);
+    assertThat(set.liveElements().get(0)).isSameAs(kept);
   }
 }

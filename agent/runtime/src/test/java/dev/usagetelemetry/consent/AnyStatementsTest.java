@@ -58,7 +58,7 @@ class AnyStatementsTest {
     }
   }
 
-  private record Said(Place place, String key, String value, Form form) {
+  private record Input(Place place, String key, String value, Form form) {
     String typed() {
       return form.of(value);
     }
@@ -66,8 +66,8 @@ class AnyStatementsTest {
 
   @Property(tries = TRIES, seed = "23")
   void one_no_anywhere_means_that_nothing_is_granted(
-      @ForAll @Size(max = 5) List<@From("harmless") Said> others,
-      @ForAll("no") Said no,
+      @ForAll @Size(max = 5) List<@From("harmless") Input> others,
+      @ForAll("no") Input no,
       @ForAll("position") int position) {
     var all = new ArrayList<>(others);
     // Otherwise a later value could replace it before anybody could read it.
@@ -78,7 +78,7 @@ class AnyStatementsTest {
 
   /** Without this one, the property above would also hold if nothing were ever granted. */
   @Property(tries = TRIES, seed = "23")
-  void without_a_no_it_is_granted(@ForAll @Size(max = 5) List<@From("harmless") Said> all) {
+  void without_a_no_it_is_granted(@ForAll @Size(max = 5) List<@From("harmless") Input> all) {
     assertThat(isGranted(all)).isTrue();
   }
 
@@ -101,9 +101,9 @@ class AnyStatementsTest {
       @ForAll @CharRange(from = ' ', to = '~') @StringLength(max = 12) String before,
       @ForAll("tail") String end,
       @ForAll("optOutLine") String line) {
-    var said = new ArrayList<Said>();
-    said.add(new Said(Place.FILE, "ledger", before + end + "\n" + line, new Form("", "", false)));
-    assertThat(isGranted(said)).isFalse();
+    var inputs = new ArrayList<Input>();
+    inputs.add(new Input(Place.FILE, "ledger", before + end + "\n" + line, new Form("", "", false)));
+    assertThat(isGranted(inputs)).isFalse();
   }
 
   @Provide
@@ -142,7 +142,7 @@ class AnyStatementsTest {
 
   /** A "no" to sending, or something that may have been one. */
   @Provide
-  Arbitrary<Said> no() {
+  Arbitrary<Input> no() {
     var words =
         Arbitraries.of(
             Map.entry("optout", "true"),
@@ -152,12 +152,12 @@ class AnyStatementsTest {
             Map.entry("optout", "perhaps"),
             Map.entry("optin", "false"),
             Map.entry("optin", "no"));
-    return said(words);
+    return inputs(words);
   }
 
   @Provide
-  Arbitrary<Said> harmless() {
-    return said(
+  Arbitrary<Input> harmless() {
+    return inputs(
         Arbitraries.of(
             Map.entry("optout", "false"),
             Map.entry("optout", "0"),
@@ -167,10 +167,10 @@ class AnyStatementsTest {
             Map.entry("console", "auto")));
   }
 
-  private Arbitrary<Said> said(Arbitrary<Map.Entry<String, String>> words) {
+  private Arbitrary<Input> inputs(Arbitrary<Map.Entry<String, String>> words) {
     return Combinators.combine(Arbitraries.of(Place.values()), words, form())
-        .as((place, word, form) -> new Said(place, word.getKey(), word.getValue(), form))
-        .filter(said -> said.key().startsWith("opt") || !ONLY_FOR_ANSWERS.contains(said.place()));
+        .as((place, word, form) -> new Input(place, word.getKey(), word.getValue(), form))
+        .filter(inputs -> inputs.key().startsWith("opt") || !ONLY_FOR_ANSWERS.contains(inputs.place()));
   }
 
   @Provide
@@ -187,38 +187,38 @@ class AnyStatementsTest {
         Map.entry("USAGE_TELEMETRY_VERSION", "2.4.1"));
   }
 
-  private static boolean isGranted(List<Said> all) {
+  private static boolean isGranted(List<Input> all) {
     var process = new FakeProcess();
     var atTheStart = new FakeProcess();
     var arguments = new ArrayList<String>(List.of("endpoint=https://example.org/"));
     var copies = new ArrayList<String>();
     var brand = new HashMap<String, String>();
     var files = new HashMap<Place, StringBuilder>();
-    for (var said : all) {
-      var variable = "USAGE_TELEMETRY_" + said.key().toUpperCase(Locale.ROOT);
-      var property = "usage.telemetry." + said.key();
-      switch (said.place()) {
-        case ARGUMENTS -> arguments.add(said.key() + "=" + said.typed());
+    for (var inputs : all) {
+      var variable = "USAGE_TELEMETRY_" + inputs.key().toUpperCase(Locale.ROOT);
+      var property = "usage.telemetry." + inputs.key();
+      switch (inputs.place()) {
+        case ARGUMENTS -> arguments.add(inputs.key() + "=" + inputs.typed());
         case PROPERTY -> {
-          atTheStart.properties.put(property, said.typed());
-          process.properties.putIfAbsent(property, said.typed());
+          atTheStart.properties.put(property, inputs.typed());
+          process.properties.putIfAbsent(property, inputs.typed());
         }
-        case PROPERTY_SET_BY_THE_SERVER -> process.properties.put(property, said.typed());
+        case PROPERTY_SET_BY_THE_SERVER -> process.properties.put(property, inputs.typed());
         case REPLACED_OPTION -> {
-          process.options.add("-D" + property + "=" + said.typed());
-          process.properties.putIfAbsent(property, said.key().equals("optout") ? "false" : "");
+          process.options.add("-D" + property + "=" + inputs.typed());
+          process.properties.putIfAbsent(property, inputs.key().equals("optout") ? "false" : "");
         }
-        case VARIABLE -> process.variables.put(variable, said.typed());
+        case VARIABLE -> process.variables.put(variable, inputs.typed());
         case VARIABLE_OF_THE_PRODUCT ->
-            process.variables.put(variable.replace("USAGE", "KAFKA"), said.typed());
+            process.variables.put(variable.replace("USAGE", "KAFKA"), inputs.typed());
         case MISSPELLED_VARIABLE ->
-            process.variables.put(variable.toLowerCase(Locale.ROOT), said.typed());
+            process.variables.put(variable.toLowerCase(Locale.ROOT), inputs.typed());
         case FILE, OVERRULED_FILE ->
             files
-                .computeIfAbsent(said.place(), none -> new StringBuilder())
-                .append(said.key() + "=" + said.typed() + "\n");
-        case ANOTHER_COPY -> copies.add(said.key() + "=" + said.typed());
-        case VENDORS_JAR -> brand.put(said.key(), said.typed());
+                .computeIfAbsent(inputs.place(), none -> new StringBuilder())
+                .append(inputs.key() + "=" + inputs.typed() + "\n");
+        case ANOTHER_COPY -> copies.add(inputs.key() + "=" + inputs.typed());
+        case VENDORS_JAR -> brand.put(inputs.key(), inputs.typed());
       }
     }
     files.forEach((place, text) -> write(place, text));

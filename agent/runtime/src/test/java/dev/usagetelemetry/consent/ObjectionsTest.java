@@ -2,7 +2,7 @@ package dev.usagetelemetry.consent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.profile.BuiltInProfiles;
 import dev.usagetelemetry.settings.FakeProcess;
 import dev.usagetelemetry.settings.Settings;
@@ -36,13 +36,13 @@ class ObjectionsTest {
   })
   void a_name_counts_there_as_it_does_as_a_system_property(String name, String value, boolean out)
       throws Exception {
-    assertThat(state("", name, value).decide(head("wildfly"), null).describe())
+    assertThat(state("", name, value).decide(header("wildfly"), null).describe())
         .isEqualTo(
             out
                 ? "opted out by " + name + " in the application's configuration"
                 : "no endpoint is set");
     process.properties.put(name, value);
-    assertThat(state("", "other", "").decide(head("wildfly"), null) instanceof Consent.OptedOut)
+    assertThat(state("", "other", "").decide(header("wildfly"), null) instanceof Consent.OptedOut)
         .isEqualTo(out);
   }
 
@@ -50,53 +50,53 @@ class ObjectionsTest {
   void the_variable_of_a_component_takes_only_that_out() throws Exception {
     var state = state("", "hikaricp.telemetry.opt-out", "true");
 
-    assertThat(state.excludes(head("hikaricp"), head("wildfly"))).isTrue();
-    assertThat(state.excludes(head("agroal"), head("wildfly"))).isFalse();
+    assertThat(state.excludes(header("hikaricp"), header("wildfly"))).isTrue();
+    assertThat(state.excludes(header("agroal"), header("wildfly"))).isFalse();
   }
 
   @Test
   void an_application_cannot_opt_in() throws Exception {
     var state = state("consent=opt-in", "usage.telemetry.optin", "true");
 
-    assertThat(state.decide(head("wildfly"), () -> "")).isInstanceOf(Consent.NotOptedIn.class);
+    assertThat(state.decide(header("wildfly"), () -> "")).isInstanceOf(Consent.NotOptedIn.class);
   }
 
   @Test
   void after_an_opt_out_no_configuration_is_read() throws Exception {
     var state = state("optout=true", "other", "");
 
-    state.decide(head("wildfly"), null);
-    state.excludes(head("hikaricp"), head("wildfly"));
+    state.decide(header("wildfly"), null);
+    state.excludes(header("hikaricp"), header("wildfly"));
 
     assertThat(timesRead).isZero();
   }
 
   private ConsentState state(String arguments, String name, String value) throws Exception {
-    var known = List.of(head("wildfly"), head("spring-boot"), head("kafka"), head("hikaricp"));
+    var known = List.of(header("wildfly"), header("spring-boot"), header("kafka"), header("hikaricp"));
     var products =
         new Products() {
           @Override
-          public List<Head> known() {
+          public List<ProfileHeader> known() {
             return known;
           }
 
           @Override
-          public Set<String> around(Head reporting) {
+          public Set<String> around(ProfileHeader reporting) {
             return Set.of("wildfly", "spring-boot");
           }
 
           @Override
-          public Activity activityOf(Head product, Head reporting) {
+          public Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
             return Activity.AT_WORK;
           }
 
           @Override
-          public boolean hasConfiguration(Head product) {
+          public boolean hasConfiguration(ProfileHeader product) {
             return product.hasConfiguration();
           }
 
           @Override
-          public List<Map.Entry<String, String>> configured(Head of, Predicate<String> isSought) {
+          public List<Map.Entry<String, String>> configured(ProfileHeader of, Predicate<String> isSought) {
             timesRead++;
             return isSought.test(name) ? List.of(Map.entry(name, value)) : List.of();
           }
@@ -105,7 +105,7 @@ class ObjectionsTest {
     return new ConsentState(settings, process, List.of(), products);
   }
 
-  private static Head head(String id) throws Exception {
-    return BuiltInProfiles.read(id).head();
+  private static ProfileHeader header(String id) throws Exception {
+    return BuiltInProfiles.read(id).header();
   }
 }

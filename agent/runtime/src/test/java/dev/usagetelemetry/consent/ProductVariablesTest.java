@@ -91,7 +91,7 @@ class ProductVariablesTest {
 
   private boolean excludesThePool() throws Exception {
     return new ConsentState(Settings.read("", process, Map.of()), process, List.of(), List::of)
-        .excludes(BuiltInProfiles.read("hikaricp").head(), BuiltInProfiles.read("kafka").head());
+        .excludes(BuiltInProfiles.read("hikaricp").header(), BuiltInProfiles.read("kafka").header());
   }
 
   @Test

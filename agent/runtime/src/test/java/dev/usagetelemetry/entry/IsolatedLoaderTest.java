@@ -91,9 +91,9 @@ class IsolatedLoaderTest {
     assertThat(loader.getResourceAsStream("profiles.index")).asString(UTF_8).isEqualTo("inside");
     Files.write(jar, new byte[10_000]);
 
-    var said = new ByteArrayOutputStream();
+    var output = new ByteArrayOutputStream();
     var err = System.err;
-    System.setErr(new PrintStream(said, true, UTF_8));
+    System.setErr(new PrintStream(output, true, UTF_8));
     try {
       for (var attempt = 0; attempt < 2; attempt++) {
         assertThatThrownBy(() -> loader.loadClass(NAME)).isInstanceOf(ClassNotFoundException.class);
@@ -101,7 +101,7 @@ class IsolatedLoaderTest {
     } finally {
       System.setErr(err);
     }
-    assertThat(said.toString(UTF_8).lines())
+    assertThat(output.toString(UTF_8).lines())
         .containsExactly(
             "Usage telemetry: the agent's jar was overwritten while this JVM used it. Restart the"
                 + " server.");

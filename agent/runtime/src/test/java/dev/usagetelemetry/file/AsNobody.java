@@ -60,8 +60,8 @@ record AsNobody(Path classes) {
         List.of(java, "-Xshare:auto", "-XX:TieredStopAtLevel=1", "-cp", classes.toString()));
     command.addAll(List.of(Program.class.getName(), file.toString()));
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
-    return said;
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
   }
 }

@@ -176,8 +176,8 @@ class LedgerTest {
   void two_writers_of_two_jvms_wait_for_each_other() throws Exception {
     var other = Writer.to(file()).redirectErrorStream(true).start();
     append(Writer.ENTRIES, new Ledger(file()));
-    var said = new String(other.getInputStream().readAllBytes(), UTF_8);
-    assertThat(other.waitFor()).as(said).isZero();
+    var output = new String(other.getInputStream().readAllBytes(), UTF_8);
+    assertThat(other.waitFor()).as(output).isZero();
     assertThat(problem(FULL)).isEmpty();
     assertThat(new LedgerFiles(file()).lines()).hasSize(2 * Writer.ENTRIES);
   }

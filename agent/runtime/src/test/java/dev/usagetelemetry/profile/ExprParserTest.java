@@ -93,10 +93,10 @@ class ExprParserTest {
           class('a')            | expected a name
           server.a in ()        | expected a number or a text in single quotes at ")"
           """)
-  void reports_a_mistake_and_its_position(String text, String said) {
+  void reports_a_mistake_and_its_position(String text, String expected) {
     assertThatThrownBy(() -> parse(text))
         .isInstanceOf(ProfileException.class)
-        .hasMessageContaining(said);
+        .hasMessageContaining(expected);
   }
 
   private static Expr parse(String text) throws ProfileException {

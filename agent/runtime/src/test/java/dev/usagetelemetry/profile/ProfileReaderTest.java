@@ -57,7 +57,7 @@ class ProfileReaderTest {
   void a_blank_company_counts_as_missing() throws Exception {
     var profile =
         ProfileReader.read(PROFILE.replace("\"Store\",", "\"Store\", \"company\": \" \","));
-    assertThat(profile.head().company()).isEmpty();
+    assertThat(profile.header().company()).isEmpty();
   }
 
   @Test
@@ -127,7 +127,7 @@ class ProfileReaderTest {
   @ParameterizedTest
   @MethodSource("dev.usagetelemetry.profile.BuiltInProfiles#ids")
   void the_parts_of_a_built_in_profile_exist(String id) throws Exception {
-    assertThat(BuiltInProfiles.ids()).containsAll(BuiltInProfiles.read(id).head().parts());
+    assertThat(BuiltInProfiles.ids()).containsAll(BuiltInProfiles.read(id).header().parts());
   }
 
   @Test
@@ -137,7 +137,7 @@ class ProfileReaderTest {
         "parts": ["b", "c"],
         "log": ["jboss", "slf4j below com.example.shaded", "logger server.getLog('usage')"]
         """;
-    var log = OneServer.profile(parts).head().log();
+    var log = OneServer.profile(parts).header().log();
     assertThat(log.get(0)).isEqualTo(new LogDeclaration.Framework("JBOSS", ""));
     assertThat(log.get(1)).isEqualTo(new LogDeclaration.Framework("SLF4J", "com.example.shaded"));
     assertThat(log.get(2)).isInstanceOf(LogDeclaration.Logger.class);

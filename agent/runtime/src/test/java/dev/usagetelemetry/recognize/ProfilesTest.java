@@ -36,8 +36,8 @@ class ProfilesTest {
       var whole = profiles.get(id);
       var part = profiles.forSwitch(id);
       assertThat(part)
-          .extracting(Profile::head, Profile::hooks, Profile::lets, Profile::optOut)
-          .containsExactly(whole.head(), whole.hooks(), whole.lets(), whole.optOut());
+          .extracting(Profile::header, Profile::hooks, Profile::lets, Profile::optOut)
+          .containsExactly(whole.header(), whole.hooks(), whole.lets(), whole.optOut());
       assertThat(part.message().isEmpty()).as(id).isEqualTo(!whole.hasCounters());
     }
   }

@@ -107,15 +107,15 @@ class CanaryTest {
       var reporter = reporter(profile, server);
       var report = reporter.report(run % 10 == 0 ? Occasion.PREVIEW : Occasion.MESSAGE);
       values += report.message().parts().size();
-      var said = MessageJson.compact(report.message()) + report.leftOut() + report.absent();
-      assertThat(canariesIn(said)).as("%s", profile).isEmpty();
+      var output = MessageJson.compact(report.message()) + report.leftOut() + report.absent();
+      assertThat(canariesIn(output)).as("%s", profile).isEmpty();
     }
     assertThat(values).as("parts that the messages had").isGreaterThan(servers);
   }
 
-  private Set<String> canariesIn(String said) {
+  private Set<String> canariesIn(String output) {
     var found = new HashSet<String>();
-    var lowered = said.toLowerCase(Locale.ROOT);
+    var lowered = output.toLowerCase(Locale.ROOT);
     for (var canary : canaries) {
       for (var i = 0; i + PART <= canary.length(); i++) {
         var part = canary.substring(i, i + PART).toLowerCase(Locale.ROOT);

@@ -123,6 +123,6 @@ class GateTest {
   private Optional<MessagePart> part(String json) {
     var profile = OneServer.profile("\"message\": { \"field\": %s }".formatted(json));
     var field = (Field) Objects.requireNonNull(profile.message().get("field"));
-    return new Gate(OneServer.readings(profile, SERVER), () -> pseudonyms).part(field);
+    return new Gate(OneServer.readings(profile, SERVER), () -> pseudonyms).read(field);
   }
 }

@@ -8,7 +8,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.profile.ProfileReader;
-import dev.usagetelemetry.report.Reporter.Inside;
+import dev.usagetelemetry.report.Reporter.Embedded;
 import dev.usagetelemetry.report.Reporter.Occasion;
 import java.time.Clock;
 import java.time.Duration;
@@ -157,7 +157,7 @@ class ReporterTest {
   }
 
   /** Its only section has a count of 7. */
-  private static Inside inside(String id, String rank, String message) throws Exception {
+  private static Embedded inside(String id, String rank, String message) throws Exception {
     var profile =
         ProfileReader.read(
             """
@@ -168,7 +168,7 @@ class ReporterTest {
             }
             """
                 .formatted(id, rank, message.formatted("{ \"count\": { \"count\": \"7\" } }")));
-    return new Inside(profile, OneServer.readings(profile, profile));
+    return new Embedded(profile, OneServer.readings(profile, profile));
   }
 
   private static String compact(Reporter reporter) {
@@ -185,7 +185,7 @@ class ReporterTest {
     return reporter(server, message, List.of());
   }
 
-  private static Reporter reporter(Server server, String message, List<Inside> inside)
+  private static Reporter reporter(Server server, String message, List<Embedded> inside)
       throws Exception {
     var profile =
         OneServer.profile(

@@ -24,7 +24,7 @@ class DistributionTest {
     var settings = read(null, "company=distribution\nproduct=distribution\nconsent=opt-in\n");
     assertThat(settings.company()).contains("operator");
     assertThat(settings.product()).contains("distribution");
-    assertThat(settings.said().all("consent"))
+    assertThat(settings.statements().all("consent"))
         .extracting(Statement::exactSource)
         .containsExactly("consent in the distribution's defaults (defaults.properties, line 3)");
   }

@@ -19,7 +19,7 @@ class TrialMarkTest {
   @ParameterizedTest
   @ValueSource(strings = {"00000080", "000000b2", "0000008c", "000001fe"})
   void a_mark_opts_out_whatever_the_jvm_has_added(String filter) throws IOException {
-    assertThat(said(filter))
+    assertThat(statements(filter))
         .singleElement()
         .matches(Statement::optsOut)
         .extracting(Statement::source)
@@ -30,7 +30,7 @@ class TrialMarkTest {
   @ParameterizedTest
   @ValueSource(strings = {"00000033", "0000003f", "00000000", "000001ff", "000001b3", "", "none"})
   void the_filters_that_people_use_say_nothing(String filter) throws IOException {
-    assertThat(said(filter)).isEmpty();
+    assertThat(statements(filter)).isEmpty();
   }
 
   @Test
@@ -38,7 +38,7 @@ class TrialMarkTest {
     assertThat(TrialMark.in(directory.resolve("missing").toFile())).isEmpty();
   }
 
-  private List<Statement> said(String filter) throws IOException {
+  private List<Statement> statements(String filter) throws IOException {
     return TrialMark.in(Files.writeString(directory.resolve("filter"), filter + "\n").toFile());
   }
 }

@@ -45,7 +45,7 @@ class TypedSettingsTest {
         "\t optout\t=\ton \r"
       })
   void an_opt_out_is_found_however_its_key_is_typed(String line) throws Exception {
-    assertThat(config("company=Example\n" + line + "\nconsole=never").said().all(Key.OPTOUT))
+    assertThat(config("company=Example\n" + line + "\nconsole=never").statements().all(Key.OPTOUT))
         .extracting(Statement::exactSource)
         .containsExactly("optout in the configuration file (agent.properties, line 2)");
   }
@@ -147,12 +147,12 @@ class TypedSettingsTest {
   void the_last_of_two_values_counts_unless_it_is_about_consent() throws Exception {
     var settings = config("company=A\nconsole=never\ncompany=B\nconsole=Never\n");
     assertThat(settings.company()).contains("B");
-    assertThat(settings.said().notes())
+    assertThat(settings.statements().notes())
         .extracting(Exception::getMessage)
         .containsExactly(
             "setting company in the configuration file (agent.properties, line 3) replaces an"
                 + " earlier one in the same place");
-    assertThat(config("optout=true\noptout=YES").said().notes()).isEmpty();
+    assertThat(config("optout=true\noptout=YES").statements().notes()).isEmpty();
   }
 
   @ParameterizedTest
@@ -243,7 +243,7 @@ class TypedSettingsTest {
   void a_comment_that_is_not_cut_off_is_named_and_never_turns_a_doubt_into_a_yes()
       throws Exception {
     assertBad("endpoint=https://example.com/x #ours", "put the comment on a line of its own");
-    assertThat(config("optout=false # for now").said().all(Key.OPTOUT))
+    assertThat(config("optout=false # for now").statements().all(Key.OPTOUT))
         .singleElement()
         .matches(Statement::optsOut);
   }

@@ -103,7 +103,7 @@ class ConsentTableTest {
     }
   }
 
-  private record Said(Asks asks, Yes yes, No no, Rule rule, boolean endpoint) {}
+  private record Row(Asks asks, Yes yes, No no, Rule rule, boolean endpoint) {}
 
   @BeforeAll
   static void write_the_history_of_fields() throws Exception {
@@ -125,62 +125,62 @@ class ConsentTableTest {
   void sends_only_if_the_rules_allow_it_and_the_disclosure_agrees() throws Exception {
     var all = allCombinations();
     var may = 0;
-    for (var said : all) {
-      var agent = jvm(said).agent();
-      var consent = agent.consentFor(agent.profiles().head(PROFILE));
-      assertThat(consent.getClass()).as(said.toString()).isEqualTo(expected(said));
+    for (var row : all) {
+      var agent = jvm(row).agent();
+      var consent = agent.consentFor(agent.profiles().header(PROFILE));
+      assertThat(consent.getClass()).as(row.toString()).isEqualTo(expected(row));
       var words = Jvm.disclosure(agent, consent, PROFILE);
       if (consent instanceof Consent.Granted granted) {
         may++;
-        var asked = said.asks() != Asks.NOBODY || said.rule() == Rule.OPT_IN;
-        var fewer = asked && said.yes() == Yes.TO_EARLIER_FIELDS && said.rule() != Rule.REDIRECT;
-        assertThat(granted.covers("topics.count")).as(said.toString()).isEqualTo(!fewer);
-        assertThat(granted.covers("cluster.nodeState")).as(said.toString()).isTrue();
-        assertThat(words).as(said.toString()).doesNotContainIgnoringCase("nothing is sent");
+        var asked = row.asks() != Asks.NOBODY || row.rule() == Rule.OPT_IN;
+        var fewer = asked && row.yes() == Yes.TO_EARLIER_FIELDS && row.rule() != Rule.REDIRECT;
+        assertThat(granted.covers("topics.count")).as(row.toString()).isEqualTo(!fewer);
+        assertThat(granted.covers("cluster.nodeState")).as(row.toString()).isTrue();
+        assertThat(words).as(row.toString()).doesNotContainIgnoringCase("nothing is sent");
       } else {
-        assertThat(words).as(said.toString()).containsIgnoringCase("nothing is sent");
+        assertThat(words).as(row.toString()).containsIgnoringCase("nothing is sent");
       }
     }
     System.out.printf("Consent: %d combinations, in %d something may leave%n", all.size(), may);
   }
 
-  private static Class<?> expected(Said said) {
+  private static Class<?> expected(Row row) {
     // 1. Any opt-out wins, wherever it is set. So does a "no" to a question that this copy does
     // not ask.
-    var asked = said.asks() != Asks.NOBODY || said.rule() == Rule.OPT_IN;
-    var saysNo = said.yes() == Yes.NO || said.yes() == Yes.YES_AND_NO;
-    if (said.no() != No.NOTHING || (saysNo && (!asked || said.asks() == Asks.ANOTHER_COPY))) {
+    var asked = row.asks() != Asks.NOBODY || row.rule() == Rule.OPT_IN;
+    var saysNo = row.yes() == Yes.NO || row.yes() == Yes.YES_AND_NO;
+    if (row.no() != No.NOTHING || (saysNo && (!asked || row.asks() == Asks.ANOTHER_COPY))) {
       return Consent.OptedOut.class;
     }
     // 2. An organization's own collector needs no yes, but a "no" counts.
-    if (said.rule() == Rule.REDIRECT) {
+    if (row.rule() == Rule.REDIRECT) {
       return saysNo ? Consent.NotOptedIn.class : Consent.Granted.class;
     }
     // 3. Messages that a policy does not allow are not sent.
-    if (said.rule() == Rule.LOG_ONLY
-        || said.rule() == Rule.ALLOW_ANOTHER
-        || said.rule() == Rule.ALLOW_ELSEWHERE
-        || (said.rule() == Rule.ALLOW && !said.endpoint())) {
+    if (row.rule() == Rule.LOG_ONLY
+        || row.rule() == Rule.ALLOW_ANOTHER
+        || row.rule() == Rule.ALLOW_ELSEWHERE
+        || (row.rule() == Rule.ALLOW && !row.endpoint())) {
       return Consent.Forbidden.class;
     }
     // 4. If anybody requires an opt-in, the operator or the organization must have said yes.
-    var yes = said.yes().counts || (said.rule() == Rule.ALLOW_AND_YES && !said.yes().contradicts());
+    var yes = row.yes().counts || (row.rule() == Rule.ALLOW_AND_YES && !row.yes().contradicts());
     if (asked && !yes) {
       return Consent.NotOptedIn.class;
     }
     // 5. Without an endpoint, nothing is sent.
-    return said.endpoint() ? Consent.Granted.class : Consent.NoEndpoint.class;
+    return row.endpoint() ? Consent.Granted.class : Consent.NoEndpoint.class;
   }
 
-  private static List<Said> allCombinations() {
-    var all = new ArrayList<Said>();
+  private static List<Row> allCombinations() {
+    var all = new ArrayList<Row>();
     for (var asks : Asks.values()) {
       for (var yes : Yes.values()) {
         for (var no : No.values()) {
           for (var rule : Rule.values()) {
-            all.add(new Said(asks, yes, no, rule, true));
+            all.add(new Row(asks, yes, no, rule, true));
             if (no == No.NOTHING) {
-              all.add(new Said(asks, yes, no, rule, false));
+              all.add(new Row(asks, yes, no, rule, false));
             }
           }
         }
@@ -189,20 +189,20 @@ class ConsentTableTest {
     return all;
   }
 
-  private static Jvm jvm(Said said) throws Exception {
+  private static Jvm jvm(Row row) throws Exception {
     var jvm = new Jvm();
     var arguments = new ArrayList<String>();
-    if (said.endpoint()) {
+    if (row.endpoint()) {
       jvm.brand.put("endpoint", "https://vendor.example/");
     }
-    if (said.rule() != Rule.NONE) {
-      var file = folder.resolve(said.rule().name());
+    if (row.rule() != Rule.NONE) {
+      var file = folder.resolve(row.rule().name());
       if (!Files.exists(file)) {
-        Files.writeString(file, said.rule().file);
+        Files.writeString(file, row.rule().file);
       }
       jvm.variable("USAGE_TELEMETRY_POLICY", file.toString());
     }
-    switch (said.asks()) {
+    switch (row.asks()) {
       case NOBODY -> {}
       case THE_VENDORS_JAR -> {
         jvm.brand.put("consent", "opt-in");
@@ -212,7 +212,7 @@ class ConsentTableTest {
       case THE_OPERATOR -> arguments.add("consent=opt-in");
       case ANOTHER_COPY -> jvm.others.add("consent=opt-in");
     }
-    switch (said.yes()) {
+    switch (row.yes()) {
       case NOTHING -> {}
       case BY_THE_VARIABLE -> jvm.variable("KAFKA_TELEMETRY_OPTIN", "True");
       case BY_A_SETTING -> arguments.add("optin=on");
@@ -231,7 +231,7 @@ class ConsentTableTest {
       case TO_ANOTHER_COPY -> jvm.others.add("optin=true");
       case OF_ANOTHER_PRODUCT -> jvm.variable("TOMCAT_TELEMETRY_OPTIN", "true");
     }
-    switch (said.no()) {
+    switch (row.no()) {
       case NOTHING -> {}
       case BY_THE_VARIABLE -> jvm.variable("KAFKA_TELEMETRY_OPTOUT", "true");
       case BY_A_SETTING -> arguments.add("optout=1");

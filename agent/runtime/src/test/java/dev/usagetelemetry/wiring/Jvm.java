@@ -62,7 +62,7 @@ final class Jvm {
   /** The disclosure after the start of a product. */
   String disclosure(String profile) throws BadSetting, IOException {
     var agent = agent();
-    return disclosure(agent, agent.consentFor(agent.profiles().head(profile)), profile);
+    return disclosure(agent, agent.consentFor(agent.profiles().header(profile)), profile);
   }
 
   /** All fields that a product may send. */
@@ -72,7 +72,7 @@ final class Jvm {
 
   /** The disclosure for a decision. */
   static String disclosure(AgentContext agent, Consent consent, String profile) throws IOException {
-    var identity = Identity.of(agent.profiles().head(profile), agent.settings());
+    var identity = Identity.of(agent.profiles().header(profile), agent.settings());
     return Disclosure.text(identity, consent);
   }
 

@@ -48,8 +48,8 @@ class OptOutVariableTest {
       var profile = BuiltInProfiles.read(id);
       var named = new ArrayList<String>();
       ProductVariables.addNamed(id, named);
-      ProductVariables.addNamed(profile.head().product(), named);
-      assertThat(ProductVariables.of(profile.head()))
+      ProductVariables.addNamed(profile.header().product(), named);
+      assertThat(ProductVariables.of(profile.header()))
           .contains(disclosed(profile, ""))
           .containsAll(named);
     }
@@ -60,7 +60,7 @@ class OptOutVariableTest {
     var jvm = new Jvm();
     jvm.arguments = "product=Neo4j of ours";
     var agent = jvm.agent();
-    assertThat(agent.consent().optOutVariables(agent.profiles().head("neo4j")))
+    assertThat(agent.consent().optOutVariables(agent.profiles().header("neo4j")))
         .startsWith("TELEMETRY_OPTOUT_NEO4J")
         .contains("NEO4J_OF_OURS_TELEMETRY_OPTOUT", "NEO4J_TELEMETRY_OPTOUT");
   }
@@ -69,7 +69,7 @@ class OptOutVariableTest {
   void that_of_every_known_product_counts_where_only_a_framework_or_container_reports()
       throws Exception {
     for (var id : BuiltInProfiles.ids()) {
-      var head = BuiltInProfiles.read(id).head();
+      var header = BuiltInProfiles.read(id).header();
       var jvm = new Jvm();
       jvm.variable(disclosed(BuiltInProfiles.read(id), ""), "true");
       for (var reporting : List.of("jetty", "spring-boot", "cassandra")) {
@@ -77,8 +77,8 @@ class OptOutVariableTest {
         var counts =
             reporting.equals("cassandra")
                 ? id.equals(reporting)
-                : head.rank() != Profile.Rank.COMPONENT;
-        assertThat(agent.consentFor(agent.profiles().head(reporting)) instanceof Consent.OptedOut)
+                : header.rank() != Profile.Rank.COMPONENT;
+        assertThat(agent.consentFor(agent.profiles().header(reporting)) instanceof Consent.OptedOut)
             .as("%s in %s", id, reporting)
             .isEqualTo(counts);
       }
@@ -93,13 +93,13 @@ class OptOutVariableTest {
     jvm.variable("KAFKA_TELEMETRY_OPTOUT", "true");
     var agent = jvm.agent();
     agent.servers().put("kafka-connect", new Server("kafka-connect"));
-    assertThat(agent.consentFor(agent.profiles().head("kafka-connect")))
+    assertThat(agent.consentFor(agent.profiles().header("kafka-connect")))
         .isInstanceOf(Consent.OptedOut.class);
   }
 
   private static String disclosed(Profile profile, String settings) throws Exception {
     return Identity.of(
-            profile.head(), Settings.read(settings, ProcessValues.ofThisProcess(), Map.of()))
+            profile.header(), Settings.read(settings, ProcessValues.ofThisProcess(), Map.of()))
         .optOutVariable();
   }
 }

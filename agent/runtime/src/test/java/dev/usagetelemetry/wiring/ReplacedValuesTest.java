@@ -67,14 +67,14 @@ class ReplacedValuesTest {
     jvm.arguments = ENDPOINT;
     jvm.variable("HIKARICP_TELEMETRY_OPTOUT", "true");
     var agent = jvm.agent();
-    assertThat(agent.consentFor(agent.profiles().head("hikaricp")))
+    assertThat(agent.consentFor(agent.profiles().header("hikaricp")))
         .isNotInstanceOf(Consent.Granted.class);
-    assertThat(agent.consentFor(agent.profiles().head("kafka")))
+    assertThat(agent.consentFor(agent.profiles().header("kafka")))
         .isInstanceOf(Consent.Granted.class);
   }
 
   private Consent consentFor(String profile) throws Exception {
     var agent = jvm.agent();
-    return agent.consentFor(agent.profiles().head(profile));
+    return agent.consentFor(agent.profiles().header(profile));
   }
 }

@@ -100,7 +100,7 @@ class RewordingTest {
       jvm.brand.put(baked.split("=", 2)[0], baked.split("=", 2)[1]);
       try {
         var agent = jvm.agent();
-        Consent consent = agent.consentFor(agent.profiles().head("kafka"));
+        Consent consent = agent.consentFor(agent.profiles().header("kafka"));
         var text = Jvm.disclosure(agent, consent, "kafka");
         decided.add(
             "%s in a %s with %d headers"

@@ -3,7 +3,7 @@ package dev.usagetelemetry.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.settings.Brand;
@@ -80,17 +80,17 @@ class WhoseNoCountsTest {
     load(rank, wholeJvm);
     captureOptions();
     grid.started();
-    assertThat(agent.consentFor(head(reporting))).isInstanceOf(Consent.Granted.class);
-    assertThat(agent.consent().excludes(head("grid"), head(reporting))).isFalse();
+    assertThat(agent.consentFor(header(reporting))).isInstanceOf(Consent.Granted.class);
+    assertThat(agent.consent().excludes(header("grid"), header(reporting))).isFalse();
 
     options.quiet = true;
 
-    assertThat(agent.consentFor(head(reporting)).describe())
+    assertThat(agent.consentFor(header(reporting)).describe())
         .isEqualTo(stops ? "opted out by grid.quiet" : "nobody has opted out");
-    assertThat(agent.consent().excludes(head("grid"), head(reporting))).isTrue();
+    assertThat(agent.consent().excludes(header("grid"), header(reporting))).isTrue();
     options.quiet = false;
-    assertThat(agent.consentFor(head(reporting)) instanceof Consent.OptedOut).isEqualTo(stops);
-    assertThat(agent.consent().excludes(head("grid"), head(reporting))).isTrue();
+    assertThat(agent.consentFor(header(reporting)) instanceof Consent.OptedOut).isEqualTo(stops);
+    assertThat(agent.consent().excludes(header("grid"), header(reporting))).isTrue();
   }
 
   @Test
@@ -99,7 +99,7 @@ class WhoseNoCountsTest {
     captureOptions();
     options.quiet = true;
 
-    assertThat(agent.lastingConsentFor(head("tomcat")).describe())
+    assertThat(agent.lastingConsentFor(header("tomcat")).describe())
         .isEqualTo("opted out by grid.quiet");
   }
 
@@ -111,25 +111,25 @@ class WhoseNoCountsTest {
     load("framework", false);
     grid.recordPlaced(hooks.get(0));
 
-    assertThat(agent.consentFor(head("tomcat")).because())
+    assertThat(agent.consentFor(header("tomcat")).because())
         .isEqualTo(
             "since the agent cannot read grid.quiet (has no value), which counts as opted out");
-    assertThat(agent.lastingConsentFor(head("tomcat")))
+    assertThat(agent.lastingConsentFor(header("tomcat")))
         .as("the disclosure must not promise that nothing is sent")
         .isInstanceOf(Consent.Granted.class);
     captureOptions();
-    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.Granted.class);
+    assertThat(agent.consentFor(header("tomcat"))).isInstanceOf(Consent.Granted.class);
   }
 
   @Test
   void a_running_product_that_cannot_answer_has_opted_out_for_good() throws Exception {
     load("framework", false);
     grid.started();
-    assertThat(agent.lastingConsentFor(head("tomcat"))).isInstanceOf(Consent.OptedOut.class);
+    assertThat(agent.lastingConsentFor(header("tomcat"))).isInstanceOf(Consent.OptedOut.class);
 
     captureOptions();
 
-    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.OptedOut.class);
+    assertThat(agent.consentFor(header("tomcat"))).isInstanceOf(Consent.OptedOut.class);
   }
 
   @Test
@@ -140,7 +140,7 @@ class WhoseNoCountsTest {
     grid.started();
     grid.stopping();
 
-    assertThat(agent.consentFor(head("tomcat")).describe()).isEqualTo("opted out by grid.quiet");
+    assertThat(agent.consentFor(header("tomcat")).describe()).isEqualTo("opted out by grid.quiet");
   }
 
   @Test
@@ -148,7 +148,7 @@ class WhoseNoCountsTest {
     load("framework", false);
     grid.recordUnavailable(hooks.get(0));
 
-    assertThat(agent.consentFor(head("tomcat")).because()).contains("cannot read grid.quiet");
+    assertThat(agent.consentFor(header("tomcat")).because()).contains("cannot read grid.quiet");
   }
 
   @Test
@@ -158,7 +158,7 @@ class WhoseNoCountsTest {
     agent.servers().remove("grid");
     agent.servers().put("h2", new Server("h2"));
 
-    assertThat(agent.consentFor(head("h2")).because())
+    assertThat(agent.consentFor(header("h2")).because())
         .contains("grid.quiet (its profile knows no class of this version)");
   }
 
@@ -167,13 +167,13 @@ class WhoseNoCountsTest {
       throws Exception {
     load("framework", false);
     grid.recordPlaced(hooks.get(1));
-    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.Granted.class);
+    assertThat(agent.consentFor(header("tomcat"))).isInstanceOf(Consent.Granted.class);
 
     grid.recordPlaced(hooks.get(0));
     grid.started();
     grid.stopping();
 
-    assertThat(agent.consentFor(head("tomcat"))).isInstanceOf(Consent.Granted.class);
+    assertThat(agent.consentFor(header("tomcat"))).isInstanceOf(Consent.Granted.class);
   }
 
   @ParameterizedTest
@@ -184,23 +184,23 @@ class WhoseNoCountsTest {
     var framework = new Server(id);
     agent.servers().put(id, framework);
     var hook = agent.profiles().get(id).hooks().get(0);
-    var cannotRead = "cannot read the configuration of " + head(id).product();
+    var cannotRead = "cannot read the configuration of " + header(id).product();
 
     framework.recordPlaced(hook);
-    assertThat(agent.consentFor(head("wildfly")).because())
+    assertThat(agent.consentFor(header("wildfly")).because())
         .contains(cannotRead + " (it was not seen)");
 
     framework.acceptSignal(hook);
-    assertThat(agent.consentFor(head("wildfly")))
+    assertThat(agent.consentFor(header("wildfly")))
         .as("its applications are gone")
         .isInstanceOf(Consent.Granted.class);
 
     framework.captured().keep(hook, getClass(), options);
-    assertThat(agent.consentFor(head("wildfly")).because())
+    assertThat(agent.consentFor(header("wildfly")).because())
         .contains(cannotRead, "not a configuration");
 
     framework.recordUnavailable(hook);
-    assertThat(agent.consentFor(head("wildfly")).because())
+    assertThat(agent.consentFor(header("wildfly")).because())
         .contains(cannotRead + " (its profile does not know this version)");
   }
 
@@ -218,7 +218,7 @@ class WhoseNoCountsTest {
     grid.captured().keep(hooks.get(0), Options.class, options);
   }
 
-  private Head head(String id) throws IOException {
-    return agent.profiles().head(id);
+  private ProfileHeader header(String id) throws IOException {
+    return agent.profiles().header(id);
   }
 }

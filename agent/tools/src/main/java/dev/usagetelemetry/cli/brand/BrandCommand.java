@@ -111,19 +111,19 @@ public final class BrandCommand extends Command {
   }
 
   /** The settings as the agent would read them: with known keys, and values without quotes. */
-  private static Map<String, String> asMeant(Map<String, String> typed) {
-    var meant = new LinkedHashMap<String, String>();
+  private static Map<String, String> normalized(Map<String, String> typed) {
+    var normalized = new LinkedHashMap<String, String>();
     typed.forEach(
         (name, value) -> {
           var key = Key.named(name, Key.all().toArray(String[]::new));
-          meant.put(key == null ? name : key, Typed.text(value));
+          normalized.put(key == null ? name : key, Typed.text(value));
         });
-    return meant;
+    return normalized;
   }
 
   @Override
   public Integer call() throws BadSetting, IOException, InterruptedException {
-    settings = asMeant(settings);
+    settings = normalized(settings);
     var signer = signer();
     requireUsable();
     requireFree();
@@ -150,13 +150,13 @@ public final class BrandCommand extends Command {
     brand.remove(Brand.PROFILES_OF_THE_BRAND);
     out().println(jar + ": " + account(brand.keySet(), added.values(), signer));
     if (!added.isEmpty()) {
-      tellWhoIsSilent(added.keySet());
+      reportSilentServers(added.keySet());
     }
     return SUCCESS;
   }
 
   /** A vendor may not expect that a jar for one product knows no other. */
-  private void tellWhoIsSilent(Set<String> included) {
+  private void reportSilentServers(Set<String> included) {
     var silent = new ArrayList<>(BuiltIn.ids());
     silent.removeAll(included);
     BuiltIn.components().forEach(component -> silent.remove(component.id()));

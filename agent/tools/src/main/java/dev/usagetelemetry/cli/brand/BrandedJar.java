@@ -6,7 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.instrument.HookLine;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.HeadLine;
+import dev.usagetelemetry.profile.ProfileHeaderLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ final class BrandedJar {
 
   static final String BRAND = "agent/brand.properties";
   private static final String INDEX = "agent/profiles.index";
-  private static final String HEADS = "agent/profiles.heads";
+  private static final String HEADERS = "agent/profiles.heads";
   private static final String PROFILES = "agent/profiles/";
 
   /** The number of the jar's format; a jar without it is older, and has the first one. */
@@ -126,7 +126,7 @@ final class BrandedJar {
       var content = in.readAllBytes();
       return switch (entry.getName()) {
         case INDEX -> (String.join("\n", index(from)) + '\n').getBytes(UTF_8);
-        case HEADS -> heads(new String(content, UTF_8)).getBytes(UTF_8);
+        case HEADERS -> headers(new String(content, UTF_8)).getBytes(UTF_8);
         case HookedNames.CLASS_FILE ->
             HookedNames.replaceIn(content, decidesWhatAServerIs ? List.of() : index(from));
         case JarFile.MANIFEST_NAME -> withoutDigests(from.getManifest(), content);
@@ -148,10 +148,10 @@ final class BrandedJar {
     return bytes.toByteArray();
   }
 
-  /** The heads of all profiles, without those of replaced ones. */
-  private String heads(String ours) {
+  /** The headers of all profiles, without those of replaced ones. */
+  private String headers(String ours) {
     var kept = ours.lines().filter(line -> !addedProfiles.containsKey(line.split("\t", -1)[0]));
-    var added = addedProfiles.values().stream().map(each -> HeadLine.write(each.head()));
+    var added = addedProfiles.values().stream().map(each -> ProfileHeaderLine.write(each.header()));
     return Stream.concat(kept, added).map(line -> line + "\n").collect(Collectors.joining());
   }
 

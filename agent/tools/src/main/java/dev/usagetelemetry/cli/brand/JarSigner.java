@@ -47,9 +47,9 @@ final class JarSigner {
                 alias)
             .redirectErrorStream(true)
             .start();
-    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
-      throw new Command.Failed("jarsigner failed: " + said.strip());
+      throw new Command.Failed("jarsigner failed: " + output.strip());
     }
   }
 }

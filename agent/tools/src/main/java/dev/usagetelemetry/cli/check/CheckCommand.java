@@ -95,7 +95,7 @@ public final class CheckCommand extends Command {
   /** A part that no built-in profile describes may have one elsewhere, or be mistyped. */
   private static List<Finding> unknownParts(Profile profile) {
     var known = BuiltIn.ids();
-    return profile.head().parts().stream()
+    return profile.header().parts().stream()
         .filter(part -> !known.contains(part))
         .map(
             part -> "no built-in profile is called \"" + part + "\"" + NearestKey.hint(part, known))
@@ -140,17 +140,17 @@ public final class CheckCommand extends Command {
                 findings == 1 ? "finding" : "findings",
                 check.checked(),
                 String.join(", ", versions.keySet()));
-    return check.followedInPart() == 0
+    return check.partlyFollowed() == 0
         ? summary
         : summary
             + "\n%d of these could be checked only in part; mistakes in the rest are not found"
-                .formatted(check.followedInPart());
+                .formatted(check.partlyFollowed());
   }
 
   private void print(List<Finding> findings, ProfileCheck check, Map<String, List<Path>> versions) {
     var answer = new LinkedHashMap<String, Object>();
     answer.put("checked", check.checked());
-    answer.put("followedInPart", check.followedInPart());
+    answer.put("followedInPart", check.partlyFollowed());
     answer.put("versions", versions.keySet());
     answer.put("findings", findings);
     out().println(JsonMapper.shared().<JsonNode>valueToTree(answer).toPrettyString());

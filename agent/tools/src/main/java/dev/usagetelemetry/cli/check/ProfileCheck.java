@@ -50,10 +50,10 @@ public final class ProfileCheck {
   private final ResultTypeCheck endings;
 
   private final UncheckedNames unchecked = new UncheckedNames();
-  private final Set<String> saidOfLets = new HashSet<>();
+  private final Set<String> reportedAtLets = new HashSet<>();
 
   private int checked;
-  private int followedInPart;
+  private int partlyFollowed;
 
   /**
    * Reads the classes of each version.
@@ -117,8 +117,8 @@ public final class ProfileCheck {
   }
 
   /** How many of these could be followed only in part: a typo in the rest is not found. */
-  public int followedInPart() {
-    return followedInPart;
+  public int partlyFollowed() {
+    return partlyFollowed;
   }
 
   private void checkText(
@@ -246,11 +246,11 @@ public final class ProfileCheck {
     var compared = new ComparisonCheck();
     notes.forEach(each -> compared.addAll(each.compared));
     for (var finding : compared.findings(where, isOneOfSeveral)) {
-      if (!saidOfLets.contains(finding.what())) {
+      if (!reportedAtLets.contains(finding.what())) {
         findings.add(finding);
       }
       if (isLet(where)) {
-        saidOfLets.add(finding.what());
+        reportedAtLets.add(finding.what());
       }
     }
   }
@@ -278,7 +278,7 @@ public final class ProfileCheck {
                     Finding.note(where, "exists in no version, so it is always false: " + each)));
     var lost = noted(notes, each -> each.lost).distinct().toList();
     if (!lost.isEmpty()) {
-      followedInPart++;
+      partlyFollowed++;
       findings.add(
           Finding.note(
               where,
@@ -327,7 +327,7 @@ public final class ProfileCheck {
   /** Checks the logger that a profile names; the frameworks are known. */
   private void checkLoggers() {
     var paths =
-        profile.head().log().stream()
+        profile.header().log().stream()
             .filter(LogDeclaration.Logger.class::isInstance)
             .map(way -> ((LogDeclaration.Logger) way).path())
             .toList();
@@ -335,7 +335,7 @@ public final class ProfileCheck {
       checked++;
       if (versions.without(path).size() == versions.size()) {
         var nowhere = "resolves in no version: " + versions.why(path);
-        findings.add(Finding.of(profile.head().log().size() == 1, "log", nowhere));
+        findings.add(Finding.of(profile.header().log().size() == 1, "log", nowhere));
       }
     }
     findings.addAll(

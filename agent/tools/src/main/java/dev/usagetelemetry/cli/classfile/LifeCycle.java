@@ -29,7 +29,7 @@ public record LifeCycle(List<String> starts, List<String> stops, boolean startsA
   private static final Pattern MARK =
       Pattern.compile("(finish|complete|after|on|notify).*(Init|Start|Ready|Online|Up).*");
 
-  private static final int MOST_MARKS = 3;
+  private static final int MAX_MARKS = 3;
 
   private static final List<String> STOPS =
       List.of("stop", "shutdown", "stopServer", "close", "halt", "destroy", "terminate");
@@ -69,7 +69,7 @@ public record LifeCycle(List<String> starts, List<String> stops, boolean startsA
         .filter(method -> method.hasBody() && MARK.matcher(method.name()).matches())
         .map(ClassShape.Method::written)
         .sorted()
-        .limit(MOST_MARKS)
+        .limit(MAX_MARKS)
         .toList();
   }
 

@@ -83,8 +83,8 @@ public final class Signature extends SignatureVisitor {
     var names = parameters(signature);
     if (!names.isEmpty()) {
       // Each variable stands for its name, after a character that no class name has.
-      var themselves = names.stream().collect(toMap(name -> name, name -> JavaType.of("^" + name)));
-      var parameters = ofMethod(signature, themselves);
+      var identity = names.stream().collect(toMap(name -> name, name -> JavaType.of("^" + name)));
+      var parameters = ofMethod(signature, identity);
       for (var i = 0; i < arguments.size() && i < parameters.size(); i++) {
         var parameter = parameters.get(i);
         var argument = arguments.get(i);

@@ -127,7 +127,7 @@ final class MessageSchema {
     var schema = type("object");
     schema.set("propertyNames", text(StringShape.VERSION));
     schema.set("additionalProperties", schema(Plain.COUNT));
-    return schema.put("maxProperties", MessagePart.VersionTally.MOST);
+    return schema.put("maxProperties", MessagePart.VersionTally.MAX_SIZE);
   }
 
   private static ObjectNode oneOf(List<String> names) {

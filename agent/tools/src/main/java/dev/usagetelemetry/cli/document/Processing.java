@@ -54,7 +54,7 @@ public record Processing(
       throws BadSetting {
     var settings = Settings.read(null, NOTHING_SET, brand);
     var profile = read.withVersion(settings.version());
-    var identity = Identity.of(profile.head(), settings);
+    var identity = Identity.of(profile.header(), settings);
     var fields = FieldSet.of(profile, BuiltIn.components(), settings.precision(), settings.ids());
     return new Processing(
         Dictionary.of(profile).limitedTo(fields.fields().keySet()),
@@ -73,7 +73,7 @@ public record Processing(
 
   /** Whether nothing is sent until somebody opts in. */
   boolean requiresOptIn() {
-    return Consent.isAsked(settings.said().all(Key.CONSENT), settings);
+    return Consent.isAsked(settings.statements().all(Key.CONSENT), settings);
   }
 
   /** The variable with which an operator opts in. */
@@ -137,9 +137,9 @@ public record Processing(
   String disclosure() {
     var profile = dictionary.profile();
     var question = new OptIn(optInVariable(), fields::name);
-    var said = settings.said().all(Key.CONSENT);
+    var statements = settings.statements().all(Key.CONSENT);
     var undecided =
-        Consent.decide(said, settings, profile.id(), question, System.currentTimeMillis());
+        Consent.decide(statements, settings, profile.id(), question, System.currentTimeMillis());
     return Disclosure.text(identity, undecided).strip();
   }
 }

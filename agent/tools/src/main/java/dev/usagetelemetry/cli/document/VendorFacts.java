@@ -73,7 +73,7 @@ public record VendorFacts(Map<String, String> values, String text) {
 
   private static VendorFacts of(String text, String name) {
     try {
-      var said = new LinkedHashMap<String, String>();
+      var values = new LinkedHashMap<String, String>();
       if (!(JsoncReader.read(text) instanceof Jsonc.Obj facts)) {
         throw new ProfileException(1, "expected an object in braces");
       }
@@ -83,14 +83,14 @@ public record VendorFacts(Map<String, String> values, String text) {
         if (fault != null) {
           throw fact.getValue().error("\"" + fact.getKey() + "\" " + fault);
         }
-        said.put(fact.getKey(), value);
+        values.put(fact.getKey(), value);
       }
       for (var key : REQUIRED) {
-        if (!said.containsKey(key)) {
+        if (!values.containsKey(key)) {
           throw new ProfileException(0, "\"" + key + "\" is missing: " + KEYS.get(key));
         }
       }
-      return new VendorFacts(said, text);
+      return new VendorFacts(values, text);
     } catch (ProfileException unclear) {
       throw new Command.Failed("the facts " + unclear.messageIn(name), unclear);
     }

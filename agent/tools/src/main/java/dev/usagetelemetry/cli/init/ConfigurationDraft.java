@@ -32,7 +32,7 @@ final class ConfigurationDraft {
   private static final int DEEPEST = 2;
 
   /** People have to read and describe each one. */
-  private static final int MOST_SETTINGS = 40;
+  private static final int MAX_SETTINGS = 40;
 
   private final ClassFiles classes;
   private final MethodEffect effects;
@@ -113,7 +113,7 @@ final class ConfigurationDraft {
             && (isSetting || name.matches("get[A-Z].*"))
             && isSize(name);
     if ((flag || size)
-        && (!isSetting || fields.size() < MOST_SETTINGS)
+        && (!isSetting || fields.size() < MAX_SETTINGS)
         && onlyReads(shape, getter)) {
       fields.putIfAbsent(
           ProfileNames.property(name),

@@ -32,7 +32,7 @@ final class MessageDraft {
   private static final Pattern TELLS_VERSION =
       Pattern.compile(".*\\.(Constants|\\w*Version(Info)?|Build(Info)?)");
 
-  private static final int MOST_VERSIONS = 3;
+  private static final int MAX_VERSIONS = 3;
 
   private static final String NO_VERSION =
       "// the jar does not state its version: use \"members\" to find it, or \"brand --set version=\"\n";
@@ -147,7 +147,7 @@ final class MessageDraft {
                     shape.methods().stream()
                         .filter(MessageDraft::isVersion)
                         .map(method -> "static(" + shape.name() + ")." + method.name() + "()")))
-        .limit(MOST_VERSIONS)
+        .limit(MAX_VERSIONS)
         .toList();
   }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public record NextSteps(String from, Map<String, String> steps) {
 
   /** A profile calls no methods with more arguments. */
-  private static final int MOST_ARGUMENTS = 2;
+  private static final int MAX_ARGUMENTS = 2;
 
   /** Constants come last: a class may have a hundred, and a profile reads one of them at most. */
   private static final Comparator<String> ORDER =
@@ -113,7 +113,7 @@ public record NextSteps(String from, Map<String, String> steps) {
       var types = Signature.ofMethod(method.signature(), Map.of());
       var result = types.get(types.size() - 1);
       var arguments = types.subList(0, types.size() - 1);
-      if (arguments.size() <= MOST_ARGUMENTS
+      if (arguments.size() <= MAX_ARGUMENTS
           && !isOfTheCompiler(method.name())
           && !result.name().equals("void")
           && !members.mayHaveSideEffects(JavaType.of(shape.name()), method.name(), arguments.size())

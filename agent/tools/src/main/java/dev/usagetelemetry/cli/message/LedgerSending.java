@@ -59,7 +59,7 @@ final class LedgerSending {
     } catch (BadSetting bad) {
       throw new Command.Failed(String.valueOf(bad.getMessage()), bad);
     }
-    var known = Profiles.builtInHeads();
+    var known = Profiles.builtInHeaders();
     this.consentState = new ConsentState(settings, process, List.of(), () -> known);
   }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 final class MessageReceiver implements AutoCloseable {
 
   /** Senders at a time. Each has its own thread, so a slow one holds up nobody. */
-  private static final int MOST = 256;
+  private static final int MAX_WORKERS = 256;
 
   /** Seconds until the JDK's server drops a sender whose request does not end. */
   private static final String REQUEST_TIMEOUT_SECONDS = "20";
@@ -41,7 +41,7 @@ final class MessageReceiver implements AutoCloseable {
     System.setProperty("sun.net.httpserver.maxReqTime", REQUEST_TIMEOUT_SECONDS);
     var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     var server = HttpServer.create(new InetSocketAddress(loopback, port), 0);
-    var workers = new ThreadPoolExecutor(0, MOST, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+    var workers = new ThreadPoolExecutor(0, MAX_WORKERS, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
     server.setExecutor(workers);
     server.createContext("/", new MessageHandler(sink));
     server.start();

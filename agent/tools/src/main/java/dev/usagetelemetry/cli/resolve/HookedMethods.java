@@ -41,7 +41,7 @@ public final class HookedMethods {
   public Set<JavaType> capturedTypes(Hook hook) {
     return matchingMethods(hook)
         .filter(method -> mayHold(hook, method))
-        .flatMap(method -> led(hook, hook.valueToCapture(), method).stream())
+        .flatMap(method -> typesAt(hook, hook.valueToCapture(), method).stream())
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
@@ -116,7 +116,7 @@ public final class HookedMethods {
     }
     return condition.kind() == Kind.COMPLETED
         ? LifeCycle.isFuture(method, classes)
-        : !led(hook, condition.tested(), method).isEmpty() && whyNever(hook, method) == null;
+        : !typesAt(hook, condition.tested(), method).isEmpty() && whyNever(hook, method) == null;
   }
 
   /** Why the condition of a hook never holds at a method; null if it may hold. */
@@ -124,7 +124,7 @@ public final class HookedMethods {
     var condition = hook.condition();
     return condition != null && condition.kind() == Kind.TEXT
         ? new ListedValues(classes)
-            .whyNever(led(hook, condition.tested(), method), condition.operand())
+            .whyNever(typesAt(hook, condition.tested(), method), condition.operand())
         : null;
   }
 
@@ -136,7 +136,7 @@ public final class HookedMethods {
   }
 
   /** The types of a value in the method's frame, or of its field. */
-  private Set<JavaType> led(Hook hook, Taken taken, Method method) {
+  private Set<JavaType> typesAt(Hook hook, Taken taken, Method method) {
     var types = value(hook, taken, method).map(Set::of).orElse(Set.of());
     for (var field : taken.fields().isEmpty() ? List.<String>of() : names(taken)) {
       var next = new LinkedHashSet<JavaType>();

@@ -43,12 +43,12 @@ final class AnswerInbox implements AutoCloseable {
 
   /** Creates the file, empty, for that JVM's user only. */
   static AnswerInbox of(String pid) throws IOException {
-    var theirs = Path.of("/proc", pid, "root", "tmp");
-    if (!Files.isDirectory(theirs) || !Files.isWritable(theirs)) {
+    var serverTmp = Path.of("/proc", pid, "root", "tmp");
+    if (!Files.isDirectory(serverTmp) || !Files.isWritable(serverTmp)) {
       var file = Files.createTempFile(PREFIX, ".json");
       return new AnswerInbox(file, file);
     }
-    var file = Files.createTempFile(theirs, PREFIX, ".json");
+    var file = Files.createTempFile(serverTmp, PREFIX, ".json");
     var place = new AnswerInbox(file, Path.of("/tmp").resolve(file.getFileName()));
     var user = Files.getAttribute(Path.of("/proc", pid), "unix:uid");
     if (!user.equals(Files.getAttribute(file, "unix:uid", NOFOLLOW_LINKS))) {

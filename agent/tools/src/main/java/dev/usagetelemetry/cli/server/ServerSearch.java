@@ -30,7 +30,7 @@ final class ServerSearch {
   private final TrialSettings settings;
   private final Way way;
   private final Map<ProcessHandle, WatchedJvm> jvms = new LinkedHashMap<>();
-  private long lastHope = System.nanoTime();
+  private long lastCandidateNanos = System.nanoTime();
 
   ServerSearch(StartedCommand command, TrialSettings settings, Way way) {
     this.command = command;
@@ -42,7 +42,7 @@ final class ServerSearch {
   void look() {
     command.processes().forEach(this::lookAt);
     if (!command.isInBackground() || !running().isEmpty()) {
-      lastHope = System.nanoTime();
+      lastCandidateNanos = System.nanoTime();
     }
     if (way == Way.LEDGER_OR_QUESTION && !couldSend()) {
       running().forEach(WatchedJvm::askIfDue);
@@ -101,13 +101,13 @@ final class ServerSearch {
                   + Trial.OPT_OUT,
               "Give the command that starts the JVM, or let the script attach this jar."));
     }
-    return System.nanoTime() - lastHope < TO_START_A_JVM.toNanos()
+    return System.nanoTime() - lastCandidateNanos < TO_START_A_JVM.toNanos()
         ? Optional.empty()
         : lackOfJvms();
   }
 
   /** Whether it is of no use to wait longer for a message. */
-  boolean isHopeless() {
+  boolean isExhausted() {
     var servers = possibleServers(running());
     return reasonToEnd().isPresent()
         || (!servers.isEmpty() && servers.stream().allMatch(this::isOutOfSight));

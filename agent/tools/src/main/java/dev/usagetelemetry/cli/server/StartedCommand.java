@@ -32,13 +32,13 @@ final class StartedCommand {
   record Ended(int exit, Duration took) {}
 
   /**
-   * Lets it run until {@code enough} is true, the time is up, or it ends by itself. A command that
+   * Lets it run until {@code isDone} is true, the time is up, or it ends by itself. A command that
    * has succeeded goes on as long as something runs in the background.
    */
-  void letRunUntil(BooleanSupplier enough, Duration atMost) throws InterruptedException {
+  void letRunUntil(BooleanSupplier isDone, Duration atMost) throws InterruptedException {
     var begin = System.nanoTime();
     processes = trial.running();
-    while (isAlive() && !enough.getAsBoolean() && System.nanoTime() - begin < atMost.toNanos()) {
+    while (isAlive() && !isDone.getAsBoolean() && System.nanoTime() - begin < atMost.toNanos()) {
       TimeUnit.MILLISECONDS.sleep(100);
       processes = trial.running();
     }

@@ -122,7 +122,7 @@ final class Trial implements AutoCloseable {
     }
     try {
       stop(each -> false, IN_A_HURRY);
-    } catch (InterruptedException nobodyInterruptsAHook) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

@@ -83,7 +83,7 @@ final class TrialRun {
 
   private boolean isDecided(ServerSearch search) {
     search.look();
-    return settings.hasMessage() || isRefused() || search.hasStartedServer() || search.isHopeless();
+    return settings.hasMessage() || isRefused() || search.hasStartedServer() || search.isExhausted();
   }
 
   private JsonNode result(StartedCommand process, ServerSearch search) throws IOException {
@@ -163,7 +163,7 @@ final class TrialRun {
   private Command.Failed failed(String what, String why) throws IOException {
     try (var lines = Files.lines(output(), ISO_8859_1)) {
       // The server may print other bytes, which are no UTF-8, before this line.
-      var said =
+      var agentLine =
           lines
               .filter(line -> line.startsWith("Usage telemetry"))
               // Not the heading of a message.
@@ -171,7 +171,7 @@ final class TrialRun {
               .findFirst()
               .map(line -> new String(line.getBytes(ISO_8859_1), UTF_8));
       return new Command.Failed(
-          what + "; the output is in " + output() + said.map(line -> "\n" + line).orElse("") + why);
+          what + "; the output is in " + output() + agentLine.map(line -> "\n" + line).orElse("") + why);
     }
   }
 

@@ -60,7 +60,7 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
 
   private boolean isDecided(ServerSearch search) {
     search.look();
-    return settings.hasMessage() || search.isHopeless();
+    return settings.hasMessage() || search.isExhausted();
   }
 
   private void letRun(StartedCommand process, ServerSearch search, Duration time)

@@ -279,7 +279,7 @@ class ProfileCheckTest {
         .containsExactly(
             "NOTE message.things.x could be followed only to shop.anything(): the class files do"
                 + " not give its type");
-    assertThat(check.followedInPart()).isEqualTo(1);
+    assertThat(check.partlyFollowed()).isEqualTo(1);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The part of a profile that a server's start needs: which product it is, which profile reports,
- * what to log and where. The build writes the heads of all built-in profiles into an index, so that
+ * what to log and where. The build writes the headers of all built-in profiles into an index, so that
  * a start parses no expressions. The agent parses those for the first report, an hour later.
  *
  * @param id short name, lower case; the opt-out variable is made from it
@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param log ways to the server's log, the most likely first; empty to try all
  * @param logReachesConsole whether the default configuration already writes the log to the console
  */
-public record Head(
+public record ProfileHeader(
     String id,
     String product,
     Optional<String> company,
@@ -60,7 +60,7 @@ public record Head(
   }
 
   /** Whether this product reports, and not the other, if both have started in one JVM. */
-  public boolean outranks(Head other) {
+  public boolean outranks(ProfileHeader other) {
     return parts.contains(other.id)
         || (!other.parts.contains(id) && rank.compareTo(other.rank) < 0);
   }

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.profile;
 
-import dev.usagetelemetry.model.Head;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.LogDeclaration.Framework;
 import dev.usagetelemetry.model.Profile.Rank;
@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Head} of a profile as one line of an index, with tabs between its fields and the id
+ * The {@link ProfileHeader} of a profile as one line of an index, with tabs between its fields and the id
  * first. No field contains a tab, since shown texts have no control characters ({@link ShownText}).
  */
-public final class HeadLine {
+public final class ProfileHeaderLine {
 
   private static final String TAB = "\t";
   private static final int FIELDS = 14;
@@ -21,34 +21,34 @@ public final class HeadLine {
   /** Stands for a way to the log that is an expression, which only the profile has. */
   private static final String IN_PROFILE = "?";
 
-  private HeadLine() {}
+  private ProfileHeaderLine() {}
 
   /** Writes the line. Every profile has one, so the index also tells which profiles there are. */
-  public static String write(Head head) {
+  public static String write(ProfileHeader header) {
     var ways = new ArrayList<String>();
-    for (var way : head.log()) {
+    for (var way : header.log()) {
       ways.add(way instanceof Framework it ? it.name() + ":" + it.relocatedPackage() : IN_PROFILE);
     }
     return String.join(
         TAB,
-        head.id(),
-        head.product(),
-        head.company().orElse(""),
-        head.moreInformation().orElse(""),
-        head.optOutVariable().orElse(""),
-        head.rank().name(),
-        String.join(",", head.parts()),
+        header.id(),
+        header.product(),
+        header.company().orElse(""),
+        header.moreInformation().orElse(""),
+        header.optOutVariable().orElse(""),
+        header.rank().name(),
+        String.join(",", header.parts()),
         String.join(",", ways),
-        Boolean.toString(head.logReachesConsole()),
-        String.join(",", head.ownCode()),
-        String.join(",", head.ownProperties()),
-        head.optOutSetting().orElse(""),
-        Boolean.toString(head.isOptOutForWholeJvm()),
-        Boolean.toString(head.hasConfiguration()));
+        Boolean.toString(header.logReachesConsole()),
+        String.join(",", header.ownCode()),
+        String.join(",", header.ownProperties()),
+        header.optOutSetting().orElse(""),
+        Boolean.toString(header.isOptOutForWholeJvm()),
+        Boolean.toString(header.hasConfiguration()));
   }
 
-  /** The head of a profile in an index, null if it has no line, or needs the profile. */
-  public static @Nullable Head find(String id, String index) {
+  /** The header of a profile in an index, null if it has no line, or needs the profile. */
+  public static @Nullable ProfileHeader find(String id, String index) {
     var begin = index.startsWith(id + TAB) ? 0 : index.indexOf("\n" + id + TAB) + 1;
     if (begin == 0 && !index.startsWith(id + TAB)) {
       return null;
@@ -58,15 +58,15 @@ public final class HeadLine {
     return fields[7].contains(IN_PROFILE) ? null : parse(fields, ways(fields[7]));
   }
 
-  /** All heads of an index, without their ways to the log: some of those need the profile. */
-  public static List<Head> allWithoutLog(String index) {
-    var heads = new ArrayList<Head>();
+  /** All headers of an index, without their ways to the log: some of those need the profile. */
+  public static List<ProfileHeader> allWithoutLog(String index) {
+    var headers = new ArrayList<ProfileHeader>();
     for (var line : index.split("\n", -1)) {
       if (!line.isEmpty()) {
-        heads.add(parse(line.split(TAB, -1), List.of()));
+        headers.add(parse(line.split(TAB, -1), List.of()));
       }
     }
-    return heads;
+    return headers;
   }
 
   /** The ids of the components in an index. */
@@ -81,8 +81,8 @@ public final class HeadLine {
     return ids;
   }
 
-  private static Head parse(String[] fields, List<LogDeclaration> log) {
-    return new Head(
+  private static ProfileHeader parse(String[] fields, List<LogDeclaration> log) {
+    return new ProfileHeader(
         fields[0],
         fields[1],
         optional(fields[2]),
