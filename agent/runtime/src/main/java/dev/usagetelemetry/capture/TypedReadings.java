@@ -7,7 +7,7 @@ import dev.usagetelemetry.capture.Reading.Member;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.VersionText;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class TypedReadings {
   /** As {@link Readings#read(Field)}. */
   @Nullable Reading of(Field field) {
     var kind = field.kind();
-    if (kind instanceof Kind.Tally tally && field.span() == Field.Span.USES) {
+    if (kind instanceof FieldKind.Tally tally && field.span() == Field.Span.USES) {
       return field.captureNames().stream()
           .flatMap(name -> Stream.ofNullable(readings.counted(name)))
           .findFirst()
@@ -41,42 +41,69 @@ final class TypedReadings {
             ? valueFor(kind, ways.expressions())
             : readings.read(field.source(), null);
     if (value == null) {
-      return kind instanceof Kind.Id id
+      return kind instanceof FieldKind.Id id
               && id.zeroWhenAbsent()
               && !readings.dependsOnGoneObject(field.source().expressions())
           ? new Reading.NoId()
           : null;
-    } else if (kind instanceof Kind.Whole) {
-      return new Reading.Whole(whole(value));
-    } else if (kind instanceof Kind.Count) {
-      return new Reading.Count(count(value));
-    } else if (kind instanceof Kind.Flag) {
-      if (value instanceof Boolean flag) {
-        return new Reading.Flag(flag);
-      }
-      throw ReadingFailed.wrongType(value, "true or false");
-    } else if (kind instanceof Kind.Version) {
-      return new Reading.Version(Comparing.text(value));
-    } else if (kind instanceof Kind.Id) {
-      return new Reading.Id(Comparing.text(value));
-    } else if (kind instanceof Kind.Token token) {
-      return new Reading.Token(Comparing.text(value), token.vocabulary());
-    } else if (kind instanceof Kind.Tally tally) {
-      return new Reading.Tally(new Counted(byText(value), 0), tally.vocabulary());
-    } else if (kind instanceof Kind.VersionTally) {
-      return new Reading.VersionTally(byText(value));
-    } else if (kind instanceof Kind.Versions versions) {
-      return new Reading.Versions(versions(elements(value), versions), versions.vocabulary());
     }
-    var cluster = (Kind.Members) kind;
-    return new Reading.Members(members(elements(value), cluster), cluster.vocabulary());
+    return kind.accept(new Conversion(value));
   }
+
+  /** Converts a value to the kind that it visits. */
+  private final class Conversion implements FieldKind.Visitor<Reading> {
+    private final Object value;
+
+    Conversion(Object value) { this.value = value; }
+
+@Override public Reading whole(FieldKind.Whole kind) {
+return new Reading.Whole(wholeOf(value));
+}
+
+@Override public Reading count(FieldKind.Count kind) {
+return new Reading.Count(countOf(value));
+}
+
+@Override public Reading flag(FieldKind.Flag kind) {
+if (value instanceof Boolean flag) { return new Reading.Flag(flag); }
+throw ReadingFailed.wrongType(value, "true or false");
+}
+
+@Override public Reading version(FieldKind.Version kind) {
+return new Reading.Version(Comparing.text(value));
+}
+
+@Override public Reading id(FieldKind.Id kind) {
+return new Reading.Id(Comparing.text(value));
+}
+
+@Override public Reading token(FieldKind.Token kind) {
+return new Reading.Token(Comparing.text(value), kind.vocabulary());
+}
+
+@Override public Reading tally(FieldKind.Tally kind) {
+return new Reading.Tally(new Counted(byText(value), 0), kind.vocabulary());
+}
+
+@Override public Reading versionTally(FieldKind.VersionTally kind) {
+return new Reading.VersionTally(byText(value));
+}
+
+@Override public Reading versions(FieldKind.Versions kind) {
+return new Reading.Versions(versionsOf(elements(value), kind), kind.vocabulary());
+}
+
+@Override public Reading members(FieldKind.Members kind) {
+return new Reading.Members(membersOf(elements(value), kind), kind.vocabulary());
+}
+
+}
 
   /**
    * A number as a long; for a duration, its seconds. A fraction or a number that is too large
    * fails, since a truncated one would be wrong.
    */
-  private static Long whole(Object value) {
+  private static Long wholeOf(Object value) {
     var number = Numbers.of(value);
     if (number == null) {
       throw ReadingFailed.wrongType(value, "a whole number");
@@ -84,9 +111,9 @@ final class TypedReadings {
     return Numbers.toLongExact(number);
   }
 
-  private Long count(Object value) {
+  private Long countOf(Object value) {
     var size = elements.count(value);
-    var count = size == null ? whole(value) : size;
+    var count = size == null ? wholeOf(value) : size;
     if (count < 0) {
       throw new ReadingFailed("was a negative count");
     }
@@ -105,7 +132,7 @@ final class TypedReadings {
     return elements(value).stream().collect(groupingBy(Comparing::text, counting()));
   }
 
-  private List<Reading.Named> versions(List<Object> all, Kind.Versions as) {
+  private List<Reading.Named> versionsOf(List<Object> all, FieldKind.Versions as) {
     var versions = new ArrayList<Reading.Named>();
     for (var each : all) {
       var name = readings.first(as.name(), each);
@@ -120,7 +147,7 @@ final class TypedReadings {
     return versions;
   }
 
-  private List<Member> members(List<Object> all, Kind.Members as) {
+  private List<Member> membersOf(List<Object> all, FieldKind.Members as) {
     var members = new ArrayList<Member>();
     for (var each : all) {
       var id = readings.first(as.id(), each);
@@ -133,8 +160,8 @@ final class TypedReadings {
   }
 
   /** For a version, a text such as "Development Snapshot" counts only if nothing better follows. */
-  private @Nullable Object valueFor(Kind kind, List<Expr> alternatives) {
-    if (!(kind instanceof Kind.Version)) {
+  private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
+    if (!(kind instanceof FieldKind.Version)) {
       return readings.first(alternatives, null, kind.canRevealText());
     }
     Object other = null;

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param span which time a number describes
  * @param unit of a number, for people
  */
-public record Field(Kind kind, Source source, String about, Span span, Unit unit)
+public record Field(FieldKind kind, Source source, String about, Span span, Unit unit)
     implements Profile.Entry {
 
   /** A state without a unit. */
-  public Field(Kind kind, Source source, String about) {
+  public Field(FieldKind kind, Source source, String about) {
     this(kind, source, about, Span.NOW, Unit.NONE);
   }
 
@@ -72,56 +72,6 @@ public record Field(Kind kind, Source source, String about, Span span, Unit unit
 
   /** A condition and its token. */
   public record Case(Expr condition, String token) {}
-
-  /** The closed list of types that a value can have. */
-  public sealed interface Kind {
-
-    /**
-     * Whether there are so many possible values that one could reveal a text. A flag and a token
-     * have only a few, and a pseudonym reveals nothing.
-     */
-    default boolean canRevealText() {
-      return !(this instanceof Flag || this instanceof Token || this instanceof Id);
-    }
-
-    /** Whether its value is an object, and its expressions give several values. */
-    default boolean isList() {
-      return this instanceof Tally
-          || this instanceof VersionTally
-          || this instanceof Versions
-          || this instanceof Members;
-    }
-
-    /** A whole number with any meaning, such as an epoch or a configured size. */
-    record Whole() implements Kind {}
-
-    /** A quantity: a number as it is, or the size of a container. */
-    record Count() implements Kind {}
-
-    record Flag() implements Kind {}
-
-    record Version() implements Kind {}
-
-    /**
-     * An id of the server, sent as a pseudonym; if {@code zeroWhenAbsent}, all zeros while unknown.
-     */
-    record Id(boolean zeroWhenAbsent) implements Kind {}
-
-    /** A word from a closed list. */
-    record Token(Vocabulary vocabulary) implements Kind {}
-
-    /** The number of elements for each token. */
-    record Tally(Vocabulary vocabulary) implements Kind {}
-
-    /** The number of elements for each version. */
-    record VersionTally() implements Kind {}
-
-    /** The version of each element whose name is listed. */
-    record Versions(List<Expr> name, List<Expr> version, Vocabulary vocabulary) implements Kind {}
-
-    /** Each member's id with its state. */
-    record Members(List<Expr> id, Source state, Vocabulary vocabulary) implements Kind {}
-  }
 
   /**
    * The tokens that a field can send.

@@ -1,6 +1,8 @@
 package dev.usagetelemetry.model;
 
-import dev.usagetelemetry.model.Field.Kind;
+import java.util.Collection;
+import java.util.function.Function;
+import dev.usagetelemetry.model.FieldKind;
 import java.util.List;
 
 /**
@@ -27,59 +29,58 @@ public sealed interface FieldType {
     ARCHITECTURE,
     /** The version of each component, by the id of its profile. */
     COMPONENTS,
-    RANDOM_ID
+    RANDOM_ID;
+
+    @Override
+    public <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
+      return plain.apply(this);
+    }
   }
 
-  /** One of some tokens. */
-  record Token(List<String> tokens) implements FieldType {}
+  /** The types that list their tokens. */
+  enum Listing {
+    /** One of the tokens. */
+    TOKEN,
+    /** A count for each token. */
+    TALLY,
+    /** The uses since the message before, for each token. */
+    USE_TALLY,
+    /** A version for each token. */
+    VERSIONS,
+    /** One of the tokens for each pseudonym. */
+    MEMBERS;
 
-  /** A count for each of some tokens. */
-  record Tally(List<String> tokens) implements FieldType {}
+    /** This type with these tokens, in their order. */
+    public Listed of(Collection<String> tokens) {
+      return new Listed(this, List.copyOf(tokens));
+    }
+  }
 
-  /** The uses since the message before, for each of some tokens. */
-  record UseTally(List<String> tokens) implements FieldType {}
-
-  /** A version for each of some tokens. */
-  record Versions(List<String> tokens) implements FieldType {}
-
-  /** One of some tokens for each pseudonym. */
-  record Members(List<String> tokens) implements FieldType {}
+  /** A type with its tokens. */
+  record Listed(Listing listing, List<String> tokens) implements FieldType {
+    @Override
+    public <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
+      return listed.apply(this);
+    }
+  }
 
   /**
    * A type that only another release knows.
    *
    * @param code as that release has stored it
    */
-  record Foreign(String code) implements FieldType {}
+  record Foreign(String code) implements FieldType {
+    @Override
+    public <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
+      return foreign.apply(this);
+    }
+  }
+
+  /** Applies the function for this type. With a {@code switch} in each, no type can be missed. */
+  <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign);
 
   /** The type of a profile's field. */
   static FieldType of(Field field) {
-    var kind = field.kind();
-    if (field.span() == Field.Span.PEAK) {
-      return Plain.PEAK;
-    } else if (field.span() == Field.Span.USES) {
-      return kind instanceof Kind.Tally tally
-          ? new UseTally(List.copyOf(tally.vocabulary().all()))
-          : Plain.USES;
-    } else if (kind instanceof Kind.VersionTally) {
-      return Plain.VERSION_TALLY;
-    } else if (kind instanceof Kind.Versions versions) {
-      return new Versions(List.copyOf(versions.vocabulary().all()));
-    } else if (kind instanceof Kind.Whole) {
-      return Plain.WHOLE;
-    } else if (kind instanceof Kind.Count) {
-      return Plain.COUNT;
-    } else if (kind instanceof Kind.Flag) {
-      return Plain.FLAG;
-    } else if (kind instanceof Kind.Version) {
-      return Plain.VERSION;
-    } else if (kind instanceof Kind.Id) {
-      return Plain.PSEUDONYM;
-    } else if (kind instanceof Kind.Token token) {
-      return new Token(List.copyOf(token.vocabulary().all()));
-    } else if (kind instanceof Kind.Tally tally) {
-      return new Tally(List.copyOf(tally.vocabulary().all()));
-    }
-    return new Members(List.copyOf(((Kind.Members) kind).vocabulary().all()));
+    return field.kind().sentAs(field.span());
   }
 }

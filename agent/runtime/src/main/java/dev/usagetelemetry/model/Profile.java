@@ -145,7 +145,7 @@ public record Profile(
     complete.put(
         "version",
         new Field(
-            new Field.Kind.Version(), new Field.Alternatives(List.copyOf(expressions)), about));
+            new FieldKind.Version(), new Field.Alternatives(List.copyOf(expressions)), about));
     message.forEach(complete::putIfAbsent);
     return with(header, complete);
   }

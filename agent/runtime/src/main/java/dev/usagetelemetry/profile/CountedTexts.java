@@ -1,5 +1,6 @@
 package dev.usagetelemetry.profile;
 
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
@@ -25,7 +26,7 @@ final class CountedTexts {
     var texts = new TreeSet<String>();
     for (var entry : message.values()) {
       if (entry instanceof Field field
-          && field.kind() instanceof Field.Kind.Tally tally
+          && field.kind() instanceof FieldKind.Tally tally
           && field.captureNames().contains(capture)) {
         texts.addAll(tally.vocabulary().tokens().keySet());
       }

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Span;
 import dev.usagetelemetry.model.Hook;
 import java.util.ArrayList;
@@ -41,9 +41,9 @@ final class CounterFields {
    *
    * @param at where a mistake is
    */
-  Span spanOf(Kind kind, List<Expr> expressions, Jsonc at) throws ProfileException {
-    var isNumber = kind instanceof Kind.Whole || kind instanceof Kind.Count;
-    if (!isNumber && !kind.isList()) {
+  Span spanOf(FieldKind kind, List<Expr> expressions, Jsonc at) throws ProfileException {
+    var isNumber = kind instanceof FieldKind.Whole || kind instanceof FieldKind.Count;
+    if (!isNumber && !(kind instanceof FieldKind.OfElements)) {
       return Span.NOW;
     }
     var span = common(expressions).orElse(null);
@@ -52,7 +52,7 @@ final class CounterFields {
     } else if (span == Span.NOW || isNumber) {
       return span;
     } else if (span != Span.USES
-        || !(kind instanceof Kind.Tally tally)
+        || !(kind instanceof FieldKind.Tally tally)
         || !expressions.stream().allMatch(counters::contains)) {
       throw at.error("a counter is read as a count, or by its name as a tally of listed tokens");
     } else if (!tally.vocabulary().tokens().keySet().stream().allMatch(ShownText::isPrintable)) {

@@ -5,7 +5,7 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
 import dev.usagetelemetry.model.Field.Case;
 import dev.usagetelemetry.model.Field.Cases;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Source;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
@@ -127,7 +127,7 @@ final class FieldReader {
     var fields = new LinkedHashMap<String, Field>();
     for (var member : Keys.object(json).entrySet()) {
       var field = field(member.getValue(), counters);
-      if (field.kind().isList()) {
+      if (field.kind() instanceof FieldKind.OfElements) {
         throw member
             .getValue()
             .error(
@@ -149,7 +149,7 @@ final class FieldReader {
     var kind = kind(kindKey, keys);
     var source = CASES.contains(kindKey) ? source(written) : new Alternatives(expressions(written));
     var unit = Field.Unit.valueOf(keys.constant("unit", UNITS, "NONE"));
-    if (unit != Field.Unit.NONE && !(kind instanceof Kind.Whole || kind instanceof Kind.Count)) {
+    if (unit != Field.Unit.NONE && !(kind instanceof FieldKind.Whole || kind instanceof FieldKind.Count)) {
       throw json.error("\"unit\" works only with a number or a count");
     }
     var span = counters.spanOf(kind, source.expressions(), written);
@@ -173,35 +173,35 @@ final class FieldReader {
     return kindKey;
   }
 
-  private Kind kind(String key, Keys keys) throws ProfileException {
+  private FieldKind kind(String key, Keys keys) throws ProfileException {
     return switch (key) {
-      case "number" -> plain(keys, new Kind.Whole());
-      case "count" -> plain(keys, new Kind.Count());
-      case "flag" -> plain(keys, new Kind.Flag());
-      case "version" -> plain(keys, new Kind.Version());
-      case "id" -> new Kind.Id(zero(keys));
-      case "token" -> new Kind.Token(VocabularyReader.read(keys, keys.require("token"), false));
-      case "state" -> new Kind.Token(VocabularyReader.read(keys, keys.require("state"), true));
+      case "number" -> plain(keys, new FieldKind.Whole());
+      case "count" -> plain(keys, new FieldKind.Count());
+      case "flag" -> plain(keys, new FieldKind.Flag());
+      case "version" -> plain(keys, new FieldKind.Version());
+      case "id" -> new FieldKind.Id(zero(keys));
+      case "token" -> new FieldKind.Token(VocabularyReader.read(keys, keys.require("token"), false));
+      case "state" -> new FieldKind.Token(VocabularyReader.read(keys, keys.require("state"), true));
       case "tally" ->
           keys.get("of") instanceof Jsonc.Str of && of.text().equals("version")
-              ? withoutElse(keys, new Kind.VersionTally())
-              : new Kind.Tally(VocabularyReader.read(keys, keys.require("tally"), false));
+              ? withoutElse(keys, new FieldKind.VersionTally())
+              : new FieldKind.Tally(VocabularyReader.read(keys, keys.require("tally"), false));
       case "versions" ->
           withoutElse(
               keys,
-              new Kind.Versions(
+              new FieldKind.Versions(
                   expressions(keys.require("token")),
                   expressions(keys.require("version")),
                   VocabularyReader.read(keys, keys.require("token"), false)));
       default ->
-          new Kind.Members(
+          new FieldKind.Members(
               expressions(keys.require("id")),
               source(keys.require("state")),
               VocabularyReader.read(keys, keys.require("state"), true));
     };
   }
 
-  private static Kind plain(Keys keys, Kind kind) throws ProfileException {
+  private static FieldKind plain(Keys keys, FieldKind kind) throws ProfileException {
     for (var word : List.of("of", "else")) {
       var json = keys.get(word);
       if (json != null) {
@@ -211,7 +211,7 @@ final class FieldReader {
     return kind;
   }
 
-  private static Kind withoutElse(Keys keys, Kind kind) throws ProfileException {
+  private static FieldKind withoutElse(Keys keys, FieldKind kind) throws ProfileException {
     var otherwise = keys.get("else");
     if (otherwise != null) {
       throw otherwise.error("a list of versions has no \"else\": it leaves the others out");

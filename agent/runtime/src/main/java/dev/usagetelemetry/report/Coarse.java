@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Flags, tokens and pseudonyms stay, but not the Java version and the operating system.
  * </ul>
  */
-final class Coarse {
+final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart>> {
 
   private static final long GIB = 1L << 30;
 
@@ -45,49 +45,73 @@ final class Coarse {
 
   private static final Pattern RELEASE = Pattern.compile("[1-9][0-9]{2,3}");
 
-  private Coarse() {}
+  private final String key;
+
+  private Coarse(String key) { this.key = key; }
 
   /** The value of a key, as exact as coarse messages are; null if they leave it out. */
   static @Nullable MessagePart of(String key, MessagePart part) {
-    if (part instanceof Value.Count count) {
-      var largest = LARGEST.get(key);
-      return new Value.Count(
-          largest == null
-              ? roundDown(count.value())
-              : Math.min(largest, powerOfFour(count.value())));
-    } else if (part instanceof Value.Whole whole) {
-      return new Value.Whole(
-          whole.value() < 0 ? roundDownNegative(whole.value()) : roundDown(whole.value()));
-    } else if (part instanceof Value.Version version) {
-      return shortened(version.text()).orElse(null);
-    } else if (part instanceof Value.Uptime uptime) {
-      // Rounded down, a day that is a second short would make its uses seem 4 % more frequent.
-      var half = key.equals(Profile.COUNTED_FOR) ? TICKS_PER_HOUR / 2 : 0;
-      return new Value.Uptime(hours(uptime.span().ticks() + half));
-    } else if (part instanceof MessagePart.Tally tally) {
-      var counts = new LinkedHashMap<>(tally.counts());
-      counts.replaceAll((token, count) -> roundDown(count));
-      return new MessagePart.Tally(counts);
-    } else if (part instanceof MessagePart.VersionTally tally) {
-      var counts = new TreeMap<String, Long>();
-      tally
-          .counts()
-          .forEach(
-              (text, count) ->
-                  shortened(text)
-                      .ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
-      counts.replaceAll((version, count) -> roundDown(count));
-      return new MessagePart.VersionTally(counts);
-    } else if (part instanceof MessagePart.Versions all) {
-      var versions = new TreeMap<String, Value.Version>();
-      all.versions()
-          .forEach(
-              (name, exact) ->
-                  shortened(exact.text()).ifPresent(version -> versions.put(name, version)));
-      return new MessagePart.Versions(versions);
-    }
-    return part;
+    return part.accept(new Coarse(key)).orElse(null);
   }
+
+@Override public Optional<? extends MessagePart> whole(Value.Whole part) {
+return Optional.of(new Value.Whole(part.value() < 0 ? roundDownNegative(part.value()) : roundDown(part.value())));
+}
+
+@Override public Optional<? extends MessagePart> count(Value.Count part) {
+var largest = LARGEST.get(key);
+return Optional.of(new Value.Count(largest == null ? roundDown(part.value()) : Math.min(largest, powerOfFour(part.value()))));
+}
+
+@Override public Optional<? extends MessagePart> flag(Value.Flag part) {
+return Optional.of(part);
+}
+
+@Override public Optional<? extends MessagePart> version(Value.Version part) {
+return shortened(part.text());
+}
+
+@Override public Optional<? extends MessagePart> token(Value.Token part) {
+return Optional.of(part);
+}
+
+@Override public Optional<? extends MessagePart> pseudonym(Value.Pseudonym part) {
+return Optional.of(part);
+}
+
+@Override public Optional<? extends MessagePart> uptime(Value.Uptime part) {
+// Rounded down, a day that is a second short would make its uses seem 4 % more frequent.
+var half = key.equals(Profile.COUNTED_FOR) ? TICKS_PER_HOUR / 2 : 0;
+return Optional.of(new Value.Uptime(hours(part.span().ticks() + half)));
+}
+
+@Override public Optional<? extends MessagePart> section(MessagePart.Section part) {
+// Message.with passes the values of a section one by one.
+return Optional.of(part);
+}
+
+@Override public Optional<? extends MessagePart> members(MessagePart.Members part) {
+return Optional.of(part);
+}
+
+@Override public Optional<? extends MessagePart> tally(MessagePart.Tally part) {
+var counts = new LinkedHashMap<>(part.counts());
+counts.replaceAll((token, count) -> roundDown(count));
+return Optional.of(new MessagePart.Tally(counts));
+}
+
+@Override public Optional<? extends MessagePart> versionTally(MessagePart.VersionTally part) {
+var counts = new TreeMap<String, Long>();
+part.counts().forEach((text, count) -> shortened(text).ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
+counts.replaceAll((version, count) -> roundDown(count));
+return Optional.of(new MessagePart.VersionTally(counts));
+}
+
+@Override public Optional<? extends MessagePart> versions(MessagePart.Versions part) {
+var versions = new TreeMap<String, Value.Version>();
+part.versions().forEach((name, exact) -> shortened(exact.text()).ifPresent(version -> versions.put(name, version)));
+return Optional.of(new MessagePart.Versions(versions));
+}
 
   /** Rounds down to a power of four. */
   private static long powerOfFour(long size) {

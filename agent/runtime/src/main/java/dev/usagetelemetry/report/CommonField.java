@@ -49,7 +49,7 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField(ENVIRONMENT + "javaVersion", Plain.COUNT, Precision.EXACT),
           new CommonField(
               ENVIRONMENT + "operatingSystem",
-              new FieldType.Token(List.of("Linux", "Windows", "MacOs", "Other")),
+              FieldType.Listing.TOKEN.of(List.of("Linux", "Windows", "MacOs", "Other")),
               Precision.EXACT),
           new CommonField("components", Plain.COMPONENTS),
           new CommonField(RECEIPT, Plain.RANDOM_ID));
@@ -73,11 +73,11 @@ public record CommonField(String key, FieldType type, Precision upTo) {
         switch (fact) {
           case MAX_HEAP, LINUX_RELEASE, SOCKET_COUNT, PHYSICAL_CORE_COUNT, DAYS_SINCE_BOOT ->
               Plain.COUNT;
-          case JAVA_VENDOR -> new FieldType.Token(JavaVendor.TOKENS);
-          case LINUX_DISTRIBUTION -> new FieldType.Token(Distribution.TOKENS);
-          case PROCESSOR_VENDOR -> new FieldType.Token(Processors.TOKENS);
-          case CLOUD -> new FieldType.Token(Hosting.CLOUD_TOKENS);
-          case HYPERVISOR -> new FieldType.Token(Hosting.HYPERVISOR_TOKENS);
+          case JAVA_VENDOR -> FieldType.Listing.TOKEN.of(JavaVendor.TOKENS);
+          case LINUX_DISTRIBUTION -> FieldType.Listing.TOKEN.of(Distribution.TOKENS);
+          case PROCESSOR_VENDOR -> FieldType.Listing.TOKEN.of(Processors.TOKENS);
+          case CLOUD -> FieldType.Listing.TOKEN.of(Hosting.CLOUD_TOKENS);
+          case HYPERVISOR -> FieldType.Listing.TOKEN.of(Hosting.HYPERVISOR_TOKENS);
         };
     return new CommonField(ENVIRONMENT + fact.key(), type, Precision.EXACT);
   }

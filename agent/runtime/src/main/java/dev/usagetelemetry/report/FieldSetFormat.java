@@ -1,5 +1,6 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.FieldType.Listing;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.report.SentType.Reduction;
@@ -18,11 +19,6 @@ import java.util.stream.Collectors;
  */
 final class FieldSetFormat {
 
-  private static final String TOKEN = "one of ";
-  private static final String TALLY = "count of each of ";
-  private static final String USE_TALLY = "uses of each of ";
-  private static final String VERSIONS = "version of each of ";
-  private static final String MEMBERS = "pseudonym to one of ";
   private static final String BETWEEN_TOKENS = ", ";
 
   private FieldSetFormat() {}
@@ -50,20 +46,24 @@ final class FieldSetFormat {
   }
 
   private static String code(FieldType type) {
-    if (type instanceof FieldType.Token token) {
-      return TOKEN + String.join(BETWEEN_TOKENS, token.tokens());
-    } else if (type instanceof FieldType.Tally tally) {
-      return TALLY + String.join(BETWEEN_TOKENS, tally.tokens());
-    } else if (type instanceof FieldType.UseTally tally) {
-      return USE_TALLY + String.join(BETWEEN_TOKENS, tally.tokens());
-    } else if (type instanceof FieldType.Versions versions) {
-      return VERSIONS + String.join(BETWEEN_TOKENS, versions.tokens());
-    } else if (type instanceof FieldType.Members members) {
-      return MEMBERS + String.join(BETWEEN_TOKENS, members.tokens());
-    } else if (type instanceof FieldType.Foreign foreign) {
-      return foreign.code();
-    }
-    return switch ((Plain) type) {
+    return type.match(
+        FieldSetFormat::plainCode,
+        listed -> prefix(listed.listing()) + String.join(BETWEEN_TOKENS, listed.tokens()),
+        FieldType.Foreign::code);
+  }
+
+  private static String prefix(Listing listing) {
+    return switch (listing) {
+      case TOKEN -> "one of ";
+      case TALLY -> "count of each of ";
+      case USE_TALLY -> "uses of each of ";
+      case VERSIONS -> "version of each of ";
+      case MEMBERS -> "pseudonym to one of ";
+    };
+  }
+
+  private static String plainCode(Plain type) {
+    return switch (type) {
       case WHOLE -> "whole number";
       case COUNT -> "count";
       case USES -> "uses";
@@ -103,16 +103,10 @@ final class FieldSetFormat {
         return plain;
       }
     }
-    if (code.startsWith(TOKEN)) {
-      return new FieldType.Token(tokens(code, TOKEN));
-    } else if (code.startsWith(TALLY)) {
-      return new FieldType.Tally(tokens(code, TALLY));
-    } else if (code.startsWith(USE_TALLY)) {
-      return new FieldType.UseTally(tokens(code, USE_TALLY));
-    } else if (code.startsWith(VERSIONS)) {
-      return new FieldType.Versions(tokens(code, VERSIONS));
-    } else if (code.startsWith(MEMBERS)) {
-      return new FieldType.Members(tokens(code, MEMBERS));
+    for (var listing : Listing.values()) {
+      if (code.startsWith(prefix(listing))) {
+        return listing.of(tokens(code, prefix(listing)));
+      }
     }
     return new FieldType.Foreign(code);
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An absent value gives empty. A value of the wrong type throws {@link ReadingFailed}, whose
  * message never contains the value.
  */
-final class Gate {
+final class Gate implements Reading.Visitor<Optional<MessagePart>> {
 
   private final Readings readings;
   private final Supplier<Pseudonyms> pseudonyms;
@@ -37,57 +37,73 @@ final class Gate {
 
   /** Reads the current value of a profile's field. */
   Optional<MessagePart> read(Field field) {
-    var read = readings.read(field);
-    return read == null ? Optional.empty() : Optional.ofNullable(part(read));
+    var reading = readings.read(field);
+    return reading == null ? Optional.empty() : reading.accept(this);
   }
 
-  private @Nullable MessagePart part(Reading read) {
-    if (read instanceof Reading.Whole whole) {
-      return new Value.Whole(whole.value());
-    } else if (read instanceof Reading.Count count) {
-      return new Value.Count(count.value());
-    } else if (read instanceof Reading.Flag flag) {
-      return new Value.Flag(flag.value());
-    } else if (read instanceof Reading.Version version) {
-      return version(version.text());
-    } else if (read instanceof Reading.Id id) {
-      return new Value.Pseudonym(pseudonyms.get().forId(id.text()));
-    } else if (read instanceof Reading.NoId) {
-      return new Value.Pseudonym(Pseudonyms.NONE);
-    } else if (read instanceof Reading.Token token) {
-      return token(token.text(), token.vocabulary());
-    } else if (read instanceof Reading.Tally tally) {
-      return tally(tally.texts(), tally.vocabulary());
-    } else if (read instanceof Reading.VersionTally tally) {
-      return new MessagePart.VersionTally(VersionLists.count(tally.texts()));
-    } else if (read instanceof Reading.Versions versions) {
-      return versions(versions.versions(), versions.vocabulary());
-    } else if (read instanceof Reading.Members members) {
-      return members(members.members(), members.vocabulary());
-    }
-    // Java 17 cannot check that a sealed type is covered. The text names no value.
-    throw new IllegalStateException("no rule for " + read.getClass());
-  }
+@Override public Optional<MessagePart> whole(Reading.Whole reading) {
+return Optional.of(new Value.Whole(reading.value()));
+}
 
-  private static Value.Version version(String text) {
+@Override public Optional<MessagePart> count(Reading.Count reading) {
+return Optional.of(new Value.Count(reading.value()));
+}
+
+@Override public Optional<MessagePart> flag(Reading.Flag reading) {
+return Optional.of(new Value.Flag(reading.value()));
+}
+
+@Override public Optional<MessagePart> version(Reading.Version reading) {
+return Optional.of(versionIn(reading.text()));
+}
+
+@Override public Optional<MessagePart> id(Reading.Id reading) {
+return Optional.of(new Value.Pseudonym(pseudonyms.get().forId(reading.text())));
+}
+
+@Override public Optional<MessagePart> noId(Reading.NoId reading) {
+return Optional.of(new Value.Pseudonym(Pseudonyms.NONE));
+}
+
+@Override public Optional<MessagePart> token(Reading.Token reading) {
+return Optional.ofNullable(tokenFor(reading.text(), reading.vocabulary()));
+}
+
+@Override public Optional<MessagePart> tally(Reading.Tally reading) {
+return Optional.of(countByToken(reading.texts(), reading.vocabulary()));
+}
+
+@Override public Optional<MessagePart> versionTally(Reading.VersionTally reading) {
+return Optional.of(new MessagePart.VersionTally(VersionLists.count(reading.texts())));
+}
+
+@Override public Optional<MessagePart> versions(Reading.Versions reading) {
+return Optional.of(versionByToken(reading.versions(), reading.vocabulary()));
+}
+
+@Override public Optional<MessagePart> members(Reading.Members reading) {
+return Optional.of(stateByPseudonym(reading.members(), reading.vocabulary()));
+}
+
+  private static Value.Version versionIn(String text) {
     return VersionText.find(text)
         .map(Value.Version::new)
         .orElseThrow(() -> new ReadingFailed("was text that is not a version"));
   }
 
-  private static Value.@Nullable Token token(String text, Vocabulary vocabulary) {
+  private static Value.@Nullable Token tokenFor(String text, Vocabulary vocabulary) {
     var listed = vocabulary.tokens().get(text);
     var token = listed == null ? vocabulary.otherwise() : listed;
     return token == null ? null : new Value.Token(token);
   }
 
-  private static MessagePart tally(Counted texts, Vocabulary vocabulary) {
+  private static MessagePart countByToken(Counted texts, Vocabulary vocabulary) {
     Map<String, Long> counts = new TreeMap<>();
     texts
         .byText()
         .forEach(
             (text, count) -> {
-              var token = token(text, vocabulary);
+              var token = tokenFor(text, vocabulary);
               if (token != null) {
                 counts.merge(token.name(), count, Long::sum);
               }
@@ -99,10 +115,10 @@ final class Gate {
   }
 
   /** If two names have the same token, the first with a version counts. */
-  private static MessagePart versions(List<Reading.Named> all, Vocabulary vocabulary) {
+  private static MessagePart versionByToken(List<Reading.Named> all, Vocabulary vocabulary) {
     Map<String, Value.Version> versions = new TreeMap<>();
     for (var each : all) {
-      var token = token(each.name(), vocabulary);
+      var token = tokenFor(each.name(), vocabulary);
       if (token != null) {
         VersionLists.find(each.version())
             .ifPresent(version -> versions.putIfAbsent(token.name(), new Value.Version(version)));
@@ -112,10 +128,10 @@ final class Gate {
   }
 
   /** If two members have the same id, the first one counts. */
-  private MessagePart members(List<Reading.Member> members, Vocabulary vocabulary) {
+  private MessagePart stateByPseudonym(List<Reading.Member> members, Vocabulary vocabulary) {
     Map<UUID, Value.Token> states = new LinkedHashMap<>();
     for (var member : members) {
-      var state = token(member.state(), vocabulary);
+      var state = tokenFor(member.state(), vocabulary);
       if (state != null) {
         states.putIfAbsent(pseudonyms.get().forId(member.id()), state);
       }

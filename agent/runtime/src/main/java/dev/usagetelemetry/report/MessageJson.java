@@ -28,7 +28,7 @@ public final class MessageJson {
   public static String compact(Message message) {
     var text = new StringWriter();
     try (var json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-      write(message.parts(), json);
+      new PartWriter(json).object(message.parts());
     }
     return text.toString();
   }
@@ -58,55 +58,71 @@ public final class MessageJson {
     return text.toString();
   }
 
-  private static void write(Map<String, ? extends MessagePart> parts, JsonGenerator json) {
-    json.writeStartObject();
-    parts.forEach(
-        (key, part) -> {
-          json.writeName(key);
-          write(part, json);
-        });
-    json.writeEndObject();
-  }
+  private static final class PartWriter implements MessagePart.Visitor<JsonGenerator> {
+    private final JsonGenerator json;
 
-  private static void write(MessagePart part, JsonGenerator json) {
-    if (part instanceof Value value) {
-      write(value, json);
-    } else if (part instanceof MessagePart.Section section) {
-      write(section.fields(), json);
-    } else if (part instanceof MessagePart.Versions versions) {
-      write(versions.versions(), json);
-    } else {
-      json.writeStartObject();
-      if (part instanceof MessagePart.Members members) {
-        members
-            .states()
-            .forEach((id, state) -> json.writeStringProperty(id.toString(), state.name()));
-      } else if (part instanceof MessagePart.Tally tally) {
-        tally.counts().forEach(json::writeNumberProperty);
-      } else if (part instanceof MessagePart.VersionTally tally) {
-        tally.counts().forEach(json::writeNumberProperty);
-      }
-      json.writeEndObject();
-    }
-  }
+    PartWriter(JsonGenerator json) { this.json = json; }
 
-  private static void write(Value value, JsonGenerator json) {
-    if (value instanceof Value.Whole whole) {
-      json.writeNumber(whole.value());
-    } else if (value instanceof Value.Count count) {
-      json.writeNumber(count.value());
-    } else if (value instanceof Value.Flag flag) {
-      json.writeBoolean(flag.value());
-    } else if (value instanceof Value.Version version) {
-      json.writeString(version.text());
-    } else if (value instanceof Value.Token token) {
-      json.writeString(token.name());
-    } else if (value instanceof Value.Pseudonym pseudonym) {
-      json.writeString(pseudonym.id().toString());
-    } else if (value instanceof Value.Uptime uptime) {
-      json.writeString(uptime.span().toString());
-    }
-  }
+@Override public JsonGenerator whole(Value.Whole part) {
+return json.writeNumber(part.value());
+}
+
+@Override public JsonGenerator count(Value.Count part) {
+return json.writeNumber(part.value());
+}
+
+@Override public JsonGenerator flag(Value.Flag part) {
+return json.writeBoolean(part.value());
+}
+
+@Override public JsonGenerator version(Value.Version part) {
+return json.writeString(part.text());
+}
+
+@Override public JsonGenerator token(Value.Token part) {
+return json.writeString(part.name());
+}
+
+@Override public JsonGenerator pseudonym(Value.Pseudonym part) {
+return json.writeString(part.id().toString());
+}
+
+@Override public JsonGenerator uptime(Value.Uptime part) {
+return json.writeString(part.span().toString());
+}
+
+@Override public JsonGenerator section(MessagePart.Section part) {
+return object(part.fields());
+}
+
+@Override public JsonGenerator members(MessagePart.Members part) {
+return object(part.states());
+}
+
+@Override public JsonGenerator tally(MessagePart.Tally part) {
+return counts(part.counts());
+}
+
+@Override public JsonGenerator versionTally(MessagePart.VersionTally part) {
+return counts(part.counts());
+}
+
+@Override public JsonGenerator versions(MessagePart.Versions part) {
+return object(part.versions());
+}
+
+JsonGenerator object(Map<?, ? extends MessagePart> parts) {
+json.writeStartObject();
+parts.forEach((key, part) -> { json.writeName(key.toString()); part.accept(this); });
+return json.writeEndObject();
+}
+
+private JsonGenerator counts(Map<String, Long> counts) {
+json.writeStartObject();
+counts.forEach(json::writeNumberProperty);
+return json.writeEndObject();
+}
+}
 
   /** EventStoreDB's layout; Jackson's default has a space before the colon. */
   private static final class Indented extends ObjectWriteContext.Base {

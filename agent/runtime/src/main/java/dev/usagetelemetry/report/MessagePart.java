@@ -20,6 +20,36 @@ public sealed interface MessagePart
         MessagePart.VersionTally,
         MessagePart.Versions {
 
+  /** Calls the visitor's method for this part. */
+  <R> R accept(Visitor<R> visitor);
+
+  /** Handles every part. */
+  interface Visitor<R> {
+R whole(Value.Whole part);
+
+R count(Value.Count part);
+
+R flag(Value.Flag part);
+
+R version(Value.Version part);
+
+R token(Value.Token part);
+
+R pseudonym(Value.Pseudonym part);
+
+R uptime(Value.Uptime part);
+
+R section(Section part);
+
+R members(Members part);
+
+R tally(Tally part);
+
+R versionTally(VersionTally part);
+
+R versions(Versions part);
+}
+
   /**
    * A subsystem's values by name, such as {@code cluster}.
    *
@@ -35,6 +65,9 @@ public sealed interface MessagePart
       fields = frozen(fields);
       fields.keySet().forEach(StringShape.KEY::require);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.section(this); }
+
   }
 
   /**
@@ -57,6 +90,9 @@ public sealed interface MessagePart
           .forEach(id -> first.put(id, Objects.requireNonNull(states.get(id))));
       return new Members(first);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.members(this); }
+
   }
 
   /**
@@ -76,6 +112,9 @@ public sealed interface MessagePart
       counts.keySet().forEach(StringShape.TOKEN::require);
       counts.values().forEach(Value.Count::new);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.tally(this); }
+
   }
 
   /**
@@ -108,6 +147,9 @@ public sealed interface MessagePart
           .forEach(each -> frequent.put(each.getKey(), each.getValue()));
       return new VersionTally(frequent);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.versionTally(this); }
+
   }
 
   /**
@@ -125,6 +167,9 @@ public sealed interface MessagePart
       versions = frozen(versions);
       versions.keySet().forEach(StringShape.TOKEN::require);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.versions(this); }
+
   }
 
   /** Not {@link Map#copyOf}, which loses the order. */

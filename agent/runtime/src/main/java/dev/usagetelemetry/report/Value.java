@@ -14,7 +14,9 @@ public sealed interface Value extends MessagePart {
    *
    * @param value any
    */
-  record Whole(long value) implements Value {}
+  record Whole(long value) implements Value {
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.whole(this); }
+}
 
   /**
    * How many of something there are. A zero is a real zero; what could not be counted is absent.
@@ -32,6 +34,9 @@ public sealed interface Value extends MessagePart {
         throw new IllegalArgumentException("A count cannot be negative");
       }
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.count(this); }
+
   }
 
   /**
@@ -39,7 +44,9 @@ public sealed interface Value extends MessagePart {
    *
    * @param value whether it is
    */
-  record Flag(boolean value) implements Value {}
+  record Flag(boolean value) implements Value {
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.flag(this); }
+}
 
   /**
    * A version, build tag or commit id.
@@ -56,6 +63,9 @@ public sealed interface Value extends MessagePart {
     public Version {
       StringShape.VERSION.require(text);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.version(this); }
+
   }
 
   /**
@@ -72,6 +82,9 @@ public sealed interface Value extends MessagePart {
     public Token {
       StringShape.TOKEN.require(name);
     }
+
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.token(this); }
+
   }
 
   /**
@@ -79,12 +92,16 @@ public sealed interface Value extends MessagePart {
    *
    * @param id sent in lower case
    */
-  record Pseudonym(UUID id) implements Value {}
+  record Pseudonym(UUID id) implements Value {
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.pseudonym(this); }
+}
 
   /**
    * How long the server has been up, or has counted.
    *
    * @param span since it started, or since the message before
    */
-  record Uptime(TimeSpan span) implements Value {}
+  record Uptime(TimeSpan span) implements Value {
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.uptime(this); }
+}
 }

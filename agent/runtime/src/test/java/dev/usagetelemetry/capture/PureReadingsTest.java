@@ -1,5 +1,6 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.model.FieldKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -430,7 +431,7 @@ class PureReadingsTest {
     var source = new Field.Alternatives(OneServer.alternatives(PROFILE, expression));
     var read =
         OneServer.readings(PROFILE, server, Server.class)
-            .read(new Field(new Field.Kind.Whole(), source, ""));
+            .read(new Field(new FieldKind.Whole(), source, ""));
     return read == null ? null : (Object) ((Reading.Whole) read).value();
   }
 

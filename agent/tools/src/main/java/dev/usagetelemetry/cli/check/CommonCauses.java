@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.HookedMethods;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Map;
 final class CommonCauses {
 
   /** By the missing step, which is also the reason why a field that depends on it is missing. */
-  private final Map<String, Cause> causes = new LinkedHashMap<>();
+  private final Map<Missing, Cause> causes = new LinkedHashMap<>();
 
   private static final class Cause {
     private final String where;
@@ -30,8 +31,8 @@ final class CommonCauses {
   }
 
   /** A let that resolves in no version. */
-  void add(String where, String why) {
-    causes.putIfAbsent(why, new Cause(where, "resolves in no version: " + why, false));
+  void add(String where, Missing missing) {
+    causes.putIfAbsent(missing, new Cause(where, "resolves in no version: " + missing.why(), false));
   }
 
   /**
@@ -40,12 +41,12 @@ final class CommonCauses {
    * @param isError whether it is one even if no field depends on it
    */
   void addCapture(String slot, String what, boolean isError) {
-    causes.put(HookedMethods.nothingIn(slot), new Cause("capture." + slot, what, isError));
+    causes.put(new Missing.NoCapture(slot), new Cause("capture." + slot, what, isError));
   }
 
   /** Whether a capture or a let is the reason why a field resolves nowhere. */
-  boolean explain(String why) {
-    var cause = causes.get(why);
+  boolean explain(Missing missing) {
+    var cause = causes.get(missing);
     if (cause != null) {
       cause.fields++;
     }
@@ -53,8 +54,8 @@ final class CommonCauses {
   }
 
   /** Whether a condition is always false for the same reason. That may be intended. */
-  boolean isKnown(String why) {
-    return causes.containsKey(why);
+  boolean isKnown(Missing missing) {
+    return causes.containsKey(missing);
   }
 
   /** An error if it is one by itself or fields depend on it, else a note. */

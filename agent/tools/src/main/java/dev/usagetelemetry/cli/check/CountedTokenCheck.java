@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
@@ -17,7 +18,7 @@ final class CountedTokenCheck {
             .filter(hook -> tally.captureNames().contains(hook.slot()))
             .toList();
     var findings = new ArrayList<Finding>();
-    for (var text : ((Field.Kind.Tally) tally.kind()).vocabulary().tokens().keySet()) {
+    for (var text : ((FieldKind.Tally) tally.kind()).vocabulary().tokens().keySet()) {
       var reasons =
           versions.all().stream()
               .flatMap(

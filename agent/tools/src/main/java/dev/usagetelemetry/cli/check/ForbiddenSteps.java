@@ -3,7 +3,7 @@ package dev.usagetelemetry.cli.check;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ExprText;
 import dev.usagetelemetry.profile.MethodNames;
@@ -32,12 +32,8 @@ final class ForbiddenSteps {
   private void search(String where, Profile.Entry entry) {
     if (entry instanceof Field field) {
       search(where, field.source().expressions());
-      if (field.kind() instanceof Kind.Members members) {
-        search(where, members.id());
-        search(where, members.state().expressions());
-      } else if (field.kind() instanceof Kind.Versions versions) {
-        search(where, versions.name());
-        search(where, versions.version());
+      if (field.kind() instanceof FieldKind.OfElements kind) {
+        kind.readFromEach().forEach(each -> search(where, each.expressions()));
       }
     } else if (entry instanceof Profile.Section section) {
       section.fields().forEach((key, field) -> search(where + "." + key, field));

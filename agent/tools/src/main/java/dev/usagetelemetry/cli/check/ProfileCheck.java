@@ -10,7 +10,7 @@ import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.Profile;
@@ -135,11 +135,11 @@ public final class ProfileCheck {
   /** A switch that cannot be read silences the agent, so each version needs it. */
   private void checkOptOut(List<Expr> alternatives) {
     checkAlternatives("optOut", alternatives);
-    alternatives.forEach(each -> findings.addAll(endings.value("optOut", new Kind.Flag(), each)));
+    alternatives.forEach(each -> findings.addAll(endings.value("optOut", new FieldKind.Flag(), each)));
   }
 
   private void checkField(String where, Field field) {
-    if (field.kind() instanceof Kind.Tally && field.span() == Field.Span.USES) {
+    if (field.kind() instanceof FieldKind.Tally && field.span() == Field.Span.USES) {
       checkAlternatives(where, field.source().expressions());
       findings.addAll(CountedTokenCheck.findings(where, field, profile, versions));
     } else if (field.source() instanceof Alternatives alternatives) {
@@ -148,19 +148,16 @@ public final class ProfileCheck {
         findings.addAll(endings.value(where, field.kind(), expression));
         checkTokens(where, field.kind(), expression, alternatives.expressions().size() > 1);
       }
-      if (field.kind() instanceof Kind.Members members) {
-        var container = alternatives.expressions();
-        checkEachElement(where + ".id", container, members.id());
-        checkEachElement(where + ".state", container, members.state().expressions());
-      } else if (field.kind() instanceof Kind.Versions listed) {
-        checkEachElement(where + ".token", alternatives.expressions(), listed.name());
-        checkEachElement(where + ".version", alternatives.expressions(), listed.version());
+      if (field.kind() instanceof FieldKind.OfElements kind) {
+        for (var each : kind.readFromEach()) {
+          checkEachElement(where + "." + each.key(), alternatives.expressions(), each.expressions());
+        }
       }
     } else {
       var conditions = field.source().expressions();
       checkAlternatives(where, conditions);
       for (var condition : conditions) {
-        findings.addAll(endings.value(where, new Kind.Flag(), condition));
+        findings.addAll(endings.value(where, new FieldKind.Flag(), condition));
       }
     }
   }
@@ -188,11 +185,11 @@ public final class ProfileCheck {
             paths -> alternatives.stream().allMatch(each -> Versions.isMissing(paths, each)));
     var last = alternatives.get(alternatives.size() - 1);
     if (without.size() == versions.size()) {
-      var why = versions.why(last);
+      var missing = versions.missing(last);
       if (isLet(where)) {
-        causes.add(where, why);
-      } else if (!causes.explain(why)) {
-        findings.add(Finding.error(where, "resolves in no version: " + why));
+        causes.add(where, missing);
+      } else if (!causes.explain(missing)) {
+        findings.add(Finding.error(where, "resolves in no version: " + missing.why()));
       }
     } else if (!isLet(where)) {
       addAbsent(where, without, last);
@@ -217,10 +214,10 @@ public final class ProfileCheck {
   }
 
   /** A table from texts to tokens compares a value with each of the texts. */
-  private void checkTokens(String where, Kind kind, Expr expression, boolean isOneOfSeveral) {
-    if (kind instanceof Kind.Token token) {
+  private void checkTokens(String where, FieldKind kind, Expr expression, boolean isOneOfSeveral) {
+    if (kind instanceof FieldKind.Token token) {
       addComparisons(where, isOneOfSeveral, notes(isListed(expression, token.vocabulary())));
-    } else if (kind instanceof Kind.Tally tally) {
+    } else if (kind instanceof FieldKind.Tally tally) {
       var each = isListed(new Expr.It(), tally.vocabulary());
       var any = new Expr.Quantified(Expr.Quantifier.ANY, expression, each);
       addComparisons(where, isOneOfSeveral, notes(any));
@@ -275,7 +272,7 @@ public final class ProfileCheck {
         .ifPresent(
             each ->
                 findings.add(
-                    Finding.note(where, "exists in no version, so it is always false: " + each)));
+                    Finding.note(where, "exists in no version, so it is always false: " + each.why())));
     var lost = noted(notes, each -> each.lost).distinct().toList();
     if (!lost.isEmpty()) {
       partlyFollowed++;
@@ -288,8 +285,8 @@ public final class ProfileCheck {
     }
   }
 
-  private static Stream<String> noted(
-      List<PathNotes> notes, Function<PathNotes, Set<String>> which) {
+  private static <T> Stream<T> noted(
+      List<PathNotes> notes, Function<PathNotes, Set<T>> which) {
     return notes.stream().flatMap(each -> which.apply(each).stream());
   }
 

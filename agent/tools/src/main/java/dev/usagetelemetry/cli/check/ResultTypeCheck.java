@@ -7,7 +7,7 @@ import dev.usagetelemetry.cli.classfile.ValueTypes;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.profile.ExprText;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +24,10 @@ final class ResultTypeCheck {
   }
 
   /** Checks the expression of a value in the message. */
-  List<Finding> value(String where, Kind kind, Expr expression) {
+  List<Finding> value(String where, FieldKind kind, Expr expression) {
     return check(
         where,
-        ValueTypes.name(kind),
+        kind.key(),
         List.of(expression),
         kind.canRevealText() ? Paths::followAmount : Paths::follow,
         (paths, type) -> paths.values().fits(kind, type));

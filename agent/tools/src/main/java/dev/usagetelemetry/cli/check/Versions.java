@@ -82,6 +82,11 @@ final class Versions {
     return paths.follow(expr) instanceof Missing;
   }
 
+  /** What the first of them lacks, for an expression that is missing in all. */
+  Missing missing(Expr expr) {
+    return (Missing) all().iterator().next().follow(expr);
+  }
+
   /** Why an expression leads nowhere in the first of them. */
   String why(Expr expr) {
     return why(all().iterator().next(), expr);

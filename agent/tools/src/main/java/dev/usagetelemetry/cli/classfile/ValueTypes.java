@@ -3,7 +3,7 @@ package dev.usagetelemetry.cli.classfile;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.profile.ExprText;
 import java.util.List;
 import java.util.Set;
@@ -55,22 +55,62 @@ public final class ValueTypes {
   }
 
   /** Whether a type can become such a value; an unknown type can. */
-  public boolean fits(Kind kind, JavaType type) {
+  public boolean fits(FieldKind kind, JavaType type) {
     if (type.isUnknown()) {
       return true;
     } else if (type.name().equals("void") || type.equals(JavaType.MADE_OF_TEXT)) {
       return false;
-    } else if (kind instanceof Kind.Whole) {
-      return isNumber(type);
-    } else if (kind instanceof Kind.Flag) {
-      return isFlag(type);
-    } else if (kind instanceof Kind.Count) {
-      return !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
-    } else if (kind.isList()) {
-      return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type);
     }
-    return true;
+    return kind.accept(new Fits(type));
   }
+
+  private final class Fits implements FieldKind.Visitor<Boolean> {
+    private final JavaType type;
+
+    Fits(JavaType type) { this.type = type; }
+
+@Override public Boolean whole(FieldKind.Whole kind) {
+return isNumber(type);
+}
+
+@Override public Boolean count(FieldKind.Count kind) {
+return !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
+}
+
+@Override public Boolean flag(FieldKind.Flag kind) {
+return isFlag(type);
+}
+
+@Override public Boolean version(FieldKind.Version kind) {
+return true;
+}
+
+@Override public Boolean id(FieldKind.Id kind) {
+return true;
+}
+
+@Override public Boolean token(FieldKind.Token kind) {
+return true;
+}
+
+@Override public Boolean tally(FieldKind.Tally kind) {
+return hasElements();
+}
+
+@Override public Boolean versionTally(FieldKind.VersionTally kind) {
+return hasElements();
+}
+
+@Override public Boolean versions(FieldKind.Versions kind) {
+return hasElements();
+}
+
+@Override public Boolean members(FieldKind.Members kind) {
+return hasElements();
+}
+
+private boolean hasElements() { return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type); }
+}
 
   /** Whether {@code count} works for this type. */
   public boolean hasSize(JavaType type) {
@@ -115,25 +155,9 @@ public final class ValueTypes {
     return TEXTS.contains(type.name());
   }
 
-  /** As the profile names it. */
-  public static String name(Kind kind) {
-    if (kind instanceof Kind.Whole) {
-      return "number";
-    } else if (kind instanceof Kind.Flag) {
-      return "flag";
-    } else if (kind instanceof Kind.Count) {
-      return "count";
-    } else if (kind instanceof Kind.Tally || kind instanceof Kind.VersionTally) {
-      return "tally";
-    } else if (kind instanceof Kind.Members) {
-      return "members";
-    }
-    return kind instanceof Kind.Versions ? "versions" : "version";
-  }
-
   /** An operand that can be a number, as far as class files tell. */
   public ResolvedType number(Expr operand, ResolvedType found) {
-    return only(operand, found, this::mayBeNumber, " is not a number");
+    return only(operand, found, this::mayBeNumber, Missing.Needed.NUMBER);
   }
 
   /** An operand that can be true or false. */
@@ -142,14 +166,14 @@ public final class ValueTypes {
         operand,
         found,
         type -> ValueTypes.isFlag(type) || isAbove(type, "java.lang.Boolean"),
-        " is neither true nor false");
+        Missing.Needed.FLAG);
   }
 
   private static ResolvedType only(
-      Expr operand, ResolvedType found, Predicate<JavaType> wanted, String what) {
+      Expr operand, ResolvedType found, Predicate<JavaType> wanted, Missing.Needed needed) {
     return found instanceof Types types
             && types.types().stream().noneMatch(type -> type.isUnknown() || wanted.test(type))
-        ? new Missing(ExprText.of(operand) + ": " + types.first() + what)
+        ? new Missing.WrongType(ExprText.of(operand), types.first(), needed)
         : found;
   }
 

@@ -3,7 +3,7 @@ package dev.usagetelemetry.cli.document;
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.model.Field;
-import dev.usagetelemetry.model.Field.Kind;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
@@ -126,7 +126,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
               key,
               FieldType.of(field),
               field.unit(),
-              sample(key, field.kind()),
+              field.kind().accept(new Sample(key)),
               field.about(),
               profile.purposeOf(key)));
     } else {
@@ -136,26 +136,53 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     }
   }
 
-  private static String sample(String key, Kind kind) {
-    if (kind instanceof Kind.Whole || kind instanceof Kind.Count) {
-      return "3";
-    } else if (kind instanceof Kind.Flag) {
-      return "true";
-    } else if (kind instanceof Kind.Version) {
-      return key.equals("tag") ? "1156b2752aaa28ea" : "4.4.0";
-    } else if (kind instanceof Kind.Id) {
-      return SAMPLE_ID;
-    } else if (kind instanceof Kind.Token token) {
-      return first(token.vocabulary());
-    } else if (kind instanceof Kind.Tally tally) {
-      return "{\"" + first(tally.vocabulary()) + "\": 3}";
-    } else if (kind instanceof Kind.VersionTally) {
-      return "{\"4.4.0\": 3}";
-    } else if (kind instanceof Kind.Versions versions) {
-      return "{\"" + first(versions.vocabulary()) + "\": \"4.4.0\"}";
-    }
-    return "{\"" + SAMPLE_ID + "\": \"" + first(((Kind.Members) kind).vocabulary()) + "\"}";
-  }
+  /** A value for the sample message. */
+  private static final class Sample implements FieldKind.Visitor<String> {
+    private final String key;
+
+    Sample(String key) { this.key = key; }
+
+@Override public String whole(FieldKind.Whole kind) {
+return "3";
+}
+
+@Override public String count(FieldKind.Count kind) {
+return "3";
+}
+
+@Override public String flag(FieldKind.Flag kind) {
+return "true";
+}
+
+@Override public String version(FieldKind.Version kind) {
+return key.equals("tag") ? "1156b2752aaa28ea" : "4.4.0";
+}
+
+@Override public String id(FieldKind.Id kind) {
+return SAMPLE_ID;
+}
+
+@Override public String token(FieldKind.Token kind) {
+return first(kind.vocabulary());
+}
+
+@Override public String tally(FieldKind.Tally kind) {
+return "{\"" + first(kind.vocabulary()) + "\": 3}";
+}
+
+@Override public String versionTally(FieldKind.VersionTally kind) {
+return "{\"4.4.0\": 3}";
+}
+
+@Override public String versions(FieldKind.Versions kind) {
+return "{\"" + first(kind.vocabulary()) + "\": \"4.4.0\"}";
+}
+
+@Override public String members(FieldKind.Members kind) {
+return "{\"" + SAMPLE_ID + "\": \"" + first(kind.vocabulary()) + "\"}";
+}
+
+}
 
   private static String first(Field.Vocabulary vocabulary) {
     return vocabulary.all().iterator().next();

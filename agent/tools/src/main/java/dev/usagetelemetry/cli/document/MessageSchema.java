@@ -81,20 +81,33 @@ final class MessageSchema {
   }
 
   private static ObjectNode schema(FieldType type) {
-    if (type instanceof FieldType.Token token) {
-      return oneOf(token.tokens());
-    } else if (type instanceof FieldType.Tally tally) {
-      return byToken(tally.tokens(), Plain.COUNT);
-    } else if (type instanceof FieldType.UseTally tally) {
-      return note(byToken(tally.tokens(), Plain.COUNT), "counts=uses");
-    } else if (type instanceof FieldType.Versions versions) {
-      return byToken(versions.tokens(), Plain.VERSION);
-    } else if (type instanceof FieldType.Members members) {
-      var states = type("object");
-      states.set("propertyNames", text(StringShape.UUID));
-      states.set("additionalProperties", oneOf(members.tokens()));
-      return states;
-    } else if (type instanceof Plain plain) {
+    return type.match(
+        MessageSchema::plain,
+        MessageSchema::listed,
+        foreign -> {
+          throw new IllegalArgumentException("no profile of this release has a field of " + foreign);
+        });
+  }
+
+  private static ObjectNode listed(FieldType.Listed type) {
+    var tokens = type.tokens();
+    return switch (type.listing()) {
+      case TOKEN -> oneOf(tokens);
+      case TALLY -> byToken(tokens, Plain.COUNT);
+      case USE_TALLY -> note(byToken(tokens, Plain.COUNT), "counts=uses");
+      case VERSIONS -> byToken(tokens, Plain.VERSION);
+      case MEMBERS -> byPseudonym(tokens);
+    };
+  }
+
+  private static ObjectNode byPseudonym(List<String> tokens) {
+    var states = type("object");
+    states.set("propertyNames", text(StringShape.UUID));
+    states.set("additionalProperties", oneOf(tokens));
+    return states;
+  }
+
+  private static ObjectNode plain(Plain plain) {
       return switch (plain) {
         case WHOLE -> type("integer");
         case COUNT -> type("integer").put("minimum", 0);
@@ -108,8 +121,6 @@ final class MessageSchema {
         case ARCHITECTURE -> text(StringShape.TOKEN);
         case COMPONENTS -> components();
       };
-    }
-    throw new IllegalArgumentException("no profile of this release has a field of " + type);
   }
 
   /** Adds a pair for the collector. Some validators refuse keys of our own. */

@@ -24,24 +24,10 @@ final class TypeDescriptions {
   }
 
   static String of(FieldType type) {
-    if (type instanceof FieldType.Token token) {
-      return listing("TOKEN", token.tokens());
-    } else if (type instanceof FieldType.Tally tally) {
-      return listing("TALLY", tally.tokens());
-    } else if (type instanceof FieldType.UseTally tally) {
-      return listing("USE_TALLY", tally.tokens());
-    } else if (type instanceof FieldType.Versions versions) {
-      return listing("VERSIONS", versions.tokens());
-    } else if (type instanceof FieldType.Members members) {
-      return listing("MEMBERS", members.tokens());
-    } else if (type instanceof FieldType.Foreign foreign) {
-      return foreign.code();
-    }
-    return words(((FieldType.Plain) type).name());
-  }
-
-  private static String listing(String key, List<String> tokens) {
-    return words(key).formatted(String.join(", ", tokens));
+    return type.match(
+        plain -> words(plain.name()),
+        listed -> words(listed.listing().name()).formatted(String.join(", ", listed.tokens())),
+        FieldType.Foreign::code);
   }
 
   private static String words(String key) {

@@ -130,11 +130,10 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
     var name = expr.className();
     if (classes.find(name).isEmpty() && !JdkReaders.isJdk(name)) {
       var nested = classes.nested(name);
-      var why = "there is no class " + name;
       if (nested == null) {
-        followed.missing.add(why + classes.suggestName(name));
+        followed.missing.add(new Missing.NoTestedClass(name, classes.suggestName(name)));
       } else {
-        noteComparison(expr, why + " (did you mean " + nested + "?)");
+        noteComparison(expr, new Missing.NoTestedClass(name, " (did you mean " + nested + "?)").why());
       }
     }
     return flagUnlessMissing(follow(expr.of(), it));
@@ -152,7 +151,7 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
   /** A missing member gives the answer "false". A member that no version has is worth a note. */
   private ResolvedType exists(Expr expr, @Nullable ResolvedType it) {
     if (follow(expr, it) instanceof Missing missing) {
-      followed.missing.add(missing.why());
+      followed.missing.add(missing);
     }
     return Types.of(JavaType.BOOLEAN);
   }
@@ -190,7 +189,7 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
     }
     var found = types.stepped(type -> members.element(type).map(Set::of).orElse(Set.of()));
     return found.isEmpty()
-        ? new Missing(ExprText.of(whole) + ": " + types.first() + " is not a container")
+        ? new Missing.WrongType(ExprText.of(whole), types.first(), Missing.Needed.CONTAINER)
         : new Types(found);
   }
 

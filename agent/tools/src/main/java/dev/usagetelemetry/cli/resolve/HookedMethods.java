@@ -67,7 +67,7 @@ public final class HookedMethods {
 
   /** The classes that say "started", as far as this version has them. */
   ResolvedType started(Profile profile) {
-    ResolvedType all = new Missing("no hook sees the server start");
+    ResolvedType all = new Missing.NoStart();
     for (var hook : profile.hooks()) {
       if (hook.meaning() == Hook.Meaning.STARTED && !capturedTypes(hook).isEmpty()) {
         all = all.or(Types.of(JavaType.of(hook.className())));
@@ -78,7 +78,7 @@ public final class HookedMethods {
 
   /** The types that a capture of a profile holds in this version. */
   ResolvedType captured(Profile profile, String slot) {
-    ResolvedType all = new Missing(nothingIn(slot));
+    ResolvedType all = new Missing.NoCapture(slot);
     for (var hook : profile.hooks()) {
       if (hook.slot().equals(slot) && hook.effect() != Hook.Effect.DROP) {
         all = all.or(held(hook));
@@ -87,20 +87,13 @@ public final class HookedMethods {
     return all;
   }
 
-  /** Why a field that uses a capture leads nowhere. */
-  public static String nothingIn(String slot) {
-    return "nothing is captured as " + slot;
-  }
-
   private ResolvedType held(Hook hook) {
     if (hook.counts() && !capturedTypes(hook).isEmpty()) {
       return Types.of(JavaType.of("long"));
     } else if (takesNoObject(hook) && !hook.counts()) {
-      return new Missing(
-          "%s is always empty: %s.%s is static, so take return or an argument"
-              .formatted(hook.slot(), hook.className(), hook.method()));
+      return new Missing.StaticCapture(hook.slot(), hook.className(), hook.method());
     }
-    ResolvedType all = new Missing(nothingIn(hook.slot()));
+    ResolvedType all = new Missing.NoCapture(hook.slot());
     for (var type : capturedTypes(hook)) {
       var isMany = hook.effect() == Hook.Effect.KEEP_ALL;
       all = all.or(Types.of(isMany ? JavaType.many(type) : type));

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.resolve;
 
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -16,7 +17,7 @@ public final class PathNotes {
   public final Set<String> acting = new LinkedHashSet<>();
 
   /** The members that the profile tests for and this version does not have. */
-  public final Set<String> missing = new LinkedHashSet<>();
+  public final Set<Missing> missing = new LinkedHashSet<>();
 
   /** The comparisons that were made. */
   public final ComparisonCheck compared = new ComparisonCheck();

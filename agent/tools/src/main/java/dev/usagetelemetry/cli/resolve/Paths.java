@@ -145,11 +145,11 @@ public final class Paths extends ConditionCheck {
   public ResolvedType resource(Expr.Resource expr, @Nullable ResolvedType it) {
     var file = classes.path().properties(expr.path());
     if (file.isEmpty()) {
-      return new Missing("there is no file " + expr.path());
+      return new Missing.NoFile(expr.path());
     }
     return file.get().containsKey(expr.key())
         ? Types.of(JavaType.STRING)
-        : new Missing(expr.path() + " has no " + expr.key());
+        : new Missing.NoProperty(expr.path(), expr.key());
   }
 
   @Override
@@ -168,8 +168,7 @@ public final class Paths extends ConditionCheck {
     var declaring = types.types().stream().map(Paths::named).toList();
     return declaring.stream().anyMatch(type -> mayHave(type, expr.key()))
         ? Types.of(JavaType.STRING)
-        : new Missing(
-            "the manifest of the jar with %s has no %s".formatted(declaring.get(0), expr.key()));
+        : new Missing.NoManifestEntry(declaring.get(0), expr.key());
   }
 
   /** The class that {@code class(...)} names, or the type itself. */
@@ -280,7 +279,7 @@ public final class Paths extends ConditionCheck {
       }
     }
     return values.isEmpty()
-        ? new Missing(ExprText.of(expr) + ": " + types.first() + " has no keys")
+        ? new Missing.WrongType(ExprText.of(expr), types.first(), Missing.Needed.KEYS)
         : new Types(values);
   }
 
@@ -315,7 +314,7 @@ public final class Paths extends ConditionCheck {
 
   @Override
   public ResolvedType aggregate(Expr.Aggregate aggregate, @Nullable ResolvedType it) {
-    ResolvedType all = new Missing("nothing");
+    ResolvedType all = new Missing.Nothing();
     for (var operand : aggregate.of()) {
       var found = follow(operand, it);
       if (found instanceof Types types
@@ -379,17 +378,14 @@ public final class Paths extends ConditionCheck {
     }
     var found = types.stepped(step);
     return found.isEmpty()
-        ? new Missing(
-            ExprText.of(whole)
-                + ": not in "
-                + new MemberSuggestion(members).in(types.first(), whole))
+        ? new Missing.NoMember(ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole))
         : new Types(found);
   }
 
   private ResolvedType classNamed(String name) {
     return classes.find(name).isPresent()
         ? Types.of(JavaType.of(name))
-        : new Missing("class " + name + " does not exist");
+        : new Missing.NoClass(name);
   }
 
   private ResolvedType named(String name, @Nullable ResolvedType it) {
@@ -406,7 +402,7 @@ public final class Paths extends ConditionCheck {
   }
 
   private ResolvedType alternatives(List<Expr> let, @Nullable ResolvedType it) {
-    ResolvedType all = new Missing("nothing");
+    ResolvedType all = new Missing.Nothing();
     for (var alternative : let) {
       all = all.or(follow(alternative, it));
     }
