@@ -20,7 +20,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.report.Value;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -269,6 +271,29 @@ class HouseTest {
         .orShould()
         .callMethod(Runtime.class, "halt", int.class)
         .check(CLASSES);
+  }
+
+  /** The server's log takes nothing else either: see {@code TelemetryLog.info}. */
+  @Test
+  void only_documented_lines_reach_standard_error() {
+    noClasses()
+        .that(not(nameMatching(".*\\.(model\\.LogText|entry\\.(Main|SteppingAside|PackedJar))")))
+        .should()
+        .callMethodWhere(
+            target(owner(assignableTo(PrintStream.class)))
+                .and(target(nameMatching("print.*|format|append"))))
+        .check(CLASSES);
+  }
+
+  @Test
+  void every_documented_line_is_in_use() {
+    var lines = CLASSES.get(LogLine.class);
+    assertThat(LogLine.values())
+        .allSatisfy(
+            line ->
+                assertThat(lines.getField(line.name()).getAccessesToSelf())
+                    .as(line.name())
+                    .anyMatch(access -> !access.getOriginOwner().equals(lines)));
   }
 
   @Test

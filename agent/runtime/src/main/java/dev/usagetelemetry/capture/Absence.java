@@ -3,8 +3,8 @@ package dev.usagetelemetry.capture;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Source;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.profile.ExprText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,8 @@ public final class Absence {
    * the server's text, so it is not repeated.
    */
   public String why(Field field) {
-    var isOfAList = field.kind() instanceof FieldKind.Token || field.kind() instanceof FieldKind.Tally;
+    var isOfAList =
+        field.kind() instanceof FieldKind.Token || field.kind() instanceof FieldKind.Tally;
     if (isOfAList
         && field.source() instanceof Alternatives alternatives
         && !readings.dependsOnGoneObject(field.source().expressions())) {

@@ -15,86 +15,119 @@ public sealed interface Reading {
 
   /** Handles every reading. */
   interface Visitor<R> {
-R whole(Whole reading);
+    R whole(Whole reading);
 
-R count(Count reading);
+    R count(Count reading);
 
-R flag(Flag reading);
+    R flag(Flag reading);
 
-R version(Version reading);
+    R version(Version reading);
 
-R id(Id reading);
+    R id(Id reading);
 
-R noId(NoId reading);
+    R noId(NoId reading);
 
-R token(Token reading);
+    R token(Token reading);
 
-R tally(Tally reading);
+    R tally(Tally reading);
 
-R versionTally(VersionTally reading);
+    R versionTally(VersionTally reading);
 
-R versions(Versions reading);
+    R versions(Versions reading);
 
-R members(Members reading);
-}
+    R members(Members reading);
+  }
 
   /** A whole number with any meaning. */
   record Whole(long value) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.whole(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.whole(this);
+    }
+  }
 
   /** A quantity, never negative. */
   record Count(long value) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.count(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.count(this);
+    }
+  }
 
   /** True or false. */
   record Flag(boolean value) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.flag(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.flag(this);
+    }
+  }
 
   /** A text that should begin with a version. */
   record Version(String text) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.version(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.version(this);
+    }
+  }
 
   /** An id of the server. */
   record Id(String text) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.id(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.id(this);
+    }
+  }
 
   /** The id of nobody, such as the leader during an election. */
   record NoId() implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.noId(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.noId(this);
+    }
+  }
 
   /** A text for which the vocabulary may have a token. */
   record Token(String text, Vocabulary vocabulary) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.token(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.token(this);
+    }
+  }
 
   /** How often each such text occurs. */
   record Tally(Counted texts, Vocabulary vocabulary) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.tally(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.tally(this);
+    }
+  }
 
   /** How often each text occurs that should begin with a version. */
   record VersionTally(Map<String, Long> texts) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.versionTally(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.versionTally(this);
+    }
+  }
 
   /** The versions of things, with the vocabulary of their names. */
   record Versions(List<Named> versions, Vocabulary vocabulary) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.versions(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.versions(this);
+    }
+  }
 
   /** One of these things. */
   record Named(String name, String version) {}
 
   /** The members of a cluster, with the vocabulary of their states. */
   record Members(List<Member> members, Vocabulary vocabulary) implements Reading {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.members(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.members(this);
+    }
+  }
 
   /** One of these members. */
   record Member(String id, String state) {}

@@ -54,50 +54,63 @@ final class TypedReadings {
   private final class Conversion implements FieldKind.Visitor<Reading> {
     private final Object value;
 
-    Conversion(Object value) { this.value = value; }
+    Conversion(Object value) {
+      this.value = value;
+    }
 
-@Override public Reading whole(FieldKind.Whole kind) {
-return new Reading.Whole(wholeOf(value));
-}
+    @Override
+    public Reading whole(FieldKind.Whole kind) {
+      return new Reading.Whole(wholeOf(value));
+    }
 
-@Override public Reading count(FieldKind.Count kind) {
-return new Reading.Count(countOf(value));
-}
+    @Override
+    public Reading count(FieldKind.Count kind) {
+      return new Reading.Count(countOf(value));
+    }
 
-@Override public Reading flag(FieldKind.Flag kind) {
-if (value instanceof Boolean flag) { return new Reading.Flag(flag); }
-throw ReadingFailed.wrongType(value, "true or false");
-}
+    @Override
+    public Reading flag(FieldKind.Flag kind) {
+      if (value instanceof Boolean flag) {
+        return new Reading.Flag(flag);
+      }
+      throw ReadingFailed.wrongType(value, "true or false");
+    }
 
-@Override public Reading version(FieldKind.Version kind) {
-return new Reading.Version(Comparing.text(value));
-}
+    @Override
+    public Reading version(FieldKind.Version kind) {
+      return new Reading.Version(Comparing.text(value));
+    }
 
-@Override public Reading id(FieldKind.Id kind) {
-return new Reading.Id(Comparing.text(value));
-}
+    @Override
+    public Reading id(FieldKind.Id kind) {
+      return new Reading.Id(Comparing.text(value));
+    }
 
-@Override public Reading token(FieldKind.Token kind) {
-return new Reading.Token(Comparing.text(value), kind.vocabulary());
-}
+    @Override
+    public Reading token(FieldKind.Token kind) {
+      return new Reading.Token(Comparing.text(value), kind.vocabulary());
+    }
 
-@Override public Reading tally(FieldKind.Tally kind) {
-return new Reading.Tally(new Counted(byText(value), 0), kind.vocabulary());
-}
+    @Override
+    public Reading tally(FieldKind.Tally kind) {
+      return new Reading.Tally(new Counted(byText(value), 0), kind.vocabulary());
+    }
 
-@Override public Reading versionTally(FieldKind.VersionTally kind) {
-return new Reading.VersionTally(byText(value));
-}
+    @Override
+    public Reading versionTally(FieldKind.VersionTally kind) {
+      return new Reading.VersionTally(byText(value));
+    }
 
-@Override public Reading versions(FieldKind.Versions kind) {
-return new Reading.Versions(versionsOf(elements(value), kind), kind.vocabulary());
-}
+    @Override
+    public Reading versions(FieldKind.Versions kind) {
+      return new Reading.Versions(versionsOf(elements(value), kind), kind.vocabulary());
+    }
 
-@Override public Reading members(FieldKind.Members kind) {
-return new Reading.Members(membersOf(elements(value), kind), kind.vocabulary());
-}
-
-}
+    @Override
+    public Reading members(FieldKind.Members kind) {
+      return new Reading.Members(membersOf(elements(value), kind), kind.vocabulary());
+    }
+  }
 
   /**
    * A number as a long; for a duration, its seconds. A fraction or a number that is too large

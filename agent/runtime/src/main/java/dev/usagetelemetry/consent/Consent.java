@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
@@ -31,9 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Consent {
 
-  /** Words that follow "not sent, "; empty if messages are sent. */
+  /** The line above a message that is not sent in this state. */
+  LogText notSent();
+
+  /** The words of that line after "not sent, ". */
   default String because() {
-    return "";
+    return notSent().body();
   }
 
   /** The state in words, for an operator and for a ledger. */
@@ -84,6 +89,12 @@ public sealed interface Consent {
       return endpoint;
     }
 
+    /** With consent, only a missing disclosure holds a message back before it is logged. */
+    @Override
+    public LogText notSent() {
+      return LogLine.NOT_DISCLOSED.with();
+    }
+
     @Override
     public String describe() {
       return hasPolicyEndpoint()
@@ -121,10 +132,8 @@ public sealed interface Consent {
     }
 
     @Override
-    public String because() {
-      return isCertain()
-          ? "since you have opted out by setting " + by.source()
-          : "since " + by.source() + ", which counts as opted out";
+    public LogText notSent() {
+      return (isCertain() ? LogLine.OPTED_OUT : LogLine.MAY_HAVE_OPTED_OUT).with(by.source());
     }
 
     @Override
@@ -136,8 +145,8 @@ public sealed interface Consent {
   /** An opt-in is required here, and nobody has clearly said yes to the question. */
   record NotOptedIn(OptIn.No answer) implements Consent {
     @Override
-    public String because() {
-      return answer.because();
+    public LogText notSent() {
+      return answer.notSent();
     }
 
     @Override
@@ -149,8 +158,8 @@ public sealed interface Consent {
   /** The collection has reached its end date. */
   record Over(LocalDate until) implements Consent {
     @Override
-    public String because() {
-      return "since this collection ended on " + until;
+    public LogText notSent() {
+      return LogLine.ENDED_MEANWHILE.with(until.toString());
     }
 
     @Override
@@ -162,8 +171,8 @@ public sealed interface Consent {
   /** Nobody has opted out, but the organization's policy forbids sending. */
   record Forbidden() implements Consent {
     @Override
-    public String because() {
-      return "by the policy of your organization";
+    public LogText notSent() {
+      return LogLine.FORBIDDEN.with();
     }
 
     @Override
@@ -175,8 +184,8 @@ public sealed interface Consent {
   /** Nobody has opted out, but no endpoint is set. */
   record NoEndpoint() implements Consent {
     @Override
-    public String because() {
-      return "since no endpoint is set";
+    public LogText notSent() {
+      return LogLine.NO_ENDPOINT.with();
     }
 
     @Override

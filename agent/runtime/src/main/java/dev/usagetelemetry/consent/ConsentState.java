@@ -1,7 +1,7 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.LateStatements;
 import dev.usagetelemetry.settings.ProcessValues;
@@ -84,7 +84,8 @@ public final class ConsentState {
    * The same for the disclosure, which comes once. It does not say that nothing is sent only
    * because a product cannot answer yet: an hour later, it may.
    */
-  public synchronized Consent decideLasting(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
+  public synchronized Consent decideLasting(
+      ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     listen(reporting);
     return decide(statements, reporting, fields);
   }
@@ -137,7 +138,8 @@ public final class ConsentState {
 
   /** Whether somebody has taken a product out of the messages of the one around it. */
   public synchronized boolean excludes(ProfileHeader embedded, ProfileHeader reporting) {
-    if (!excluded.contains(embedded.id()) && scope.excludes(embedded, reporting, process, !hasOptOut())) {
+    if (!excluded.contains(embedded.id())
+        && scope.excludes(embedded, reporting, process, !hasOptOut())) {
       excluded.add(embedded.id());
     }
     return excluded.contains(embedded.id());
@@ -165,7 +167,8 @@ public final class ConsentState {
     return Identity.of(reporting, settings).optInVariable(reporting.id());
   }
 
-  private Consent decide(List<Statement> all, ProfileHeader reporting, OptIn.@Nullable Fields fields) {
+  private Consent decide(
+      List<Statement> all, ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(all, reporting.id(), optIn(reporting), fields);
   }
 

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.consent;
 
+import dev.usagetelemetry.model.LogLine;
+
 /**
  * The text that the agent shows once the server has started: a heading, a rule and three sentences.
  * If an opt-in is required and a variable has answered it, the text is one line.
@@ -94,7 +96,9 @@ public final class Disclosure {
   }
 
   private static String subject(Identity identity) {
-    return identity.isEmbedded() ? identity.product() + ", a part of this server" : identity.product();
+    return identity.isEmbedded()
+        ? identity.product() + ", a part of this server"
+        : identity.product();
   }
 
   private static String choice(Identity identity, Consent.Granted granted) {
@@ -136,8 +140,7 @@ public final class Disclosure {
   }
 
   private static String line(Identity identity, String what) {
-    var about = "Usage telemetry about " + subject(identity);
-    return about + ": " + what + "; see " + more(identity);
+    return LogLine.SHORT_DISCLOSURE.with(subject(identity), what, more(identity)).toString();
   }
 
   /** Capitalizes a company that is described and not named, such as "your organization". */

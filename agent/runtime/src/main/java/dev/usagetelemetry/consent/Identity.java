@@ -1,9 +1,9 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Settings;
 import java.util.ArrayList;
 
@@ -14,7 +14,8 @@ import java.util.ArrayList;
  *
  * @param product the product as its users call it, such as {@code Apache Kafka}
  * @param company who collects the data
- * @param isEmbedded whether it is a framework or a container, in a product that the agent cannot name
+ * @param isEmbedded whether it is a framework or a container, in a product that the agent cannot
+ *     name
  * @param moreInformation the URL with more information; empty if nobody has given one
  * @param command the command of the jar that shows what is collected
  * @param optOutVariable the environment variable that an operator sets to opt out
@@ -55,7 +56,8 @@ public record Identity(
             : header.moreInformation().orElse(""),
         command(header, settings),
         optOutVariable(header, settings),
-        header.optOutSetting()
+        header
+            .optOutSetting()
             .orElse(header.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
         settings.precision() == Precision.STRICT,
         promise(settings));

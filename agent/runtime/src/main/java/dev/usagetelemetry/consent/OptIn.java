@@ -1,6 +1,8 @@
 package dev.usagetelemetry.consent;
 
 import dev.usagetelemetry.entry.Typed;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Statement;
@@ -91,12 +93,12 @@ public final class OptIn {
   /**
    * No clear yes.
    *
-   * @param because words that follow "not sent, "
+   * @param notSent the line above each message
    * @param declinedBy what has said no; null if nothing has
    * @param notUnderstood the sources whose answer is neither yes nor no
    */
   public record No(
-      String because, @Nullable Statement declinedBy, List<String> notUnderstood, OptIn question)
+      LogText notSent, @Nullable Statement declinedBy, List<String> notUnderstood, OptIn question)
       implements Answer {}
 
   /**
@@ -117,8 +119,7 @@ public final class OptIn {
       var mayConsent =
           each.authority() == Authority.FULL || each.authority() == Authority.CONSENT_ONLY;
       if (Typed.saysNo(word)) {
-        var because = "since you have declined by setting " + each.source();
-        return new No(because, each, List.of(), this);
+        return new No(LogLine.DECLINED.with(each.source()), each, List.of(), this);
       } else if (!mayConsent) {
         if (!Typed.saysYes(word) && word.length() != LENGTH_OF_A_NAME) {
           notUnderstood.add(each.source());
@@ -138,15 +139,15 @@ public final class OptIn {
     }
 
     if (!notUnderstood.isEmpty()) {
-      var because = "since " + notUnderstood.get(0) + " is no clear yes to what would be sent now";
-      return new No(because, null, List.copyOf(notUnderstood), this);
+      var notSent = LogLine.UNCLEAR_OPT_IN.with(notUnderstood.get(0));
+      return new No(notSent, null, List.copyOf(notUnderstood), this);
     }
     if (!yes.isEmpty()) {
       return new Yes(yes.get(0), only);
     }
     return policy != null && policy.optsIn()
         ? new Yes(null, only)
-        : new No("since you have not opted in", null, List.of(), this);
+        : new No(LogLine.NOT_OPTED_IN.with(), null, List.of(), this);
   }
 
   private boolean isForTheseFields(String word) {

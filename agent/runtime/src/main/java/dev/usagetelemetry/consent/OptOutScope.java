@@ -1,7 +1,7 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Statement;
 import java.util.ArrayList;
@@ -99,12 +99,17 @@ final class OptOutScope {
    *
    * @param asksConfigurations false once nothing is sent anyway
    */
-  boolean excludes(ProfileHeader embedded, ProfileHeader reporting, ProcessValues process, boolean asksConfigurations) {
+  boolean excludes(
+      ProfileHeader embedded,
+      ProfileHeader reporting,
+      ProcessValues process,
+      boolean asksConfigurations) {
     var statements = new ArrayList<Statement>(0);
     if (embedded.rank() == Rank.COMPONENT) {
       var variables = ProductVariables.ofEmbedded(embedded);
       statements.addAll(variables.in(process));
-      for (var product : asksConfigurations ? productsAround(reporting) : List.<ProfileHeader>of()) {
+      for (var product :
+          asksConfigurations ? productsAround(reporting) : List.<ProfileHeader>of()) {
         addConfiguration(product, reporting, variables, statements);
       }
     }
@@ -157,7 +162,10 @@ final class OptOutScope {
 
   /** An application speaks for the whole JVM, also in a server that it is deployed into. */
   private void addConfiguration(
-      ProfileHeader product, ProfileHeader reporting, ProductVariables variables, List<Statement> to) {
+      ProfileHeader product,
+      ProfileHeader reporting,
+      ProductVariables variables,
+      List<Statement> to) {
     if (products.hasConfiguration(product)) {
       to.addAll(new Objections(products, product, reporting).ofItsConfiguration(variables));
     }

@@ -72,7 +72,8 @@ public interface Products {
    *
    * @throws ReadingFailed if the configuration of one of them is unknown
    */
-  default List<Map.Entry<String, String>> configured(ProfileHeader product, Predicate<String> isSought) {
+  default List<Map.Entry<String, String>> configured(
+      ProfileHeader product, Predicate<String> isSought) {
     return List.of();
   }
 }

@@ -49,7 +49,7 @@ final class Awakening implements PrivilegedExceptionAction<ClassFileTransformer>
     try {
       return privileged();
     } catch (Throwable failure) {
-      System.err.println(SteppingAside.startFailed(failure));
+      SteppingAside.printFailure(failure);
     }
     return null;
   }

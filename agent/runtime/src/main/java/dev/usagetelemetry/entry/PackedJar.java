@@ -22,6 +22,10 @@ import java.util.zip.ZipEntry;
  */
 final class PackedJar {
 
+  static final String OVERWRITTEN =
+      "Usage telemetry: the agent's jar was overwritten while this JVM used it. Restart the"
+          + " server.";
+
   private final CodeSource source;
   private final boolean isOldJvm;
 
@@ -132,9 +136,7 @@ final class PackedJar {
       }
       isChanged = true;
     }
-    System.err.println(
-        "Usage telemetry: the agent's jar was overwritten while this JVM used it. Restart the"
-            + " server.");
+    System.err.println(OVERWRITTEN);
   }
 
   private JarFile open() throws IOException {

@@ -73,7 +73,7 @@ public final class Premain {
         Dormant.watch(arguments, instrumentation, ALL_ARGUMENTS);
       }
     } catch (Throwable failure) {
-      System.err.println(SteppingAside.startFailed(failure));
+      SteppingAside.printFailure(failure);
     }
   }
 
@@ -84,11 +84,11 @@ public final class Premain {
     }
     String specification = System.getProperty("java.specification.version");
     if (isTooOld(specification)) {
-      System.err.println(SteppingAside.tooOld(specification));
+      SteppingAside.TOO_OLD.print(specification);
       return false;
     }
     if (isAttachedAlready()) {
-      System.err.println(SteppingAside.attachedAlready());
+      SteppingAside.ATTACHED_ALREADY.print();
       return false;
     }
     return true;

@@ -3,25 +3,74 @@ package dev.usagetelemetry.entry;
 import java.security.PrivilegedActionException;
 
 /**
- * The messages that say why the agent stays off, most of them with the switch that silences them.
- * Loaded only if there is something to say.
+ * The lines of this package, which say why the agent stays off, most of them with the switch that
+ * silences them. All others are in {@code model.LogLine}. Loaded only if there is something to say.
  */
-final class SteppingAside {
+enum SteppingAside {
+  TOO_OLD(
+      "Usage telemetry stays off: it needs Java "
+          + Premain.OLDEST
+          + " or newer and this is Java {N}. "
+          + Premain.DISABLED
+          + "=true silences this line."),
 
-  private static final String SILENCED = Premain.DISABLED + "=true silences this line.";
+  /** Names no switch, since the agent cannot read the environment either. */
+  FORBIDDEN(
+      "Usage telemetry stays off: the SecurityManager of this JVM forbids it. In the policy,"
+          + " grant the agent's jar java.security.AllPermission, or remove -javaagent."),
 
-  private SteppingAside() {}
+  START_FAILED(
+      "Usage telemetry stays off: it could not start ({KIND}). "
+          + Premain.DISABLED
+          + "=true silences this line."),
 
-  /** An older JVM gets one line and is left alone. */
-  static String tooOld(String specification) {
-    return "Usage telemetry stays off: it needs Java "
-        + Premain.OLDEST
-        + " or newer and this is Java "
-        + specification
-        + ". "
-        + SILENCED;
+  /** Two copies must not report twice. */
+  ATTACHED_ALREADY(
+      "Usage telemetry is already attached to this JVM: this second copy stays off."
+          + " Remove one -javaagent option, or set "
+          + Premain.DISABLED
+          + "=true to disable both."),
+
+  /** {@link PackedJar} prints it itself, since this class may be gone by then. */
+  JAR_OVERWRITTEN(PackedJar.OVERWRITTEN);
+
+  private final String template;
+
+  SteppingAside(String template) {
+    this.template = template;
   }
 
+  /** Names the class of the error, but not its message, which may hold a path or a name. */
+  static void printFailure(Throwable failure) {
+    if (failure instanceof PrivilegedActionException) {
+      printFailure(failure.getCause());
+    } else if (failure instanceof SecurityException) {
+      FORBIDDEN.print();
+    } else {
+      START_FAILED.print(failure.getClass().getSimpleName());
+    }
+  }
+
+  void print() {
+    System.err.println(template);
+  }
+
+  void print(String value) {
+    System.err.println(with(value));
+  }
+
+  /** This line with the value of its placeholder. */
+  String with(String value) {
+    return template.substring(0, template.indexOf('{'))
+        + value
+        + template.substring(template.indexOf('}') + 1);
+  }
+
+  String template() {
+    return template;
+  }
+
+  /** For the user of the command line, and so not in a server's log. */
   static String tooOldForCommands(String specification) {
     return "The commands of this jar need Java "
         + Premain.OF_THE_SOURCE
@@ -30,29 +79,5 @@ final class SteppingAside {
         + ". As an agent, it runs on Java "
         + Premain.OLDEST
         + " and newer.";
-  }
-
-  /** Two copies must not report twice. */
-  static String attachedAlready() {
-    return "Usage telemetry is already attached to this JVM: this second copy stays off."
-        + " Remove one -javaagent option, or set "
-        + Premain.DISABLED
-        + "=true to disable both.";
-  }
-
-  /** Names the class of the error, but not its message, which may hold a path or a name. */
-  static String startFailed(Throwable failure) {
-    if (failure instanceof PrivilegedActionException) {
-      return startFailed(failure.getCause());
-    }
-    if (failure instanceof SecurityException) {
-      // Names no switch, since the agent cannot read the environment either.
-      return "Usage telemetry stays off: the SecurityManager of this JVM forbids it. In the policy,"
-          + " grant the agent's jar java.security.AllPermission, or remove -javaagent.";
-    }
-    return "Usage telemetry stays off: it could not start ("
-        + failure.getClass().getSimpleName()
-        + "). "
-        + SILENCED;
   }
 }

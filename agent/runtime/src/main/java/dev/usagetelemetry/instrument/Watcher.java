@@ -1,6 +1,7 @@
 package dev.usagetelemetry.instrument;
 
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.LogLine;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.security.PrivilegedAction;
@@ -122,19 +123,14 @@ public final class Watcher implements ClassFileTransformer, Runnable {
   /** Another copy of the agent was first. */
   private void stepAside() {
     leave();
-    System.err.println(
-        "Usage telemetry is attached to this JVM twice: this second copy stays off."
-            + " Remove one -javaagent option.");
+    LogLine.ATTACHED_TWICE.with().print();
   }
 
   private synchronized void leaveWith(Throwable failure) {
     if (!gone) {
       leave();
       receiver.recordError("the dispatcher", failure);
-      System.err.println(
-          "Usage telemetry stays off: the dispatcher could not be defined ("
-              + failure.getClass().getSimpleName()
-              + ").");
+      LogLine.NO_DISPATCHER.withKindOf(failure).print();
     }
   }
 
@@ -163,10 +159,7 @@ public final class Watcher implements ClassFileTransformer, Runnable {
       }
     }
     if (refusal != null) {
-      System.err.println(
-          "Usage telemetry: a class loaded early cannot be hooked ("
-              + refusal.getClass().getSimpleName()
-              + ").");
+      LogLine.EARLY_CLASS_NOT_HOOKED.withKindOf(refusal).print();
     }
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class JBossLogging implements LogRoute {
 
   @Override
-  public @Nullable LogLine line(ServerClasses classes, String text)
+  public @Nullable LogCall line(ServerClasses classes, String text)
       throws ReflectiveOperationException {
     Class<?> api = classes.find("org.jboss.logging.Logger");
     // The first logger decides which framework all loggers use. The server must create it, not us.
@@ -19,6 +19,6 @@ final class JBossLogging implements LogRoute {
       return null;
     }
     // info(Object) takes no template, unlike infof and infov.
-    return new LogLine.Through(logger, api.getMethod("info", Object.class), List.of(text));
+    return new LogCall.Through(logger, api.getMethod("info", Object.class), List.of(text));
   }
 }

@@ -10,7 +10,7 @@ import java.util.logging.Logger;
  * @param logger of the JDK, or of a log manager that replaces its internals
  * @param record without parameters, so that its text is not a template
  */
-record JulLine(Logger logger, LogRecord record) implements LogLine {
+record JulLine(Logger logger, LogRecord record) implements LogCall {
 
   /**
    * Sets the source of the record. Without it, formatting the record would walk the stack, load 14

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class JulLogging implements LogRoute {
 
   @Override
-  public @Nullable LogLine line(ServerClasses classes, String text) {
+  public @Nullable LogCall line(ServerClasses classes, String text) {
     // RootLogger is loaded when the LogManager is created. If we created the manager, the server
     // could no longer choose its own.
     if (!classes.hasJdkClass("java.logging", "java.util.logging.LogManager$RootLogger")

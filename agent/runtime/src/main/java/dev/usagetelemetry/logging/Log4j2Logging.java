@@ -17,7 +17,7 @@ final class Log4j2Logging implements LogRoute {
   private static final String LOADED_WHEN_USED = "org.apache.logging.log4j.status.StatusLogger";
 
   @Override
-  public @Nullable LogLine line(ServerClasses classes, String text)
+  public @Nullable LogCall line(ServerClasses classes, String text)
       throws ReflectiveOperationException {
     Class<?> logManager = classes.find(LOG_MANAGER);
     // The first use picks the implementation behind the API. The server must do that, not us.
@@ -27,12 +27,12 @@ final class Log4j2Logging implements LogRoute {
   }
 
   /** Writes through the Log4j 2 that another framework is bound to. */
-  static @Nullable LogLine lineForBinding(Class<?> binding, ServerClasses classes, String text)
+  static @Nullable LogCall lineForBinding(Class<?> binding, ServerClasses classes, String text)
       throws ReflectiveOperationException {
     return line(classes.sibling(binding, LOG_MANAGER), classes, text);
   }
 
-  private static @Nullable LogLine line(Class<?> logManager, ServerClasses classes, String text)
+  private static @Nullable LogCall line(Class<?> logManager, ServerClasses classes, String text)
       throws ReflectiveOperationException {
     ClassLoader owner = ownerOfContext(logManager, classes);
     if (owner == null) {
@@ -51,7 +51,7 @@ final class Log4j2Logging implements LogRoute {
     if (!(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
       return null;
     }
-    return new LogLine.Through(
+    return new LogCall.Through(
         logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
   }
 

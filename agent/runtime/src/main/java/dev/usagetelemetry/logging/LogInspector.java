@@ -23,7 +23,7 @@ final class LogInspector {
   }
 
   /** How far the line gets, whatever framework or façade its logger belongs to. */
-  Reach of(LogLine line) {
+  Reach of(LogCall line) {
     return of(line.logger(), line.isNamedByProfile());
   }
 

@@ -22,7 +22,7 @@ public interface LogRoute {
    * @return null if not; another route may work
    * @throws ReflectiveOperationException if the framework throws, or we do not know its version
    */
-  @Nullable LogLine line(ServerClasses classes, String text) throws ReflectiveOperationException;
+  @Nullable LogCall line(ServerClasses classes, String text) throws ReflectiveOperationException;
 
   /**
    * The routes to try, in this order, if nothing is known about the server. Log4j 2 comes before

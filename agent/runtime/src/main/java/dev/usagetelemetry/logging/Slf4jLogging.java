@@ -28,7 +28,7 @@ final class Slf4jLogging implements LogRoute {
   }
 
   @Override
-  public @Nullable LogLine line(ServerClasses classes, String text)
+  public @Nullable LogCall line(ServerClasses classes, String text)
       throws ReflectiveOperationException {
     Class<?> loggerFactory = classes.find(prefix + "org.slf4j.LoggerFactory");
     if (loggerFactory == null || !isBound(loggerFactory, classes)) {
@@ -48,7 +48,7 @@ final class Slf4jLogging implements LogRoute {
         || !(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
       return null;
     }
-    return new LogLine.Through(
+    return new LogCall.Through(
         logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
   }
 

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.logging;
 
 import dev.usagetelemetry.model.ConsoleMode;
+import dev.usagetelemetry.model.LogText;
 
 /**
  * Writes to the server's own log and to standard error, so that an operator sees everything once.
@@ -44,12 +45,10 @@ public final class TelemetryLog {
   /**
    * Writes a message or a status line: to the server's log, else to standard error. Never throws.
    *
-   * @param text one or more lines, separated by {@code \n}, without a final line end; never a
-   *     template
    * @return whether the text went where a person can read it; false if in doubt
    */
-  public boolean info(String text) {
-    return write(text, false);
+  public boolean info(LogText text) {
+    return write(text.toString(), false);
   }
 
   private boolean write(String text, boolean alsoOnConsole) {

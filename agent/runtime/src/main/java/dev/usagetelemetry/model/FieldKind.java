@@ -33,26 +33,26 @@ public sealed interface FieldKind {
 
   /** Handles every kind. Java 17 cannot check that a chain of {@code instanceof} does. */
   interface Visitor<R> {
-R whole(Whole kind);
+    R whole(Whole kind);
 
-R count(Count kind);
+    R count(Count kind);
 
-R flag(Flag kind);
+    R flag(Flag kind);
 
-R version(Version kind);
+    R version(Version kind);
 
-R id(Id kind);
+    R id(Id kind);
 
-R token(Token kind);
+    R token(Token kind);
 
-R tally(Tally kind);
+    R tally(Tally kind);
 
-R versionTally(VersionTally kind);
+    R versionTally(VersionTally kind);
 
-R versions(Versions kind);
+    R versions(Versions kind);
 
-R members(Members kind);
-}
+    R members(Members kind);
+  }
 
   /** A kind whose expressions give several values, and whose value is an object. */
   sealed interface OfElements extends FieldKind {
@@ -66,107 +66,221 @@ R members(Members kind);
 
   /** A whole number with any meaning, such as an epoch or a configured size. */
   record Whole() implements FieldKind {
-@Override public String key() { return "number"; }
+    @Override
+    public String key() {
+      return "number";
+    }
 
-@Override public FieldType sentAs(Span span) { return number(span, Plain.WHOLE); }
+    @Override
+    public FieldType sentAs(Span span) {
+      return number(span, Plain.WHOLE);
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.whole(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.whole(this);
+    }
+  }
 
   /** A quantity: a number as it is, or the size of a container. */
   record Count() implements FieldKind {
-@Override public String key() { return "count"; }
+    @Override
+    public String key() {
+      return "count";
+    }
 
-@Override public FieldType sentAs(Span span) { return number(span, Plain.COUNT); }
+    @Override
+    public FieldType sentAs(Span span) {
+      return number(span, Plain.COUNT);
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.count(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.count(this);
+    }
+  }
 
   /** True or false. */
   record Flag() implements FieldKind {
-@Override public String key() { return "flag"; }
+    @Override
+    public String key() {
+      return "flag";
+    }
 
-@Override public FieldType sentAs(Span span) { return Plain.FLAG; }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Plain.FLAG;
+    }
 
-@Override public boolean canRevealText() { return false; }
+    @Override
+    public boolean canRevealText() {
+      return false;
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.flag(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.flag(this);
+    }
+  }
 
   /** The version with which a text begins. */
   record Version() implements FieldKind {
-@Override public String key() { return "version"; }
+    @Override
+    public String key() {
+      return "version";
+    }
 
-@Override public FieldType sentAs(Span span) { return Plain.VERSION; }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Plain.VERSION;
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.version(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.version(this);
+    }
+  }
 
-  /** An id of the server, sent as a pseudonym; if {@code zeroWhenAbsent}, all zeros while unknown. */
+  /**
+   * An id of the server, sent as a pseudonym; if {@code zeroWhenAbsent}, all zeros while unknown.
+   */
   record Id(boolean zeroWhenAbsent) implements FieldKind {
-@Override public String key() { return "id"; }
+    @Override
+    public String key() {
+      return "id";
+    }
 
-@Override public FieldType sentAs(Span span) { return Plain.PSEUDONYM; }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Plain.PSEUDONYM;
+    }
 
-@Override public boolean canRevealText() { return false; }
+    @Override
+    public boolean canRevealText() {
+      return false;
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.id(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.id(this);
+    }
+  }
 
   /** A word from a closed list. */
   record Token(Vocabulary vocabulary) implements FieldKind {
-@Override public String key() { return "token"; }
+    @Override
+    public String key() {
+      return "token";
+    }
 
-@Override public FieldType sentAs(Span span) { return Listing.TOKEN.of(vocabulary.all()); }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Listing.TOKEN.of(vocabulary.all());
+    }
 
-@Override public boolean canRevealText() { return false; }
+    @Override
+    public boolean canRevealText() {
+      return false;
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.token(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.token(this);
+    }
+  }
 
   /** The number of elements for each token. */
   record Tally(Vocabulary vocabulary) implements OfElements {
-@Override public String key() { return "tally"; }
+    @Override
+    public String key() {
+      return "tally";
+    }
 
-@Override public FieldType sentAs(Span span) { return (span == Span.USES ? Listing.USE_TALLY : Listing.TALLY).of(vocabulary.all()); }
+    @Override
+    public FieldType sentAs(Span span) {
+      return (span == Span.USES ? Listing.USE_TALLY : Listing.TALLY).of(vocabulary.all());
+    }
 
-@Override public List<ElementValue> readFromEach() { return List.of(); }
+    @Override
+    public List<ElementValue> readFromEach() {
+      return List.of();
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.tally(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.tally(this);
+    }
+  }
 
   /** The number of elements for each version. */
   record VersionTally() implements OfElements {
-@Override public String key() { return "tally"; }
+    @Override
+    public String key() {
+      return "tally";
+    }
 
-@Override public FieldType sentAs(Span span) { return Plain.VERSION_TALLY; }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Plain.VERSION_TALLY;
+    }
 
-@Override public List<ElementValue> readFromEach() { return List.of(); }
+    @Override
+    public List<ElementValue> readFromEach() {
+      return List.of();
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.versionTally(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.versionTally(this);
+    }
+  }
 
   /** The version of each element whose name is listed. */
-  record Versions(List<Expr> name, List<Expr> version, Vocabulary vocabulary) implements OfElements {
-@Override public String key() { return "versions"; }
+  record Versions(List<Expr> name, List<Expr> version, Vocabulary vocabulary)
+      implements OfElements {
+    @Override
+    public String key() {
+      return "versions";
+    }
 
-@Override public FieldType sentAs(Span span) { return Listing.VERSIONS.of(vocabulary.all()); }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Listing.VERSIONS.of(vocabulary.all());
+    }
 
-@Override public List<ElementValue> readFromEach() { return List.of(new ElementValue("token", name), new ElementValue("version", version)); }
+    @Override
+    public List<ElementValue> readFromEach() {
+      return List.of(new ElementValue("token", name), new ElementValue("version", version));
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.versions(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.versions(this);
+    }
+  }
 
   /** Each member's id with its state. */
   record Members(List<Expr> id, Source state, Vocabulary vocabulary) implements OfElements {
-@Override public String key() { return "members"; }
+    @Override
+    public String key() {
+      return "members";
+    }
 
-@Override public FieldType sentAs(Span span) { return Listing.MEMBERS.of(vocabulary.all()); }
+    @Override
+    public FieldType sentAs(Span span) {
+      return Listing.MEMBERS.of(vocabulary.all());
+    }
 
-@Override public List<ElementValue> readFromEach() { return List.of(new ElementValue("id", id), new ElementValue("state", state.expressions())); }
+    @Override
+    public List<ElementValue> readFromEach() {
+      return List.of(new ElementValue("id", id), new ElementValue("state", state.expressions()));
+    }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.members(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.members(this);
+    }
+  }
 
   private static FieldType number(Span span, Plain now) {
     return switch (span) {

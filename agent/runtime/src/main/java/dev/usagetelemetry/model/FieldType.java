@@ -1,9 +1,8 @@
 package dev.usagetelemetry.model;
 
 import java.util.Collection;
-import java.util.function.Function;
-import dev.usagetelemetry.model.FieldKind;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The values that a field of a message can have. The schema, the name of a set of fields and the
@@ -32,7 +31,8 @@ public sealed interface FieldType {
     RANDOM_ID;
 
     @Override
-    public <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
+    public <R> R match(
+        Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
       return plain.apply(this);
     }
   }
@@ -59,7 +59,8 @@ public sealed interface FieldType {
   /** A type with its tokens. */
   record Listed(Listing listing, List<String> tokens) implements FieldType {
     @Override
-    public <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
+    public <R> R match(
+        Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
       return listed.apply(this);
     }
   }
@@ -71,7 +72,8 @@ public sealed interface FieldType {
    */
   record Foreign(String code) implements FieldType {
     @Override
-    public <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
+    public <R> R match(
+        Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign) {
       return foreign.apply(this);
     }
   }

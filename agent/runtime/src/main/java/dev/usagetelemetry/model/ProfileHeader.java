@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /**
  * The part of a profile that a server's start needs: which product it is, which profile reports,
- * what to log and where. The build writes the headers of all built-in profiles into an index, so that
- * a start parses no expressions. The agent parses those for the first report, an hour later.
+ * what to log and where. The build writes the headers of all built-in profiles into an index, so
+ * that a start parses no expressions. The agent parses those for the first report, an hour later.
  *
  * @param id short name, lower case; the opt-out variable is made from it
  * @param product the name that people know

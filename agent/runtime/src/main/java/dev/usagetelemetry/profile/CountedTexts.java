@@ -1,7 +1,7 @@
 package dev.usagetelemetry.profile;
 
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Span;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
 import java.util.ArrayList;
 import java.util.HashMap;

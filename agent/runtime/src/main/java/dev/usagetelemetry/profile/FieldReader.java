@@ -5,8 +5,8 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
 import dev.usagetelemetry.model.Field.Case;
 import dev.usagetelemetry.model.Field.Cases;
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Source;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
@@ -149,7 +149,8 @@ final class FieldReader {
     var kind = kind(kindKey, keys);
     var source = CASES.contains(kindKey) ? source(written) : new Alternatives(expressions(written));
     var unit = Field.Unit.valueOf(keys.constant("unit", UNITS, "NONE"));
-    if (unit != Field.Unit.NONE && !(kind instanceof FieldKind.Whole || kind instanceof FieldKind.Count)) {
+    if (unit != Field.Unit.NONE
+        && !(kind instanceof FieldKind.Whole || kind instanceof FieldKind.Count)) {
       throw json.error("\"unit\" works only with a number or a count");
     }
     var span = counters.spanOf(kind, source.expressions(), written);
@@ -180,7 +181,8 @@ final class FieldReader {
       case "flag" -> plain(keys, new FieldKind.Flag());
       case "version" -> plain(keys, new FieldKind.Version());
       case "id" -> new FieldKind.Id(zero(keys));
-      case "token" -> new FieldKind.Token(VocabularyReader.read(keys, keys.require("token"), false));
+      case "token" ->
+          new FieldKind.Token(VocabularyReader.read(keys, keys.require("token"), false));
       case "state" -> new FieldKind.Token(VocabularyReader.read(keys, keys.require("state"), true));
       case "tally" ->
           keys.get("of") instanceof Jsonc.Str of && of.text().equals("version")

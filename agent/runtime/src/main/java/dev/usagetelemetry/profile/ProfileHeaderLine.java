@@ -1,17 +1,18 @@
 package dev.usagetelemetry.profile;
 
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.LogDeclaration.Framework;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link ProfileHeader} of a profile as one line of an index, with tabs between its fields and the id
- * first. No field contains a tab, since shown texts have no control characters ({@link ShownText}).
+ * The {@link ProfileHeader} of a profile as one line of an index, with tabs between its fields and
+ * the id first. No field contains a tab, since shown texts have no control characters ({@link
+ * ShownText}).
  */
 public final class ProfileHeaderLine {
 

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.HostAndPort;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.ProfileHeader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

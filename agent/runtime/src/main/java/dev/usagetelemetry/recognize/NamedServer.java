@@ -1,8 +1,8 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ProfileReader;

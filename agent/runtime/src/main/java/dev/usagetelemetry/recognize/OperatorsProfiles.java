@@ -2,6 +2,8 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.UnusableFile;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -31,16 +33,13 @@ final class OperatorsProfiles {
    * @return by their ids
    * @throws BadSetting on the first that cannot be used
    */
-  static Map<String, Profile> read(List<File> given, List<String> replaced) throws BadSetting {
+  static Map<String, Profile> read(List<File> given, List<LogText> replaced) throws BadSetting {
     var profiles = new LinkedHashMap<String, Profile>();
     for (var file : files(given)) {
       var profile = read(file);
       if (profiles.put(profile.id(), profile) != null) {
         replaced.add(
-            "profile "
-                + ShownText.printable(file.getName())
-                + " replaces another one of yours with the same id: "
-                + profile.id());
+            LogLine.PROFILE_REPEATED.with(ShownText.printable(file.getName()), profile.id()));
       }
     }
     return profiles;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.schedule.Ticker;
 import dev.usagetelemetry.settings.ProcessValues;
 import java.io.IOException;

@@ -2,8 +2,9 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.HookLine;
-import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.profile.ProfileHeaderLine;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.settings.BadSetting;
@@ -34,7 +35,7 @@ public final class Profiles {
 
   private final HookIndex index;
   private final Map<String, Profile> operators;
-  private final List<String> notes;
+  private final List<LogText> notes;
 
   /** Of a product that does not state its own. */
   private final Optional<String> version;
@@ -47,7 +48,7 @@ public final class Profiles {
   private Profiles(
       HookIndex index,
       Map<String, Profile> operators,
-      List<String> notes,
+      List<LogText> notes,
       Optional<String> version) {
     this.index = index;
     this.operators = operators;
@@ -74,7 +75,7 @@ public final class Profiles {
       throws IOException, BadSetting {
     var index = builtIn();
     var operators = new LinkedHashMap<String, Profile>();
-    var notes = new ArrayList<String>(0);
+    var notes = new ArrayList<LogText>(0);
     if (!given.isEmpty()) {
       operators.putAll(OperatorsProfiles.read(given, notes));
     }
@@ -109,7 +110,7 @@ public final class Profiles {
   }
 
   /** What the operator should know about their profiles, a line each. */
-  public List<String> notes() {
+  public List<LogText> notes() {
     return notes;
   }
 
@@ -123,8 +124,8 @@ public final class Profiles {
   }
 
   /**
-   * The header of the profile with this id. The build has written the headers of built-in profiles, so
-   * that the agent need not read a profile for it, unless a vendor has replaced it.
+   * The header of the profile with this id. The build has written the headers of built-in profiles,
+   * so that the agent need not read a profile for it, unless a vendor has replaced it.
    *
    * @throws IOException when there is no such profile
    */

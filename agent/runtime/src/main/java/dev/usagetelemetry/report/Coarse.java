@@ -47,71 +47,98 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   private final String key;
 
-  private Coarse(String key) { this.key = key; }
+  private Coarse(String key) {
+    this.key = key;
+  }
 
   /** The value of a key, as exact as coarse messages are; null if they leave it out. */
   static @Nullable MessagePart of(String key, MessagePart part) {
     return part.accept(new Coarse(key)).orElse(null);
   }
 
-@Override public Optional<? extends MessagePart> whole(Value.Whole part) {
-return Optional.of(new Value.Whole(part.value() < 0 ? roundDownNegative(part.value()) : roundDown(part.value())));
-}
+  @Override
+  public Optional<? extends MessagePart> whole(Value.Whole part) {
+    return Optional.of(
+        new Value.Whole(
+            part.value() < 0 ? roundDownNegative(part.value()) : roundDown(part.value())));
+  }
 
-@Override public Optional<? extends MessagePart> count(Value.Count part) {
-var largest = LARGEST.get(key);
-return Optional.of(new Value.Count(largest == null ? roundDown(part.value()) : Math.min(largest, powerOfFour(part.value()))));
-}
+  @Override
+  public Optional<? extends MessagePart> count(Value.Count part) {
+    var largest = LARGEST.get(key);
+    return Optional.of(
+        new Value.Count(
+            largest == null
+                ? roundDown(part.value())
+                : Math.min(largest, powerOfFour(part.value()))));
+  }
 
-@Override public Optional<? extends MessagePart> flag(Value.Flag part) {
-return Optional.of(part);
-}
+  @Override
+  public Optional<? extends MessagePart> flag(Value.Flag part) {
+    return Optional.of(part);
+  }
 
-@Override public Optional<? extends MessagePart> version(Value.Version part) {
-return shortened(part.text());
-}
+  @Override
+  public Optional<? extends MessagePart> version(Value.Version part) {
+    return shortened(part.text());
+  }
 
-@Override public Optional<? extends MessagePart> token(Value.Token part) {
-return Optional.of(part);
-}
+  @Override
+  public Optional<? extends MessagePart> token(Value.Token part) {
+    return Optional.of(part);
+  }
 
-@Override public Optional<? extends MessagePart> pseudonym(Value.Pseudonym part) {
-return Optional.of(part);
-}
+  @Override
+  public Optional<? extends MessagePart> pseudonym(Value.Pseudonym part) {
+    return Optional.of(part);
+  }
 
-@Override public Optional<? extends MessagePart> uptime(Value.Uptime part) {
-// Rounded down, a day that is a second short would make its uses seem 4 % more frequent.
-var half = key.equals(Profile.COUNTED_FOR) ? TICKS_PER_HOUR / 2 : 0;
-return Optional.of(new Value.Uptime(hours(part.span().ticks() + half)));
-}
+  @Override
+  public Optional<? extends MessagePart> uptime(Value.Uptime part) {
+    // Rounded down, a day that is a second short would make its uses seem 4 % more frequent.
+    var half = key.equals(Profile.COUNTED_FOR) ? TICKS_PER_HOUR / 2 : 0;
+    return Optional.of(new Value.Uptime(hours(part.span().ticks() + half)));
+  }
 
-@Override public Optional<? extends MessagePart> section(MessagePart.Section part) {
-// Message.with passes the values of a section one by one.
-return Optional.of(part);
-}
+  @Override
+  public Optional<? extends MessagePart> section(MessagePart.Section part) {
+    // Message.with passes the values of a section one by one.
+    return Optional.of(part);
+  }
 
-@Override public Optional<? extends MessagePart> members(MessagePart.Members part) {
-return Optional.of(part);
-}
+  @Override
+  public Optional<? extends MessagePart> members(MessagePart.Members part) {
+    return Optional.of(part);
+  }
 
-@Override public Optional<? extends MessagePart> tally(MessagePart.Tally part) {
-var counts = new LinkedHashMap<>(part.counts());
-counts.replaceAll((token, count) -> roundDown(count));
-return Optional.of(new MessagePart.Tally(counts));
-}
+  @Override
+  public Optional<? extends MessagePart> tally(MessagePart.Tally part) {
+    var counts = new LinkedHashMap<>(part.counts());
+    counts.replaceAll((token, count) -> roundDown(count));
+    return Optional.of(new MessagePart.Tally(counts));
+  }
 
-@Override public Optional<? extends MessagePart> versionTally(MessagePart.VersionTally part) {
-var counts = new TreeMap<String, Long>();
-part.counts().forEach((text, count) -> shortened(text).ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
-counts.replaceAll((version, count) -> roundDown(count));
-return Optional.of(new MessagePart.VersionTally(counts));
-}
+  @Override
+  public Optional<? extends MessagePart> versionTally(MessagePart.VersionTally part) {
+    var counts = new TreeMap<String, Long>();
+    part.counts()
+        .forEach(
+            (text, count) ->
+                shortened(text)
+                    .ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
+    counts.replaceAll((version, count) -> roundDown(count));
+    return Optional.of(new MessagePart.VersionTally(counts));
+  }
 
-@Override public Optional<? extends MessagePart> versions(MessagePart.Versions part) {
-var versions = new TreeMap<String, Value.Version>();
-part.versions().forEach((name, exact) -> shortened(exact.text()).ifPresent(version -> versions.put(name, version)));
-return Optional.of(new MessagePart.Versions(versions));
-}
+  @Override
+  public Optional<? extends MessagePart> versions(MessagePart.Versions part) {
+    var versions = new TreeMap<String, Value.Version>();
+    part.versions()
+        .forEach(
+            (name, exact) ->
+                shortened(exact.text()).ifPresent(version -> versions.put(name, version)));
+    return Optional.of(new MessagePart.Versions(versions));
+  }
 
   /** Rounds down to a power of four. */
   private static long powerOfFour(long size) {

@@ -63,7 +63,9 @@ public record FieldSet(Map<String, SentType> fields) {
     fields.forEach(
         (key, sent) -> {
           var isId =
-              sent.type() == FieldType.Plain.PSEUDONYM || (sent.type() instanceof FieldType.Listed listed && listed.listing() == FieldType.Listing.MEMBERS);
+              sent.type() == FieldType.Plain.PSEUDONYM
+                  || (sent.type() instanceof FieldType.Listed listed
+                      && listed.listing() == FieldType.Listing.MEMBERS);
           if (!isId || ids != Ids.NONE) {
             reduced.put(key, new SentType(sent.type(), isId ? lifetime : rounding));
           }

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.report;
 
-import dev.usagetelemetry.model.FieldType.Listing;
 import dev.usagetelemetry.model.FieldType;
+import dev.usagetelemetry.model.FieldType.Listing;
 import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.report.SentType.Reduction;
 import java.util.List;

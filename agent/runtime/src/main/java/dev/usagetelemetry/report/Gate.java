@@ -41,49 +41,60 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     return reading == null ? Optional.empty() : reading.accept(this);
   }
 
-@Override public Optional<MessagePart> whole(Reading.Whole reading) {
-return Optional.of(new Value.Whole(reading.value()));
-}
+  @Override
+  public Optional<MessagePart> whole(Reading.Whole reading) {
+    return Optional.of(new Value.Whole(reading.value()));
+  }
 
-@Override public Optional<MessagePart> count(Reading.Count reading) {
-return Optional.of(new Value.Count(reading.value()));
-}
+  @Override
+  public Optional<MessagePart> count(Reading.Count reading) {
+    return Optional.of(new Value.Count(reading.value()));
+  }
 
-@Override public Optional<MessagePart> flag(Reading.Flag reading) {
-return Optional.of(new Value.Flag(reading.value()));
-}
+  @Override
+  public Optional<MessagePart> flag(Reading.Flag reading) {
+    return Optional.of(new Value.Flag(reading.value()));
+  }
 
-@Override public Optional<MessagePart> version(Reading.Version reading) {
-return Optional.of(versionIn(reading.text()));
-}
+  @Override
+  public Optional<MessagePart> version(Reading.Version reading) {
+    return Optional.of(versionIn(reading.text()));
+  }
 
-@Override public Optional<MessagePart> id(Reading.Id reading) {
-return Optional.of(new Value.Pseudonym(pseudonyms.get().forId(reading.text())));
-}
+  @Override
+  public Optional<MessagePart> id(Reading.Id reading) {
+    return Optional.of(new Value.Pseudonym(pseudonyms.get().forId(reading.text())));
+  }
 
-@Override public Optional<MessagePart> noId(Reading.NoId reading) {
-return Optional.of(new Value.Pseudonym(Pseudonyms.NONE));
-}
+  @Override
+  public Optional<MessagePart> noId(Reading.NoId reading) {
+    return Optional.of(new Value.Pseudonym(Pseudonyms.NONE));
+  }
 
-@Override public Optional<MessagePart> token(Reading.Token reading) {
-return Optional.ofNullable(tokenFor(reading.text(), reading.vocabulary()));
-}
+  @Override
+  public Optional<MessagePart> token(Reading.Token reading) {
+    return Optional.ofNullable(tokenFor(reading.text(), reading.vocabulary()));
+  }
 
-@Override public Optional<MessagePart> tally(Reading.Tally reading) {
-return Optional.of(countByToken(reading.texts(), reading.vocabulary()));
-}
+  @Override
+  public Optional<MessagePart> tally(Reading.Tally reading) {
+    return Optional.of(countByToken(reading.texts(), reading.vocabulary()));
+  }
 
-@Override public Optional<MessagePart> versionTally(Reading.VersionTally reading) {
-return Optional.of(new MessagePart.VersionTally(VersionLists.count(reading.texts())));
-}
+  @Override
+  public Optional<MessagePart> versionTally(Reading.VersionTally reading) {
+    return Optional.of(new MessagePart.VersionTally(VersionLists.count(reading.texts())));
+  }
 
-@Override public Optional<MessagePart> versions(Reading.Versions reading) {
-return Optional.of(versionByToken(reading.versions(), reading.vocabulary()));
-}
+  @Override
+  public Optional<MessagePart> versions(Reading.Versions reading) {
+    return Optional.of(versionByToken(reading.versions(), reading.vocabulary()));
+  }
 
-@Override public Optional<MessagePart> members(Reading.Members reading) {
-return Optional.of(stateByPseudonym(reading.members(), reading.vocabulary()));
-}
+  @Override
+  public Optional<MessagePart> members(Reading.Members reading) {
+    return Optional.of(stateByPseudonym(reading.members(), reading.vocabulary()));
+  }
 
   private static Value.Version versionIn(String text) {
     return VersionText.find(text)

@@ -61,68 +61,86 @@ public final class MessageJson {
   private static final class PartWriter implements MessagePart.Visitor<JsonGenerator> {
     private final JsonGenerator json;
 
-    PartWriter(JsonGenerator json) { this.json = json; }
+    PartWriter(JsonGenerator json) {
+      this.json = json;
+    }
 
-@Override public JsonGenerator whole(Value.Whole part) {
-return json.writeNumber(part.value());
-}
+    @Override
+    public JsonGenerator whole(Value.Whole part) {
+      return json.writeNumber(part.value());
+    }
 
-@Override public JsonGenerator count(Value.Count part) {
-return json.writeNumber(part.value());
-}
+    @Override
+    public JsonGenerator count(Value.Count part) {
+      return json.writeNumber(part.value());
+    }
 
-@Override public JsonGenerator flag(Value.Flag part) {
-return json.writeBoolean(part.value());
-}
+    @Override
+    public JsonGenerator flag(Value.Flag part) {
+      return json.writeBoolean(part.value());
+    }
 
-@Override public JsonGenerator version(Value.Version part) {
-return json.writeString(part.text());
-}
+    @Override
+    public JsonGenerator version(Value.Version part) {
+      return json.writeString(part.text());
+    }
 
-@Override public JsonGenerator token(Value.Token part) {
-return json.writeString(part.name());
-}
+    @Override
+    public JsonGenerator token(Value.Token part) {
+      return json.writeString(part.name());
+    }
 
-@Override public JsonGenerator pseudonym(Value.Pseudonym part) {
-return json.writeString(part.id().toString());
-}
+    @Override
+    public JsonGenerator pseudonym(Value.Pseudonym part) {
+      return json.writeString(part.id().toString());
+    }
 
-@Override public JsonGenerator uptime(Value.Uptime part) {
-return json.writeString(part.span().toString());
-}
+    @Override
+    public JsonGenerator uptime(Value.Uptime part) {
+      return json.writeString(part.span().toString());
+    }
 
-@Override public JsonGenerator section(MessagePart.Section part) {
-return object(part.fields());
-}
+    @Override
+    public JsonGenerator section(MessagePart.Section part) {
+      return object(part.fields());
+    }
 
-@Override public JsonGenerator members(MessagePart.Members part) {
-return object(part.states());
-}
+    @Override
+    public JsonGenerator members(MessagePart.Members part) {
+      return object(part.states());
+    }
 
-@Override public JsonGenerator tally(MessagePart.Tally part) {
-return counts(part.counts());
-}
+    @Override
+    public JsonGenerator tally(MessagePart.Tally part) {
+      return counts(part.counts());
+    }
 
-@Override public JsonGenerator versionTally(MessagePart.VersionTally part) {
-return counts(part.counts());
-}
+    @Override
+    public JsonGenerator versionTally(MessagePart.VersionTally part) {
+      return counts(part.counts());
+    }
 
-@Override public JsonGenerator versions(MessagePart.Versions part) {
-return object(part.versions());
-}
+    @Override
+    public JsonGenerator versions(MessagePart.Versions part) {
+      return object(part.versions());
+    }
 
-JsonGenerator object(Map<?, ? extends MessagePart> parts) {
-json.writeStartObject();
-parts.forEach((key, part) -> { json.writeName(key.toString()); part.accept(this); });
-return json.writeEndObject();
-}
+    JsonGenerator object(Map<?, ? extends MessagePart> parts) {
+      json.writeStartObject();
+      parts.forEach(
+          (key, part) -> {
+            json.writeName(key.toString());
+            part.accept(this);
+          });
+      return json.writeEndObject();
+    }
 
-private JsonGenerator counts(Map<String, Long> counts) {
-json.writeStartObject();
-counts.forEach(json::writeNumberProperty);
-return json.writeEndObject();
-}
-}
+    private JsonGenerator counts(Map<String, Long> counts) {
+      json.writeStartObject();
+      counts.forEach(json::writeNumberProperty);
+      return json.writeEndObject();
+    }
+  }
 
   /** EventStoreDB's layout; Jackson's default has a space before the colon. */
   private static final class Indented extends ObjectWriteContext.Base {

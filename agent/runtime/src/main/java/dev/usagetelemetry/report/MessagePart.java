@@ -25,30 +25,30 @@ public sealed interface MessagePart
 
   /** Handles every part. */
   interface Visitor<R> {
-R whole(Value.Whole part);
+    R whole(Value.Whole part);
 
-R count(Value.Count part);
+    R count(Value.Count part);
 
-R flag(Value.Flag part);
+    R flag(Value.Flag part);
 
-R version(Value.Version part);
+    R version(Value.Version part);
 
-R token(Value.Token part);
+    R token(Value.Token part);
 
-R pseudonym(Value.Pseudonym part);
+    R pseudonym(Value.Pseudonym part);
 
-R uptime(Value.Uptime part);
+    R uptime(Value.Uptime part);
 
-R section(Section part);
+    R section(Section part);
 
-R members(Members part);
+    R members(Members part);
 
-R tally(Tally part);
+    R tally(Tally part);
 
-R versionTally(VersionTally part);
+    R versionTally(VersionTally part);
 
-R versions(Versions part);
-}
+    R versions(Versions part);
+  }
 
   /**
    * A subsystem's values by name, such as {@code cluster}.
@@ -66,8 +66,10 @@ R versions(Versions part);
       fields.keySet().forEach(StringShape.KEY::require);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.section(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.section(this);
+    }
   }
 
   /**
@@ -91,8 +93,10 @@ R versions(Versions part);
       return new Members(first);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.members(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.members(this);
+    }
   }
 
   /**
@@ -113,8 +117,10 @@ R versions(Versions part);
       counts.values().forEach(Value.Count::new);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.tally(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.tally(this);
+    }
   }
 
   /**
@@ -148,8 +154,10 @@ R versions(Versions part);
       return new VersionTally(frequent);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.versionTally(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.versionTally(this);
+    }
   }
 
   /**
@@ -168,8 +176,10 @@ R versions(Versions part);
       versions.keySet().forEach(StringShape.TOKEN::require);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.versions(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.versions(this);
+    }
   }
 
   /** Not {@link Map#copyOf}, which loses the order. */

@@ -197,7 +197,9 @@ public final class Reporter {
           key,
           "the rarest %d of %d versions: a tally has at most %d"
               .formatted(
-                  all.counts().size() - VersionTally.MAX_SIZE, all.counts().size(), VersionTally.MAX_SIZE));
+                  all.counts().size() - VersionTally.MAX_SIZE,
+                  all.counts().size(),
+                  VersionTally.MAX_SIZE));
       return all.bounded();
     }
     return part;
@@ -231,7 +233,9 @@ public final class Reporter {
     }
     all.put(
         "environment",
-        () -> new PartResult(MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts())));
+        () ->
+            new PartResult(
+                MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts())));
     return all;
   }
 

@@ -15,8 +15,11 @@ public sealed interface Value extends MessagePart {
    * @param value any
    */
   record Whole(long value) implements Value {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.whole(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.whole(this);
+    }
+  }
 
   /**
    * How many of something there are. A zero is a real zero; what could not be counted is absent.
@@ -35,8 +38,10 @@ public sealed interface Value extends MessagePart {
       }
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.count(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.count(this);
+    }
   }
 
   /**
@@ -45,8 +50,11 @@ public sealed interface Value extends MessagePart {
    * @param value whether it is
    */
   record Flag(boolean value) implements Value {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.flag(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.flag(this);
+    }
+  }
 
   /**
    * A version, build tag or commit id.
@@ -64,8 +72,10 @@ public sealed interface Value extends MessagePart {
       StringShape.VERSION.require(text);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.version(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.version(this);
+    }
   }
 
   /**
@@ -83,8 +93,10 @@ public sealed interface Value extends MessagePart {
       StringShape.TOKEN.require(name);
     }
 
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.token(this); }
-
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.token(this);
+    }
   }
 
   /**
@@ -93,8 +105,11 @@ public sealed interface Value extends MessagePart {
    * @param id sent in lower case
    */
   record Pseudonym(UUID id) implements Value {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.pseudonym(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.pseudonym(this);
+    }
+  }
 
   /**
    * How long the server has been up, or has counted.
@@ -102,6 +117,9 @@ public sealed interface Value extends MessagePart {
    * @param span since it started, or since the message before
    */
   record Uptime(TimeSpan span) implements Value {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.uptime(this); }
-}
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.uptime(this);
+    }
+  }
 }

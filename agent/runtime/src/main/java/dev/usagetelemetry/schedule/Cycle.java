@@ -4,6 +4,8 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.HeaderField;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.schedule.CycleListener.NotRecorded;
@@ -76,14 +78,16 @@ final class Cycle {
             : new Payload(MessageJson.compact(report.message()));
     boolean shown =
         log.info(
-            heading(consent, payload, disclosed) + "\n" + MessageJson.indented(payload.json()));
+            heading(consent, payload, disclosed)
+                .followedBy("\n" + MessageJson.indented(payload.json())));
     if (!report.withheld().isEmpty()) {
       log.info(
-          "Usage telemetry, not sent, since nobody has consented to these fields:\n"
-              + MessageJson.indented(report.withheld()));
+          LogLine.FIELDS_WITHHELD
+              .with()
+              .followedBy("\n" + MessageJson.indented(report.withheld())));
     }
     if (!report.leftOut().isEmpty()) {
-      log.info("Usage telemetry: left out because they could not be read: " + reasons(report));
+      log.info(LogLine.FIELDS_LEFT_OUT.with(reasons(report)));
     }
     var ending = sendIfAllowed(consent, disclosed && shown, report, payload, pause);
     notifyListeners(listener -> listener.ended(report, ending, consent));
@@ -98,7 +102,7 @@ final class Cycle {
   /** Logs once that nothing is collected any more. */
   private void end(Consent.Over over) {
     if (!hasLoggedEnd) {
-      hasLoggedEnd = log.info("Usage telemetry: nothing more is collected, " + over.because());
+      hasLoggedEnd = log.info(LogLine.COLLECTION_ENDED.with(over.until().toString()));
     }
   }
 
@@ -132,30 +136,24 @@ final class Cycle {
       try {
         what.accept(listener);
       } catch (NotRecorded unwritten) {
-        log.info("Usage telemetry: not recorded: " + unwritten.getMessage());
+        log.info(LogLine.NOT_RECORDED.with(String.valueOf(unwritten.getMessage())));
       } catch (RuntimeException failure) {
         swallowed.note("recording an outcome", failure);
-        log.info("Usage telemetry: not recorded: " + failure.getClass().getSimpleName());
+        log.info(LogLine.NOT_RECORDED.withKindOf(failure));
       }
     }
   }
 
-  private static String heading(Consent consent, Payload payload, boolean disclosed) {
-    if (consent instanceof Consent.Granted granted) {
-      return disclosed
-          ? "Sending usage telemetry to " + granted.endpoint() + with(payload.headers()) + ":"
-          : "Usage telemetry, not sent, since it could not be disclosed:";
+  private static LogText heading(Consent consent, Payload payload, boolean disclosed) {
+    if (!disclosed || !(consent instanceof Consent.Granted granted)) {
+      return consent.notSent();
     }
-    return "Usage telemetry, not sent, " + consent.because() + ":";
-  }
-
-  /** Shows only the names: the values are secret keys. */
-  private static String with(List<HeaderField> headers) {
-    return headers.isEmpty()
-        ? ""
-        : headers.stream()
-            .map(HeaderField::name)
-            .collect(Collectors.joining(", ", ", with the header fields ", ""));
+    var url = granted.endpoint().toString();
+    // Only the names: the values are secret keys.
+    var names = payload.headers().stream().map(HeaderField::name).toList();
+    return names.isEmpty()
+        ? LogLine.SENDING.with(url)
+        : LogLine.SENDING_WITH_HEADERS.with(url, String.join(", ", names));
   }
 
   private CycleOutcome send(Report report, Consent.Granted granted, Payload payload, Pause pause) {
@@ -165,7 +163,7 @@ final class Cycle {
       // Attempts go on for minutes, and an opt-out meanwhile counts.
       Consent now = attempt == 1 ? granted : sender.consent();
       if (!(now instanceof Consent.Granted)) {
-        log.info("Usage telemetry: no further attempt is made, " + now.because());
+        log.info(LogLine.NO_FURTHER_ATTEMPT.with(now.because()));
         return new CycleOutcome(withoutConsent(now));
       }
       if (!(sender.send(granted, payload) instanceof Outcome.Failed failed)) {
@@ -177,7 +175,7 @@ final class Cycle {
               ? Optional.empty()
               : retries.delayAfter(attempt, sinceFirst, failed.retryAfterSeconds());
       if (delay.isEmpty()) {
-        log.info("Usage telemetry: this message could not be sent: " + failed.reason());
+        log.info(LogLine.SENDING_FAILED.with(failed.reason()));
         return new CycleOutcome(Kind.FAILED, failed.reason());
       }
       next = ticker.nanos() + delay.get().toNanos();

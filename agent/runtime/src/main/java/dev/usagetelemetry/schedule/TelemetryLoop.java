@@ -4,6 +4,7 @@ import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.logging.TelemetryLog;
+import dev.usagetelemetry.model.LogLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -135,9 +136,7 @@ public final class TelemetryLoop implements Runnable {
     var consent = sender.lastingConsent();
     disclosed = log.disclose(Disclosure.text(identity, consent));
     if (!consent.unclearOptOuts().isEmpty()) {
-      log.info(
-          "Usage telemetry: neither true nor false, so it counts as opted out: "
-              + String.join(", ", consent.unclearOptOuts()));
+      log.info(LogLine.UNCLEAR_OPT_OUT.with(String.join(", ", consent.unclearOptOuts())));
     }
   }
 
@@ -172,7 +171,7 @@ public final class TelemetryLoop implements Runnable {
     try {
       disclose();
     } catch (Throwable failure) {
-      failed("show the disclosure", failure);
+      failed(failure, true);
     }
   }
 
@@ -190,7 +189,7 @@ public final class TelemetryLoop implements Runnable {
     try {
       cycle().run(disclosed, nanos -> waitUntil(nanos, now));
     } catch (Throwable failure) {
-      failed("complete this report", failure);
+      failed(failure, false);
     }
   }
 
@@ -201,7 +200,7 @@ public final class TelemetryLoop implements Runnable {
    *
    * <p>The loop ends only if somebody has overwritten the agent's jar.
    */
-  private void failed(String what, Throwable failure) {
+  private void failed(Throwable failure, boolean wasDisclosing) {
     swallowed.note("a cycle", failure);
     if (SwallowedErrors.isOfAnUnreadableJar(failure)) {
       // The class loader has said so. Only a restart of the server helps.
@@ -209,7 +208,9 @@ public final class TelemetryLoop implements Runnable {
       return;
     }
     try {
-      log.info("Usage telemetry: could not " + what + ": " + failure.getClass().getSimpleName());
+      // Chosen in here, since loading the lines may fail for the same reason.
+      var line = wasDisclosing ? LogLine.DISCLOSURE_FAILED : LogLine.REPORT_FAILED;
+      log.info(line.withKindOf(failure));
     } catch (Throwable outOfMemory) {
       // Silence until the next cycle.
     }

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.settings;
 
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.profile.ShownText;
 
 /**
@@ -11,9 +13,7 @@ public final class BadSetting extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  private static final String STAYS_OFF = "Usage telemetry stays off: ";
-  private static final String SETTING = "setting ";
-  private static final String PROFILE = "profile ";
+  private final transient LogText line;
 
   /** Empty if the problem is in something that a setting names. */
   private final String key;
@@ -21,19 +21,20 @@ public final class BadSetting extends Exception {
   private final String problem;
 
   BadSetting(String key, Origin origin, String problem) {
-    this(line(key, origin.exact(), problem), key, problem);
+    this(printable(LogLine.BAD_SETTING, key, origin.exact(), problem), key, problem);
   }
 
-  private BadSetting(String line, String key, String problem) {
+  private BadSetting(LogText line, String key, String problem) {
     // No stack trace: only the message matters, and premain throws this.
-    super(ShownText.printable(line), null, false, false);
+    super(line.body(), null, false, false);
+    this.line = line;
     this.key = key;
     this.problem = problem;
   }
 
   /** For a file that a setting names, wherever it was set. */
   public static BadSetting ofFile(String key, String problem) {
-    return new BadSetting(SETTING + key + " names a file that " + problem, "", problem);
+    return new BadSetting(printable(LogLine.BAD_FILE, key, problem), "", problem);
   }
 
   /**
@@ -42,29 +43,32 @@ public final class BadSetting extends Exception {
    * @param problem begins with the name of the file
    */
   public static BadSetting ofProfile(String problem) {
-    return new BadSetting(PROFILE + problem, "", problem);
+    return new BadSetting(printable(LogLine.BAD_PROFILE, problem), "", problem);
   }
 
   /**
    * The message for a caller that has passed the setting on from somewhere else, such as an option.
    */
   public String messageIn(String source) {
-    return key.isEmpty()
-        ? String.valueOf(getMessage())
-        : ShownText.printable(line(key, source, problem));
+    return (key.isEmpty() ? line : printable(LogLine.BAD_SETTING, key, source, problem)).body();
   }
 
   /** What the agent prints for it. */
-  public String printedLine() {
-    return STAYS_OFF + getMessage();
+  public LogText line() {
+    return line;
   }
 
-  /** Whether a line of a JVM's output is a {@link #printedLine}. */
-  public static boolean isPrintedLine(String line) {
-    return line.startsWith(STAYS_OFF + SETTING) || line.startsWith(STAYS_OFF + PROFILE);
+  /** Whether a line of a JVM's output is such a {@link #line}. */
+  public static boolean isPrintedLine(String output) {
+    return LogLine.BAD_SETTING.begins(output) || LogLine.BAD_PROFILE.begins(output);
   }
 
-  private static String line(String key, String source, String problem) {
-    return SETTING + key + " in " + source + " " + problem;
+  /** A line with values that somebody else may have chosen. */
+  static LogText printable(LogLine line, String... values) {
+    var shown = new String[values.length];
+    for (var i = 0; i < values.length; i++) {
+      shown[i] = ShownText.printable(values[i]);
+    }
+    return line.with(shown);
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.file.Presence;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import java.io.File;
 import java.util.List;
@@ -30,7 +31,7 @@ final class PolicyFile {
    * @param notes receives what can match nothing
    * @param sources receives each file that was read
    */
-  static Optional<Policy> read(ProcessValues process, List<BadSetting> notes, List<File> sources)
+  static Optional<Policy> read(ProcessValues process, List<LogText> notes, List<File> sources)
       throws BadSetting {
     if (process.property(Key.POLICY_PROPERTY) != null) {
       throw new BadSetting(
@@ -69,7 +70,7 @@ final class PolicyFile {
   }
 
   static Optional<Policy> read(
-      File[] standard, @Nullable String named, List<BadSetting> notes, List<File> sources)
+      File[] standard, @Nullable String named, List<LogText> notes, List<File> sources)
       throws BadSetting {
     Optional<Policy> policy = Optional.empty();
     for (File place : standard) {

@@ -2,6 +2,7 @@ package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Policy.Mode;
 import dev.usagetelemetry.settings.Statement.Authority;
@@ -33,9 +34,9 @@ final class PolicyReader {
   };
 
   private final Map<String, Statement> statements;
-  private final List<BadSetting> notes;
+  private final List<LogText> notes;
 
-  PolicyReader(Map<String, Statement> statements, List<BadSetting> notes) {
+  PolicyReader(Map<String, Statement> statements, List<LogText> notes) {
     this.statements = statements;
     this.notes = notes;
   }
@@ -46,7 +47,7 @@ final class PolicyReader {
    * @param origin where the file's name comes from, for the operator
    * @param notes receives what can match nothing
    */
-  static Policy read(File file, Origin origin, List<BadSetting> notes) throws BadSetting {
+  static Policy read(File file, Origin origin, List<LogText> notes) throws BadSetting {
     var reader = new PolicyReader(new LinkedHashMap<>(), notes);
     var named = new Statement("policy", file.getPath(), origin, Authority.FULL);
     for (var each : SettingsFile.read(named, Origin.Kind.POLICY_FILE, KEYS)) {
@@ -116,7 +117,7 @@ final class PolicyReader {
         if (item.isEmpty()) {
           throw given.bad("has an empty item");
         } else if (!item.toLowerCase(Locale.ROOT).matches(shape)) {
-          notes.add(given.bad("lists \"" + item + "\", which cannot be " + what));
+          notes.add(given.uselessItem(item, what));
         }
         items.add(item);
       }

@@ -75,7 +75,8 @@ public final class Settings {
     isThirdParty = reader.isOn(Key.THIRD_PARTY);
     brandedFor = Brand.productsOf(brand);
     format = SettingsReader.format(statements.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
-    headers = List.copyOf(SettingsReader.headers(statements.inEffectForEndpoint(Key.HEADERS, brand)));
+    headers =
+        List.copyOf(SettingsReader.headers(statements.inEffectForEndpoint(Key.HEADERS, brand)));
     spread = reader.duration(Key.SPREAD).orElse(null);
     this.statements = statements;
   }

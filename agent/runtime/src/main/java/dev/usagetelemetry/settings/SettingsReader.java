@@ -35,7 +35,9 @@ public final class SettingsReader {
 
   Optional<Endpoint> endpoint() throws BadSetting {
     Statement statement = all.inEffect(Key.ENDPOINT);
-    return statement == null ? Optional.empty() : Optional.of(statement.endpoint(statement.value()));
+    return statement == null
+        ? Optional.empty()
+        : Optional.of(statement.endpoint(statement.value()));
   }
 
   Precision precision() throws BadSetting {
@@ -177,7 +179,8 @@ public final class SettingsReader {
   /** Loads no regular expression classes unless a version is set. */
   Optional<String> version() throws BadSetting {
     Statement statement = all.inEffect(Key.VERSION);
-    Optional<String> version = statement == null ? Optional.empty() : VersionText.find(statement.value());
+    Optional<String> version =
+        statement == null ? Optional.empty() : VersionText.find(statement.value());
     if (statement != null && version.isEmpty()) {
       throw statement.isNot("a version such as 2.4.1");
     }
@@ -219,7 +222,8 @@ public final class SettingsReader {
   ConsoleMode console() throws BadSetting {
     Statement statement = all.inEffect(Key.CONSOLE);
     ConsoleMode mode =
-        Statements.oneOf(statement, List.of(ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER));
+        Statements.oneOf(
+            statement, List.of(ConsoleMode.AUTO, ConsoleMode.ALWAYS, ConsoleMode.NEVER));
     if (mode == ConsoleMode.NEVER
         && statement != null
         && statement.origin().kind() == Origin.Kind.VENDORS_JAR) {

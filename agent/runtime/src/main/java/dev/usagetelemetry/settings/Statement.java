@@ -2,6 +2,8 @@ package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 
 /**
  * What somebody has said about a setting.
@@ -85,11 +87,25 @@ public record Statement(String key, String value, Origin origin, Authority autho
   }
 
   BadSetting bad(String problem) {
-    boolean hasComment = value.contains(" #") || value.contains("\t#");
-    return new BadSetting(
-        key,
-        origin,
-        hasComment ? problem.concat("; put the comment on a line of its own") : problem);
+    return new BadSetting(key, origin, problem.concat(commentHint()));
+  }
+
+  /** The note that it replaces an earlier value. */
+  LogText repeated() {
+    return BadSetting.printable(LogLine.SETTING_REPEATED, key, origin.exact())
+        .followedBy(commentHint());
+  }
+
+  /** The note that an item of its list can match nothing. */
+  LogText uselessItem(String item, String expected) {
+    return BadSetting.printable(LogLine.USELESS_POLICY_ITEM, key, origin.exact(), item, expected)
+        .followedBy(commentHint());
+  }
+
+  private String commentHint() {
+    return value.contains(" #") || value.contains("\t#")
+        ? "; put the comment on a line of its own"
+        : "";
   }
 
   /** The endpoint that this value or a part of it names. */

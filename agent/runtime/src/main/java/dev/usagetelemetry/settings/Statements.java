@@ -1,6 +1,7 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.file.Presence;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.settings.Statement.Authority;
 import java.io.File;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class Statements {
   static final String[] OF_CONSENT = {Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG};
 
   private final List<Statement> all = new ArrayList<>();
-  private final List<BadSetting> notes = new ArrayList<>(0);
+  private final List<LogText> notes = new ArrayList<>(0);
   private final String arguments;
 
   /**
@@ -100,7 +101,8 @@ public final class Statements {
    *
    * @param allowed no array, whose enum the verifier would load even if the call is never made
    */
-  static <E extends Enum<E>> E oneOf(@Nullable Statement statement, List<E> allowed) throws BadSetting {
+  static <E extends Enum<E>> E oneOf(@Nullable Statement statement, List<E> allowed)
+      throws BadSetting {
     if (statement == null) {
       return allowed.get(0);
     }
@@ -127,7 +129,7 @@ public final class Statements {
   }
 
   /** What an operator should correct, although the agent runs. */
-  public List<BadSetting> notes() {
+  public List<LogText> notes() {
     return notes;
   }
 
@@ -175,12 +177,13 @@ public final class Statements {
     for (Statement statement : place) {
       for (int i = before; i < all.size(); i++) {
         Statement earlier = all.get(i);
-        if (earlier.key().equals(statement.key()) && earlier.authority() != Authority.OPT_OUT_ONLY) {
+        if (earlier.key().equals(statement.key())
+            && earlier.authority() != Authority.OPT_OUT_ONLY) {
           all.set(i, earlier.by(Authority.OPT_OUT_ONLY));
           if (!statement.agreesWith(earlier) && Key.isAboutConsent(statement.key())) {
             throw statement.bad("is given twice, with different values");
           } else if (!statement.agreesWith(earlier)) {
-            notes.add(statement.bad("replaces an earlier one in the same place"));
+            notes.add(statement.repeated());
           }
         }
       }

@@ -5,6 +5,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.DisabledWatcher;
 import dev.usagetelemetry.instrument.Privileged;
 import dev.usagetelemetry.instrument.Watcher;
+import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Profiles;
@@ -79,11 +80,11 @@ public final class Start
       return Optional.of(watcher(settings, instrumentation, registered, (List<String>) given[2]));
     } catch (BadSetting unusable) {
       refusal = String.valueOf(unusable.getMessage());
-      System.err.println(unusable.printedLine());
+      unusable.line().print();
       return arguments == null ? Optional.empty() : keepOthersOff(instrumentation, registered);
     } catch (IOException unreadable) {
       refusal = String.valueOf(unreadable.getMessage());
-      System.err.println("Usage telemetry stays off: " + refusal);
+      LogLine.UNREADABLE_JAR.with(refusal).print();
       return Optional.empty();
     }
   }

@@ -32,11 +32,12 @@ class Tls {
   /**
    * Encrypts a connection, and checks who is at the other end.
    *
-   * @param sendsServerName also tells the endpoint the name of an underscored host. Without it, a server
-   *     with several hosts shows the certificate of another one; with it, a server in Java refuses
-   *     the connection
+   * @param sendsServerName also tells the endpoint the name of an underscored host. Without it, a
+   *     server with several hosts shows the certificate of another one; with it, a server in Java
+   *     refuses the connection
    */
-  SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName) throws IOException {
+  SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName)
+      throws IOException {
     // A certificate and a virtual host have no final dot.
     String host = named.endsWith(".") ? named.substring(0, named.length() - 1) : named;
     SSLSocket socket = (SSLSocket) factory().createSocket(connected, host, port, true);

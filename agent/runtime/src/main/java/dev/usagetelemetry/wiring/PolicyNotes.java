@@ -1,5 +1,7 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,18 +13,18 @@ final class PolicyNotes {
   private PolicyNotes() {}
 
   /** A line for each such item. */
-  static List<String> about(Policy policy, AgentContext context) throws IOException {
-    var notes = new ArrayList<String>();
+  static List<LogText> about(Policy policy, AgentContext context) throws IOException {
+    var notes = new ArrayList<LogText>();
     if (context.settings().hasUntrustedPolicy()) {
-      notes.add("any local user could have written the policy, so it cannot redirect or opt in");
+      notes.add(LogLine.UNTRUSTED_POLICY.with());
     }
     var endpoint = context.settings().endpoint();
     if (endpoint.isPresent() && !policy.allows(endpoint.get())) {
-      notes.add("the policy lists other endpoints than " + endpoint.get());
+      notes.add(LogLine.ENDPOINT_NOT_IN_POLICY.with(endpoint.get().toString()));
     }
     for (var section : policy.sections()) {
       if (!hasSection(section, context)) {
-        notes.add("the policy lists the section \"" + section + "\", which no product has");
+        notes.add(LogLine.UNKNOWN_SECTION.with(section));
       }
     }
     return notes;

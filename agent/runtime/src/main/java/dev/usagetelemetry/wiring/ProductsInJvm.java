@@ -49,7 +49,8 @@ final class ProductsInJvm implements Products {
     var ids = new ArrayList<String>(1);
     var server = context.servers().get(reporting.id());
     try {
-      for (var owner : server == null ? List.<ProfileHeader>of() : context.precedence().owners(server)) {
+      for (var owner :
+          server == null ? List.<ProfileHeader>of() : context.precedence().owners(server)) {
         ids.add(owner.id());
       }
     } catch (IOException unreadableJar) {
@@ -105,7 +106,8 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public List<Map.Entry<String, String>> configured(ProfileHeader product, Predicate<String> isSought) {
+  public List<Map.Entry<String, String>> configured(
+      ProfileHeader product, Predicate<String> isSought) {
     return switches().configured(product.id(), isSought);
   }
 

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Readings;
-import dev.usagetelemetry.logging.LogLine;
+import dev.usagetelemetry.logging.LogCall;
 import dev.usagetelemetry.logging.LogRoute;
 import dev.usagetelemetry.logging.ServerClasses;
 import dev.usagetelemetry.model.Expr;
@@ -24,7 +24,7 @@ final class ProfilesLogger implements LogRoute {
     this.path = path;
   }
 
-  private static final class Line implements LogLine {
+  private static final class Line implements LogCall {
 
     private final ProfilesLogger route;
     private final Object logger;
@@ -53,7 +53,7 @@ final class ProfilesLogger implements LogRoute {
   }
 
   @Override
-  public @Nullable LogLine line(ServerClasses classes, String text) {
+  public @Nullable LogCall line(ServerClasses classes, String text) {
     var found = readings().logger(path);
     return found == null ? null : new Line(this, found, text);
   }

@@ -14,8 +14,10 @@ import dev.usagetelemetry.logging.Management;
 import dev.usagetelemetry.logging.ServerLog;
 import dev.usagetelemetry.logging.StandardError;
 import dev.usagetelemetry.logging.TelemetryLog;
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.LogDeclaration;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.schedule.CycleListener;
 import dev.usagetelemetry.schedule.Schedule;
@@ -78,16 +80,13 @@ public final class Telemetry implements Runnable {
       // the server started.
       var sinceTheStart = new Ticker(chosen.uptimeNanos());
       for (var note : notes(context)) {
-        System.err.println("Usage telemetry: " + note);
+        note.print();
       }
       loop(chosen, context.profiles().header(chosen.profile()), sinceTheStart).run();
     } catch (Throwable failure) {
       context.swallowed().note("the start", failure);
       if (!SwallowedErrors.isOfAnUnreadableJar(failure)) {
-        System.err.println(
-            "Usage telemetry stays off: it could not start ("
-                + failure.getClass().getSimpleName()
-                + "). USAGE_TELEMETRY_DISABLED=true silences this line.");
+        LogLine.START_FAILED.withKindOf(failure).print();
       }
     }
   }
@@ -97,20 +96,15 @@ public final class Telemetry implements Runnable {
     var ticker = new Ticker();
     var overdue = precedence.awaitStart(ticker);
     if (overdue.isPresent()) {
-      System.err.println(
-          "Usage telemetry: "
-              + overdue.get()
-              + " is in this JVM, but the agent did not see it start: nothing is collected or sent.");
+      LogLine.START_NOT_SEEN.with(overdue.get()).print();
     }
     return precedence.choose(ticker);
   }
 
   /** What an operator should correct, although the agent runs. */
-  static List<String> notes(AgentContext context) throws IOException {
+  static List<LogText> notes(AgentContext context) throws IOException {
     var notes = new ArrayList<>(context.profiles().notes());
-    for (var note : context.settings().statements().notes()) {
-      notes.add(String.valueOf(note.getMessage()));
-    }
+    notes.addAll(context.settings().statements().notes());
     var policy = context.settings().policy();
     if (policy.isPresent()) {
       notes.addAll(PolicyNotes.about(policy.get(), context));
@@ -179,7 +173,8 @@ public final class Telemetry implements Runnable {
    * The ledger comes first, so that JMX only shows messages that are already recorded. A JVM with
    * few modules may have no JMX.
    */
-  private List<CycleListener> listeners(TelemetryStatus known, Reporting reporting, ProfileHeader header) {
+  private List<CycleListener> listeners(
+      TelemetryStatus known, Reporting reporting, ProfileHeader header) {
     var listeners = new ArrayList<CycleListener>();
     var file = context.settings().ledger();
     if (file.isPresent()) {

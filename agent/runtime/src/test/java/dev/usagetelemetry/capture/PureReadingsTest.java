@@ -1,11 +1,11 @@
 package dev.usagetelemetry.capture;
 
-import dev.usagetelemetry.model.FieldKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Profile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

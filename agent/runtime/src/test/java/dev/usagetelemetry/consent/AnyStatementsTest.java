@@ -91,7 +91,7 @@ class AnyStatementsTest {
     typed.variables.put(word.getKey(), form.of(word.getValue()));
     assertThat(Settings.read(null, typed, Map.of()))
         .usingRecursiveComparison()
-        .ignoringFields("said")
+        .ignoringFields("statements")
         .isEqualTo(Settings.read(null, plain, Map.of()));
   }
 
@@ -102,7 +102,8 @@ class AnyStatementsTest {
       @ForAll("tail") String end,
       @ForAll("optOutLine") String line) {
     var inputs = new ArrayList<Input>();
-    inputs.add(new Input(Place.FILE, "ledger", before + end + "\n" + line, new Form("", "", false)));
+    inputs.add(
+        new Input(Place.FILE, "ledger", before + end + "\n" + line, new Form("", "", false)));
     assertThat(isGranted(inputs)).isFalse();
   }
 
@@ -170,7 +171,8 @@ class AnyStatementsTest {
   private Arbitrary<Input> inputs(Arbitrary<Map.Entry<String, String>> words) {
     return Combinators.combine(Arbitraries.of(Place.values()), words, form())
         .as((place, word, form) -> new Input(place, word.getKey(), word.getValue(), form))
-        .filter(inputs -> inputs.key().startsWith("opt") || !ONLY_FOR_ANSWERS.contains(inputs.place()));
+        .filter(
+            input -> input.key().startsWith("opt") || !ONLY_FOR_ANSWERS.contains(input.place()));
   }
 
   @Provide
@@ -194,31 +196,31 @@ class AnyStatementsTest {
     var copies = new ArrayList<String>();
     var brand = new HashMap<String, String>();
     var files = new HashMap<Place, StringBuilder>();
-    for (var inputs : all) {
-      var variable = "USAGE_TELEMETRY_" + inputs.key().toUpperCase(Locale.ROOT);
-      var property = "usage.telemetry." + inputs.key();
-      switch (inputs.place()) {
-        case ARGUMENTS -> arguments.add(inputs.key() + "=" + inputs.typed());
+    for (var input : all) {
+      var variable = "USAGE_TELEMETRY_" + input.key().toUpperCase(Locale.ROOT);
+      var property = "usage.telemetry." + input.key();
+      switch (input.place()) {
+        case ARGUMENTS -> arguments.add(input.key() + "=" + input.typed());
         case PROPERTY -> {
-          atTheStart.properties.put(property, inputs.typed());
-          process.properties.putIfAbsent(property, inputs.typed());
+          atTheStart.properties.put(property, input.typed());
+          process.properties.putIfAbsent(property, input.typed());
         }
-        case PROPERTY_SET_BY_THE_SERVER -> process.properties.put(property, inputs.typed());
+        case PROPERTY_SET_BY_THE_SERVER -> process.properties.put(property, input.typed());
         case REPLACED_OPTION -> {
-          process.options.add("-D" + property + "=" + inputs.typed());
-          process.properties.putIfAbsent(property, inputs.key().equals("optout") ? "false" : "");
+          process.options.add("-D" + property + "=" + input.typed());
+          process.properties.putIfAbsent(property, input.key().equals("optout") ? "false" : "");
         }
-        case VARIABLE -> process.variables.put(variable, inputs.typed());
+        case VARIABLE -> process.variables.put(variable, input.typed());
         case VARIABLE_OF_THE_PRODUCT ->
-            process.variables.put(variable.replace("USAGE", "KAFKA"), inputs.typed());
+            process.variables.put(variable.replace("USAGE", "KAFKA"), input.typed());
         case MISSPELLED_VARIABLE ->
-            process.variables.put(variable.toLowerCase(Locale.ROOT), inputs.typed());
+            process.variables.put(variable.toLowerCase(Locale.ROOT), input.typed());
         case FILE, OVERRULED_FILE ->
             files
-                .computeIfAbsent(inputs.place(), none -> new StringBuilder())
-                .append(inputs.key() + "=" + inputs.typed() + "\n");
-        case ANOTHER_COPY -> copies.add(inputs.key() + "=" + inputs.typed());
-        case VENDORS_JAR -> brand.put(inputs.key(), inputs.typed());
+                .computeIfAbsent(input.place(), none -> new StringBuilder())
+                .append(input.key() + "=" + input.typed() + "\n");
+        case ANOTHER_COPY -> copies.add(input.key() + "=" + input.typed());
+        case VENDORS_JAR -> brand.put(input.key(), input.typed());
       }
     }
     files.forEach((place, text) -> write(place, text));

@@ -72,7 +72,8 @@ class ObjectionsTest {
   }
 
   private ConsentState state(String arguments, String name, String value) throws Exception {
-    var known = List.of(header("wildfly"), header("spring-boot"), header("kafka"), header("hikaricp"));
+    var known =
+        List.of(header("wildfly"), header("spring-boot"), header("kafka"), header("hikaricp"));
     var products =
         new Products() {
           @Override
@@ -96,7 +97,8 @@ class ObjectionsTest {
           }
 
           @Override
-          public List<Map.Entry<String, String>> configured(ProfileHeader of, Predicate<String> isSought) {
+          public List<Map.Entry<String, String>> configured(
+              ProfileHeader of, Predicate<String> isSought) {
             timesRead++;
             return isSought.test(name) ? List.of(Map.entry(name, value)) : List.of();
           }

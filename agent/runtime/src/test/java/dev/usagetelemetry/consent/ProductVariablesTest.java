@@ -91,7 +91,8 @@ class ProductVariablesTest {
 
   private boolean excludesThePool() throws Exception {
     return new ConsentState(Settings.read("", process, Map.of()), process, List.of(), List::of)
-        .excludes(BuiltInProfiles.read("hikaricp").header(), BuiltInProfiles.read("kafka").header());
+        .excludes(
+            BuiltInProfiles.read("hikaricp").header(), BuiltInProfiles.read("kafka").header());
   }
 
   @Test

@@ -20,7 +20,7 @@ class StartChecksTest {
   @ValueSource(strings = {"1.7", "1.6", "1.", "", "twelve", "17.0.1"})
   void rejects_older_and_unknown_versions_with_advice(String version) {
     assertThat(Premain.isTooOld(version)).isTrue();
-    assertThat(SteppingAside.tooOld(version))
+    assertThat(SteppingAside.TOO_OLD.with(version))
         .contains("Java 8 or newer")
         .contains("USAGE_TELEMETRY_DISABLED=true")
         .doesNotContain("\n")
@@ -43,7 +43,7 @@ class StartChecksTest {
   @Test
   void a_jvm_without_a_dispatcher_has_no_agent_yet() {
     assertThat(Premain.isAttachedAlready()).isFalse();
-    assertThat(SteppingAside.attachedAlready())
+    assertThat(SteppingAside.ATTACHED_ALREADY.template())
         .contains("-javaagent")
         .contains("USAGE_TELEMETRY_DISABLED=true")
         .doesNotContain("\n");

@@ -211,7 +211,7 @@ class LogInspectorTest {
     }
   }
 
-  private record Unwritten(Object logger) implements LogLine {
+  private record Unwritten(Object logger) implements LogCall {
     @Override
     public boolean write() {
       throw new AssertionError("inspecting writes nothing");

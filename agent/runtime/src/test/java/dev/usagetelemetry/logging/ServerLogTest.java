@@ -146,7 +146,7 @@ class ServerLogTest {
   /** A server's own logger class, which wraps the framework's logger. */
   private record Holding(Logger logger) {}
 
-  private record Own(Object logger, String text) implements LogLine {
+  private record Own(Object logger, String text) implements LogCall {
     @Override
     public boolean write() {
       if (logger instanceof Holding holding) {

@@ -3,6 +3,8 @@ package dev.usagetelemetry.logging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.model.ConsoleMode;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class TelemetryLogTest {
     var log = new TelemetryLog(text -> add(server, text, reach), this::print, mode, isOnConsole);
 
     assertThat(log.disclose("disclosure")).isTrue();
-    assertThat(log.info("message")).isTrue();
+    assertThat(log.info(line("message"))).isTrue();
     assertThat(server).containsExactly("disclosure", "message");
     assertThat(String.join(" ", standardError)).isEqualTo(printed);
   }
@@ -44,7 +46,7 @@ class TelemetryLogTest {
       var log = new TelemetryLog(text -> Reach.NOBODY, text -> Reach.NOBODY, mode, true);
 
       assertThat(log.disclose("block")).isFalse();
-      assertThat(log.info("message")).isFalse();
+      assertThat(log.info(line("message"))).isFalse();
     }
   }
 
@@ -63,8 +65,10 @@ class TelemetryLogTest {
           }
         };
 
-    assertThat(new TelemetryLog(mayBeNull, mayBeNull, ConsoleMode.AUTO, true).info("a")).isFalse();
-    assertThat(new TelemetryLog(mayBeNull, this::print, ConsoleMode.AUTO, true).info("b")).isTrue();
+    assertThat(new TelemetryLog(mayBeNull, mayBeNull, ConsoleMode.AUTO, true).info(line("a")))
+        .isFalse();
+    assertThat(new TelemetryLog(mayBeNull, this::print, ConsoleMode.AUTO, true).info(line("b")))
+        .isTrue();
     assertThat(standardError).containsExactly("a", "b", "b");
   }
 
@@ -72,10 +76,14 @@ class TelemetryLogTest {
   void never_prints_warning_in_capital_letters() {
     var server = new ArrayList<String>();
     new TelemetryLog(text -> add(server, text, Reach.LOG), this::print, ConsoleMode.ALWAYS, false)
-        .info("see https://WARNING.example/");
+        .info(line("see https://WARNING.example/"));
 
     assertThat(server).containsExactly("see https://Warning.example/");
     assertThat(standardError).isEqualTo(server);
+  }
+
+  private static LogText line(String value) {
+    return LogLine.NOT_RECORDED.with(value);
   }
 
   private Reach print(String text) {
@@ -83,7 +91,7 @@ class TelemetryLogTest {
   }
 
   private static Reach add(List<String> to, String text, Reach reach) {
-    to.add(text);
+    to.add(text.replace(line("").toString(), ""));
     return reach;
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +112,7 @@ class ProfilesTest {
     var profiles = Profiles.read(List.of(folder.toFile()));
     assertThat(profiles.get("kafka").product()).isEqualTo("Kafka of b");
     assertThat(profiles.notes())
+        .extracting(LogText::body)
         .containsExactly("profile b.json replaces another one of yours with the same id: kafka");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import java.io.File;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ class PolicyFileTest {
 
   @TempDir Path folder;
 
-  private final List<BadSetting> notes = new ArrayList<>();
+  private final List<LogText> notes = new ArrayList<>();
 
   /** Whoever has planted a policy could remove it before the agent asks who may write it. */
   @Test

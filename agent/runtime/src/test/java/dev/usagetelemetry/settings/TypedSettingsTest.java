@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.HeaderField;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import java.io.File;
 import java.nio.charset.Charset;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TypedSettingsTest {
 
   private final FakeProcess process = new FakeProcess();
-  private final List<BadSetting> notes = new ArrayList<>();
+  private final List<LogText> notes = new ArrayList<>();
 
   @TempDir Path folder;
 
@@ -148,7 +149,7 @@ class TypedSettingsTest {
     var settings = config("company=A\nconsole=never\ncompany=B\nconsole=Never\n");
     assertThat(settings.company()).contains("B");
     assertThat(settings.statements().notes())
-        .extracting(Exception::getMessage)
+        .extracting(LogText::body)
         .containsExactly(
             "setting company in the configuration file (agent.properties, line 3) replaces an"
                 + " earlier one in the same place");
@@ -206,7 +207,7 @@ class TypedSettingsTest {
     assertThat(policy("mode=allow\nproducts=Apache Kafka").allowsSending("kafka", vendor))
         .isFalse();
     assertThat(notes)
-        .extracting(Exception::getMessage)
+        .extracting(LogText::body)
         .containsExactly(
             "setting products in the policy file (policy, line 2) lists \"Apache Kafka\", which"
                 + " cannot be the id of a product");

@@ -2,6 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.model.LogText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class PolicyNotesTest {
     jvm.arguments = "endpoint=https://vendor.example/";
     jvm.variable("USAGE_TELEMETRY_POLICY", policy.toString());
     assertThat(Telemetry.notes(jvm.agent()))
+        .extracting(LogText::body)
         .containsExactly(
             "setting products in the policy file (policy.properties, line 2) lists \"Tomcat 11\","
                 + " which cannot be the id of a product",

@@ -3,8 +3,8 @@ package dev.usagetelemetry.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.settings.Brand;
 import java.io.IOException;

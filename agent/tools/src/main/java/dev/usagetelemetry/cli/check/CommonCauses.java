@@ -2,7 +2,6 @@ package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.HookedMethods;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +31,8 @@ final class CommonCauses {
 
   /** A let that resolves in no version. */
   void add(String where, Missing missing) {
-    causes.putIfAbsent(missing, new Cause(where, "resolves in no version: " + missing.why(), false));
+    causes.putIfAbsent(
+        missing, new Cause(where, "resolves in no version: " + missing.why(), false));
   }
 
   /**

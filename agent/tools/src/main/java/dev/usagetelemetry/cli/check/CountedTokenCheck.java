@@ -1,8 +1,8 @@
 package dev.usagetelemetry.cli.check;
 
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,8 +10,8 @@ import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Field.Vocabulary;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ExprText;
@@ -135,7 +135,8 @@ public final class ProfileCheck {
   /** A switch that cannot be read silences the agent, so each version needs it. */
   private void checkOptOut(List<Expr> alternatives) {
     checkAlternatives("optOut", alternatives);
-    alternatives.forEach(each -> findings.addAll(endings.value("optOut", new FieldKind.Flag(), each)));
+    alternatives.forEach(
+        each -> findings.addAll(endings.value("optOut", new FieldKind.Flag(), each)));
   }
 
   private void checkField(String where, Field field) {
@@ -150,7 +151,8 @@ public final class ProfileCheck {
       }
       if (field.kind() instanceof FieldKind.OfElements kind) {
         for (var each : kind.readFromEach()) {
-          checkEachElement(where + "." + each.key(), alternatives.expressions(), each.expressions());
+          checkEachElement(
+              where + "." + each.key(), alternatives.expressions(), each.expressions());
         }
       }
     } else {
@@ -272,7 +274,8 @@ public final class ProfileCheck {
         .ifPresent(
             each ->
                 findings.add(
-                    Finding.note(where, "exists in no version, so it is always false: " + each.why())));
+                    Finding.note(
+                        where, "exists in no version, so it is always false: " + each.why())));
     var lost = noted(notes, each -> each.lost).distinct().toList();
     if (!lost.isEmpty()) {
       partlyFollowed++;
@@ -285,8 +288,7 @@ public final class ProfileCheck {
     }
   }
 
-  private static <T> Stream<T> noted(
-      List<PathNotes> notes, Function<PathNotes, Set<T>> which) {
+  private static <T> Stream<T> noted(List<PathNotes> notes, Function<PathNotes, Set<T>> which) {
     return notes.stream().flatMap(each -> which.apply(each).stream());
   }
 

@@ -3,7 +3,6 @@ package dev.usagetelemetry.cli.check;
 import dev.usagetelemetry.cli.classfile.JavaType;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
-import dev.usagetelemetry.cli.classfile.ValueTypes;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;

@@ -67,50 +67,64 @@ public final class ValueTypes {
   private final class Fits implements FieldKind.Visitor<Boolean> {
     private final JavaType type;
 
-    Fits(JavaType type) { this.type = type; }
+    Fits(JavaType type) {
+      this.type = type;
+    }
 
-@Override public Boolean whole(FieldKind.Whole kind) {
-return isNumber(type);
-}
+    @Override
+    public Boolean whole(FieldKind.Whole kind) {
+      return isNumber(type);
+    }
 
-@Override public Boolean count(FieldKind.Count kind) {
-return !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
-}
+    @Override
+    public Boolean count(FieldKind.Count kind) {
+      return !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
+    }
 
-@Override public Boolean flag(FieldKind.Flag kind) {
-return isFlag(type);
-}
+    @Override
+    public Boolean flag(FieldKind.Flag kind) {
+      return isFlag(type);
+    }
 
-@Override public Boolean version(FieldKind.Version kind) {
-return true;
-}
+    @Override
+    public Boolean version(FieldKind.Version kind) {
+      return true;
+    }
 
-@Override public Boolean id(FieldKind.Id kind) {
-return true;
-}
+    @Override
+    public Boolean id(FieldKind.Id kind) {
+      return true;
+    }
 
-@Override public Boolean token(FieldKind.Token kind) {
-return true;
-}
+    @Override
+    public Boolean token(FieldKind.Token kind) {
+      return true;
+    }
 
-@Override public Boolean tally(FieldKind.Tally kind) {
-return hasElements();
-}
+    @Override
+    public Boolean tally(FieldKind.Tally kind) {
+      return hasElements();
+    }
 
-@Override public Boolean versionTally(FieldKind.VersionTally kind) {
-return hasElements();
-}
+    @Override
+    public Boolean versionTally(FieldKind.VersionTally kind) {
+      return hasElements();
+    }
 
-@Override public Boolean versions(FieldKind.Versions kind) {
-return hasElements();
-}
+    @Override
+    public Boolean versions(FieldKind.Versions kind) {
+      return hasElements();
+    }
 
-@Override public Boolean members(FieldKind.Members kind) {
-return hasElements();
-}
+    @Override
+    public Boolean members(FieldKind.Members kind) {
+      return hasElements();
+    }
 
-private boolean hasElements() { return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type); }
-}
+    private boolean hasElements() {
+      return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type);
+    }
+  }
 
   /** Whether {@code count} works for this type. */
   public boolean hasSize(JavaType type) {

@@ -140,49 +140,60 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   private static final class Sample implements FieldKind.Visitor<String> {
     private final String key;
 
-    Sample(String key) { this.key = key; }
+    Sample(String key) {
+      this.key = key;
+    }
 
-@Override public String whole(FieldKind.Whole kind) {
-return "3";
-}
+    @Override
+    public String whole(FieldKind.Whole kind) {
+      return "3";
+    }
 
-@Override public String count(FieldKind.Count kind) {
-return "3";
-}
+    @Override
+    public String count(FieldKind.Count kind) {
+      return "3";
+    }
 
-@Override public String flag(FieldKind.Flag kind) {
-return "true";
-}
+    @Override
+    public String flag(FieldKind.Flag kind) {
+      return "true";
+    }
 
-@Override public String version(FieldKind.Version kind) {
-return key.equals("tag") ? "1156b2752aaa28ea" : "4.4.0";
-}
+    @Override
+    public String version(FieldKind.Version kind) {
+      return key.equals("tag") ? "1156b2752aaa28ea" : "4.4.0";
+    }
 
-@Override public String id(FieldKind.Id kind) {
-return SAMPLE_ID;
-}
+    @Override
+    public String id(FieldKind.Id kind) {
+      return SAMPLE_ID;
+    }
 
-@Override public String token(FieldKind.Token kind) {
-return first(kind.vocabulary());
-}
+    @Override
+    public String token(FieldKind.Token kind) {
+      return first(kind.vocabulary());
+    }
 
-@Override public String tally(FieldKind.Tally kind) {
-return "{\"" + first(kind.vocabulary()) + "\": 3}";
-}
+    @Override
+    public String tally(FieldKind.Tally kind) {
+      return "{\"" + first(kind.vocabulary()) + "\": 3}";
+    }
 
-@Override public String versionTally(FieldKind.VersionTally kind) {
-return "{\"4.4.0\": 3}";
-}
+    @Override
+    public String versionTally(FieldKind.VersionTally kind) {
+      return "{\"4.4.0\": 3}";
+    }
 
-@Override public String versions(FieldKind.Versions kind) {
-return "{\"" + first(kind.vocabulary()) + "\": \"4.4.0\"}";
-}
+    @Override
+    public String versions(FieldKind.Versions kind) {
+      return "{\"" + first(kind.vocabulary()) + "\": \"4.4.0\"}";
+    }
 
-@Override public String members(FieldKind.Members kind) {
-return "{\"" + SAMPLE_ID + "\": \"" + first(kind.vocabulary()) + "\"}";
-}
-
-}
+    @Override
+    public String members(FieldKind.Members kind) {
+      return "{\"" + SAMPLE_ID + "\": \"" + first(kind.vocabulary()) + "\"}";
+    }
+  }
 
   private static String first(Field.Vocabulary vocabulary) {
     return vocabulary.all().iterator().next();

@@ -85,7 +85,8 @@ final class MessageSchema {
         MessageSchema::plain,
         MessageSchema::listed,
         foreign -> {
-          throw new IllegalArgumentException("no profile of this release has a field of " + foreign);
+          throw new IllegalArgumentException(
+              "no profile of this release has a field of " + foreign);
         });
   }
 
@@ -108,19 +109,19 @@ final class MessageSchema {
   }
 
   private static ObjectNode plain(Plain plain) {
-      return switch (plain) {
-        case WHOLE -> type("integer");
-        case COUNT -> type("integer").put("minimum", 0);
-        case USES -> note(schema(Plain.COUNT), "counts=uses");
-        case PEAK -> note(schema(Plain.COUNT), "counts=peak");
-        case VERSION_TALLY -> byVersion();
-        case FLAG -> type("boolean");
-        case VERSION -> text(StringShape.VERSION);
-        case PSEUDONYM, RANDOM_ID -> text(StringShape.UUID);
-        case TIME_SPAN -> text(StringShape.TIME_SPAN);
-        case ARCHITECTURE -> text(StringShape.TOKEN);
-        case COMPONENTS -> components();
-      };
+    return switch (plain) {
+      case WHOLE -> type("integer");
+      case COUNT -> type("integer").put("minimum", 0);
+      case USES -> note(schema(Plain.COUNT), "counts=uses");
+      case PEAK -> note(schema(Plain.COUNT), "counts=peak");
+      case VERSION_TALLY -> byVersion();
+      case FLAG -> type("boolean");
+      case VERSION -> text(StringShape.VERSION);
+      case PSEUDONYM, RANDOM_ID -> text(StringShape.UUID);
+      case TIME_SPAN -> text(StringShape.TIME_SPAN);
+      case ARCHITECTURE -> text(StringShape.TOKEN);
+      case COMPONENTS -> components();
+    };
   }
 
   /** Adds a pair for the collector. Some validators refuse keys of our own. */

@@ -4,7 +4,6 @@ import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.report.SentType;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

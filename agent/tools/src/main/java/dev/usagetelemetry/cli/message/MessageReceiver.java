@@ -41,7 +41,8 @@ final class MessageReceiver implements AutoCloseable {
     System.setProperty("sun.net.httpserver.maxReqTime", REQUEST_TIMEOUT_SECONDS);
     var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     var server = HttpServer.create(new InetSocketAddress(loopback, port), 0);
-    var workers = new ThreadPoolExecutor(0, MAX_WORKERS, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+    var workers =
+        new ThreadPoolExecutor(0, MAX_WORKERS, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
     server.setExecutor(workers);
     server.createContext("/", new MessageHandler(sink));
     server.start();

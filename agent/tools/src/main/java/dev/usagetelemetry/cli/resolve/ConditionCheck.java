@@ -133,7 +133,8 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
       if (nested == null) {
         followed.missing.add(new Missing.NoTestedClass(name, classes.suggestName(name)));
       } else {
-        noteComparison(expr, new Missing.NoTestedClass(name, " (did you mean " + nested + "?)").why());
+        noteComparison(
+            expr, new Missing.NoTestedClass(name, " (did you mean " + nested + "?)").why());
       }
     }
     return flagUnlessMissing(follow(expr.of(), it));

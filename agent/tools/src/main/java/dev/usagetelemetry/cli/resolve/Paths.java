@@ -378,14 +378,13 @@ public final class Paths extends ConditionCheck {
     }
     var found = types.stepped(step);
     return found.isEmpty()
-        ? new Missing.NoMember(ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole))
+        ? new Missing.NoMember(
+            ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole))
         : new Types(found);
   }
 
   private ResolvedType classNamed(String name) {
-    return classes.find(name).isPresent()
-        ? Types.of(JavaType.of(name))
-        : new Missing.NoClass(name);
+    return classes.find(name).isPresent() ? Types.of(JavaType.of(name)) : new Missing.NoClass(name);
   }
 
   private ResolvedType named(String name, @Nullable ResolvedType it) {

@@ -83,7 +83,10 @@ final class TrialRun {
 
   private boolean isDecided(ServerSearch search) {
     search.look();
-    return settings.hasMessage() || isRefused() || search.hasStartedServer() || search.isExhausted();
+    return settings.hasMessage()
+        || isRefused()
+        || search.hasStartedServer()
+        || search.isExhausted();
   }
 
   private JsonNode result(StartedCommand process, ServerSearch search) throws IOException {
@@ -171,7 +174,11 @@ final class TrialRun {
               .findFirst()
               .map(line -> new String(line.getBytes(ISO_8859_1), UTF_8));
       return new Command.Failed(
-          what + "; the output is in " + output() + agentLine.map(line -> "\n" + line).orElse("") + why);
+          what
+              + "; the output is in "
+              + output()
+              + agentLine.map(line -> "\n" + line).orElse("")
+              + why);
     }
   }
 

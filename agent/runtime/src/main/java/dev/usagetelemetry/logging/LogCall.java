@@ -4,7 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 /** A text to write to the server's log, through a logger that is enabled at INFO. */
-public interface LogLine {
+public interface LogCall {
 
   /** The logger, of the framework or of a façade. */
   Object logger();
@@ -22,7 +22,7 @@ public interface LogLine {
    *
    * @param arguments of the method, including the text
    */
-  record Through(Object logger, Method method, List<Object> arguments) implements LogLine {
+  record Through(Object logger, Method method, List<Object> arguments) implements LogCall {
     @Override
     public boolean write() throws ReflectiveOperationException {
       method.invoke(logger, arguments.toArray());

@@ -1,0 +1,110 @@
+package dev.usagetelemetry.model;
+
+/**
+ * The lines that the agent prints, besides the block of {@code consent.Disclosure} and the lines of
+ * {@code entry.SteppingAside}, which cannot see this class. Operators search their logs for these
+ * words, so they never change. {@code LogTableTest} explains each line, and writes the tables of
+ * docs/log.md.
+ */
+public enum LogLine {
+  SHORT_DISCLOSURE(Form.PLAIN, "Usage telemetry about {PRODUCT}: {STATE}; see {PAGE}"),
+  SENDING(Form.PLAIN, "Sending usage telemetry to {URL}:"),
+  SENDING_WITH_HEADERS(
+      Form.PLAIN, "Sending usage telemetry to {URL}, with the header fields {NAMES}:"),
+  OPTED_OUT(Form.NOT_SENT, "since you have opted out by setting {SOURCE}"),
+  MAY_HAVE_OPTED_OUT(Form.NOT_SENT, "since {CAUSE}, which counts as opted out"),
+  NOT_DISCLOSED(Form.NOT_SENT, "since it could not be disclosed"),
+  NO_ENDPOINT(Form.NOT_SENT, "since no endpoint is set"),
+  FORBIDDEN(Form.NOT_SENT, "by the policy of your organization"),
+  NOT_OPTED_IN(Form.NOT_SENT, "since you have not opted in"),
+  DECLINED(Form.NOT_SENT, "since you have declined by setting {SOURCE}"),
+  UNCLEAR_OPT_IN(Form.NOT_SENT, "since {SOURCE} is no clear yes to what would be sent now"),
+  FIELDS_WITHHELD(Form.NOT_SENT, "since nobody has consented to these fields"),
+  ENDED_MEANWHILE(Form.NOT_SENT, "since this collection ended on {DATE}"),
+  COLLECTION_ENDED(Form.NOTE, "nothing more is collected, since this collection ended on {DATE}"),
+  NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),
+  FIELDS_LEFT_OUT(Form.NOTE, "left out because they could not be read: {FIELDS}"),
+  NO_FURTHER_ATTEMPT(Form.NOTE, "no further attempt is made, {WHY}"),
+  SENDING_FAILED(Form.NOTE, "this message could not be sent: {REASON}"),
+  UNCLEAR_OPT_OUT(Form.NOTE, "neither true nor false, so it counts as opted out: {SOURCE}"),
+  REPORT_FAILED(Form.NOTE, "could not complete this report: {KIND}"),
+  DISCLOSURE_FAILED(Form.NOTE, "could not show the disclosure: {KIND}"),
+  BAD_SETTING(Form.STAYS_OFF, "setting {KEY} in {PLACE} {PROBLEM}"),
+  BAD_FILE(Form.STAYS_OFF, "setting {KEY} names a file that {PROBLEM}"),
+  BAD_PROFILE(Form.STAYS_OFF, "profile {PROBLEM}"),
+  UNREADABLE_JAR(Form.STAYS_OFF, "{PROBLEM}"),
+  START_FAILED(
+      Form.STAYS_OFF,
+      "it could not start ({KIND}). USAGE_TELEMETRY_DISABLED=true silences this line."),
+  NO_DISPATCHER(Form.STAYS_OFF, "the dispatcher could not be defined ({KIND})."),
+  SETTING_REPEATED(Form.NOTE, "setting {KEY} in {PLACE} replaces an earlier one in the same place"),
+  PROFILE_REPEATED(
+      Form.NOTE, "profile {FILE} replaces another one of yours with the same id: {ID}"),
+  USELESS_POLICY_ITEM(
+      Form.NOTE, "setting {KEY} in {PLACE} lists \"{ITEM}\", which cannot be {WHAT}"),
+  UNTRUSTED_POLICY(
+      Form.NOTE, "any local user could have written the policy, so it cannot redirect or opt in"),
+  ENDPOINT_NOT_IN_POLICY(Form.NOTE, "the policy lists other endpoints than {URL}"),
+  UNKNOWN_SECTION(Form.NOTE, "the policy lists the section \"{NAME}\", which no product has"),
+  START_NOT_SEEN(
+      Form.NOTE,
+      "{PRODUCT} is in this JVM, but the agent did not see it start: nothing is collected "
+          + "or sent."),
+  EARLY_CLASS_NOT_HOOKED(Form.NOTE, "a class loaded early cannot be hooked ({KIND})."),
+  ATTACHED_TWICE(
+      Form.PLAIN,
+      "Usage telemetry is attached to this JVM twice: this second copy stays off. Remove "
+          + "one -javaagent option.");
+
+  /** The words around the body of a line. */
+  enum Form {
+    PLAIN("", ""),
+    NOTE("Usage telemetry: ", ""),
+    NOT_SENT("Usage telemetry, not sent, ", ":"),
+    STAYS_OFF("Usage telemetry stays off: ", "");
+
+    final String prefix;
+    final String suffix;
+
+    Form(String prefix, String suffix) {
+      this.prefix = prefix;
+      this.suffix = suffix;
+    }
+  }
+
+  private final Form form;
+  private final String template;
+
+  LogLine(Form form, String template) {
+    this.form = form;
+    this.template = template;
+  }
+
+  /**
+   * This line with a value for each placeholder, in their order. A placeholder without a value
+   * stays, and braces in a value mean nothing.
+   */
+  public LogText with(String... values) {
+    var body = new StringBuilder();
+    var from = 0;
+    for (var value : values) {
+      var open = template.indexOf('{', from);
+      if (open >= 0) {
+        body.append(template, from, open).append(value);
+        from = template.indexOf('}', open) + 1;
+      }
+    }
+    return new LogText(form.prefix, body.append(template.substring(from)).toString(), form.suffix);
+  }
+
+  /** Names the class of a failure, but not its message, which may hold a path or a name. */
+  public LogText withKindOf(Throwable failure) {
+    return with(failure.getClass().getSimpleName());
+  }
+
+  /** Whether a line of a JVM's output has the words of this one, up to its first placeholder. */
+  public boolean begins(String output) {
+    var open = template.indexOf('{');
+    return output.startsWith(form.prefix + (open < 0 ? template : template.substring(0, open)));
+  }
+}

@@ -1,0 +1,201 @@
+package dev.usagetelemetry.entry;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.transmit.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Generates the tables of docs/log.md from the lines of the agent; {@code -Dit.write-pages=true}
+ * rewrites them. The explanations are here, so that no server loads them.
+ */
+class LogTableTest {
+
+  private static final Path PAGE = Path.of("../../docs/log.md");
+
+  private enum Place {
+    LOG,
+    ABOVE_MESSAGE,
+    STANDARD_ERROR
+  }
+
+  private record Meaning(Place place, String text) {}
+
+  private record Row(String template, Meaning meaning) {
+    String markdown() {
+      var more = meaning.place() == Place.ABOVE_MESSAGE ? " and a message" : "";
+      return "| `%s`%s | %s |\n".formatted(template.replaceAll("[{}]", ""), more, meaning.text());
+    }
+  }
+
+  @Test
+  void the_manual_has_every_line_of_the_agent_word_for_word() throws IOException {
+    var page = Files.readString(PAGE);
+    var generated =
+        withPart(page, "log", table(false, "| the disclosure | the server has started |\n"));
+    generated = withPart(generated, "reasons", reasons());
+    generated = withPart(generated, "standard error", table(true, ""));
+    if (Boolean.getBoolean("it.write-pages")) {
+      Files.writeString(PAGE, generated);
+    }
+
+    assertThat(Files.readString(PAGE))
+        .as("docs/log.md; -Dit.write-pages=true rewrites it, but released lines must not change")
+        .isEqualTo(generated);
+  }
+
+  @Test
+  void a_value_is_never_taken_for_a_placeholder() {
+    assertThat(LogLine.PROFILE_REPEATED.with("{ID}.json", "$1"))
+        .hasToString(
+            "Usage telemetry: profile {ID}.json replaces another one of yours with the same id: $1");
+  }
+
+  private static String withPart(String page, String name, String part) {
+    var begin = "<!-- LogTableTest: " + name + " -->\n";
+    assertThat(page).contains(begin);
+    var from = page.indexOf(begin) + begin.length();
+    return page.substring(0, from) + part + page.substring(page.indexOf("\n<!-- end -->", from));
+  }
+
+  private static String table(boolean ofStandardError, String firstRow) {
+    return Stream.concat(
+            Stream.of(LogLine.values()).map(line -> new Row(line.with().toString(), meaning(line))),
+            Stream.of(SteppingAside.values()).map(line -> new Row(line.template(), meaning(line))))
+        .filter(row -> (row.meaning().place() == Place.STANDARD_ERROR) == ofStandardError)
+        .distinct()
+        .map(Row::markdown)
+        .collect(joining("", "\n| line | meaning |\n|---|---|\n" + firstRow, ""));
+  }
+
+  private static String reasons() {
+    return Stream.of(Failure.Kind.values())
+        .map(kind -> "`" + new Failure(kind, 999, "KIND") + "`" + remark(kind))
+        .collect(joining(", ", "\nREASON is one of: ", ".\n"))
+        .replace("999", "N");
+  }
+
+  private static String remark(Failure.Kind kind) {
+    return switch (kind) {
+      case RECORD_REJECTED -> " (in the format of OpenTelemetry)";
+      case NO_TRUSTED_CERTIFICATES -> " (its trust store is empty, or its password is not set)";
+      default -> "";
+    };
+  }
+
+  private static Meaning meaning(LogLine line) {
+    return switch (line) {
+      case SHORT_DISCLOSURE ->
+          inLog(
+              "the disclosure, if a variable has answered a product that [asks "
+                  + "first](consent.md)");
+      case SENDING -> aboveMessage("the agent now sends this message, exactly as shown");
+      case SENDING_WITH_HEADERS -> aboveMessage("the same, if the endpoint needs header fields");
+      case OPTED_OUT ->
+          aboveMessage(
+              "this is what the agent would have sent. If SOURCE is `the mark of preview or "
+                  + "verify in coredump_filter`, [one of these commands](commands.md#start-scripts)"
+                  + " has started the server");
+      case MAY_HAVE_OPTED_OUT ->
+          aboveMessage(
+              "a source that cannot be read may have said no. CAUSE is `the environment of "
+                  + "this process cannot be read`, or `the agent cannot read SETTING (WHY)` for a "
+                  + "product's own switch or an application's configuration. If that product has "
+                  + "not started yet, the agent asks again for the next message");
+      case NOT_DISCLOSED ->
+          aboveMessage("you could not read the disclosure in the log or on standard error");
+      case NO_ENDPOINT -> aboveMessage("this is what the agent would have sent");
+      case FORBIDDEN -> aboveMessage("the [policy](policy.md) forbids sending");
+      case NOT_OPTED_IN -> aboveMessage("the product asks first");
+      case DECLINED -> aboveMessage("the product asks first, and you have said no");
+      case UNCLEAR_OPT_IN ->
+          aboveMessage(
+              "the product asks first, and your answer is neither yes nor the name of the "
+                  + "current set of fields");
+      case FIELDS_WITHHELD ->
+          aboveMessage("a policy or your yes does not cover these fields; the agent sent the rest");
+      case ENDED_MEANWHILE ->
+          aboveMessage("the collection ended while the agent created this message");
+      case COLLECTION_ENDED -> inLog("the agent logs this once");
+      case NOT_RECORDED ->
+          inLog(
+              "the agent could not write to the ledger. The lines above say whether it sent "
+                  + "the message. It logs `the file is not a ledger` once, and does not touch the "
+                  + "file");
+      case FIELDS_LEFT_OUT ->
+          inLog(
+              "the message above lacks these fields or sections. Each comes with the step of "
+                  + "the profile and the problem: the class of an exception, a wrong type, or a "
+                  + "timeout. `capture NAME (this version does not have it)`: the server does not "
+                  + "have the method that the profile hooks");
+      case NO_FURTHER_ATTEMPT -> inLog("you have opted out between two attempts to send a message");
+      case SENDING_FAILED ->
+          inLog(
+              "all attempts of this cycle failed, or one got a status that a retry would not "
+                  + "change (a redirect, or 400 to 499 except 408, 425 and 429). The next cycle "
+                  + "sends a new message");
+      case UNCLEAR_OPT_OUT -> inLog("correct the value of that variable or setting");
+      case REPORT_FAILED -> inLog("an unexpected error; the agent tries again in the next cycle");
+      case DISCLOSURE_FAILED -> inLog("the same");
+      case BAD_SETTING ->
+          onStandardError(
+              "a setting is invalid. For `policy`: there may be a policy, but the agent "
+                  + "cannot read or understand it");
+      case BAD_FILE -> onStandardError("the agent cannot use that file");
+      case BAD_PROFILE ->
+          onStandardError(
+              "a profile is invalid, or is not a regular file. PROBLEM begins with the file "
+                  + "and the line");
+      case UNREADABLE_JAR -> onStandardError("the agent cannot read its own jar");
+      case START_FAILED -> onStandardError("a bug in the agent; please report it");
+      case NO_DISPATCHER -> onStandardError("this JVM does not allow the agent");
+      case SETTING_REPEATED -> onStandardError("the last value counts; remove the other one");
+      case PROFILE_REPEATED -> onStandardError("the last profile counts; remove the other one");
+      case USELESS_POLICY_ITEM ->
+          onStandardError("this item of your organization's policy matches nothing");
+      case UNTRUSTED_POLICY ->
+          onStandardError("let only administrators write the [policy](policy.md) and its folders");
+      case ENDPOINT_NOT_IN_POLICY ->
+          onStandardError(
+              "nothing is sent to this endpoint of the product; add it if it should be "
+                  + "allowed");
+      case UNKNOWN_SECTION -> onStandardError("correct the name");
+      case START_NOT_SEEN ->
+          onStandardError(
+              "a vendor's jar was made for this product, but does not know how this version "
+                  + "starts");
+      case EARLY_CLASS_NOT_HOOKED -> onStandardError("the agent may not recognize that server");
+      case ATTACHED_TWICE -> onStandardError("one copy works");
+    };
+  }
+
+  private static Meaning meaning(SteppingAside line) {
+    return switch (line) {
+      case START_FAILED -> meaning(LogLine.START_FAILED);
+      case ATTACHED_ALREADY -> meaning(LogLine.ATTACHED_TWICE);
+      case TOO_OLD -> onStandardError("this JVM is too old");
+      case FORBIDDEN -> onStandardError("grant the jar that permission");
+      case JAR_OVERWRITTEN ->
+          onStandardError(
+              "[replace the jar](compatibility.md) with `mv` or `install`, not with `cp`");
+    };
+  }
+
+  private static Meaning inLog(String text) {
+    return new Meaning(Place.LOG, text);
+  }
+
+  private static Meaning aboveMessage(String text) {
+    return new Meaning(Place.ABOVE_MESSAGE, text);
+  }
+
+  private static Meaning onStandardError(String text) {
+    return new Meaning(Place.STANDARD_ERROR, text);
+  }
+}
