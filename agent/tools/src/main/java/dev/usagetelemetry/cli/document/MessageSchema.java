@@ -45,18 +45,17 @@ final class MessageSchema {
     document.put("title", "Usage telemetry of " + profile.product());
     if (profile.pseudonymKey().isEmpty()
         && schema.properties.at("/cluster/properties").has("nodeId")) {
-      // A node has a new id after each start, which matters to everybody who counts nodes. Some
-      // validators refuse keys of our own.
-      document.put("$comment", "ids=process");
+      // A node has a new id after each start, which matters to everybody who counts nodes.
+      note(document, "ids=process");
     }
     closed(document, schema.properties);
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
   }
 
   private void mark(Profile.Leaders leaders) {
-    properties
-        .withObject("/cluster/properties/nodeState")
-        .put("$comment", "leaders=" + leaders.name().toLowerCase(Locale.ROOT));
+    note(
+        properties.withObject("/cluster/properties/nodeState"),
+        "leaders=" + leaders.name().toLowerCase(Locale.ROOT));
   }
 
   private void add(Entry entry) {
@@ -124,8 +123,14 @@ final class MessageSchema {
     };
   }
 
-  /** Adds a pair for the collector. Some validators refuse keys of our own. */
+  /**
+   * Adds a {@code key=value} pair for the collector, as a constant in {@code $defs}: strict
+   * validators refuse keywords of our own, and tools may strip a {@code $comment}. Collectors up to
+   * 1.0.0-rc.2 read only the comment, so it stays.
+   */
   private static ObjectNode note(ObjectNode schema, String pair) {
+    var parts = pair.split("=", 2);
+    schema.withObjectProperty("$defs").putObject(parts[0]).put("const", parts[1]);
     return schema.put("$comment", (schema.path("$comment").asString("") + " " + pair).strip());
   }
 

@@ -27,12 +27,12 @@ public record Product(
    * earlier version of the agent.
    */
   public boolean idsOutliveProcess() {
-    return !Comment.of(document).has("ids", "process");
+    return !Annotations.of(document).has("ids", "process");
   }
 
   /** Empty if its nodes are peers, or if the schema does not say. */
   public Optional<Leaders> leaders() {
-    return Comment.of(document.at("/properties/cluster/properties/nodeState"))
+    return Annotations.of(document.at("/properties/cluster/properties/nodeState"))
         .value("leaders", Leaders.values());
   }
 

@@ -57,7 +57,7 @@ final class SchemaReader {
   private static SchemaField field(List<String> path, JsonNode schema, JsonNode parent) {
     // The keys of a section begin in lower case, and tokens in upper case.
     var isListed = path.size() == 2 && path.get(1).matches("[A-Z].*");
-    var comment = isListed ? Comment.of(schema).and(Comment.of(parent)) : Comment.of(schema);
+    var annotations = isListed ? Annotations.of(parent, schema) : Annotations.of(schema);
     var about =
         schema
             .path("description")
@@ -69,15 +69,15 @@ final class SchemaReader {
         kind,
         about,
         words(schema),
-        isNumber ? meaning(schema, comment) : Meaning.VALUE,
-        isNumber ? unit(String.join(".", path), comment) : Unit.NONE,
+        isNumber ? meaning(schema, annotations) : Meaning.VALUE,
+        isNumber ? unit(String.join(".", path), annotations) : Unit.NONE,
         isListed);
   }
 
-  private static Meaning meaning(JsonNode schema, Comment comment) {
-    if (comment.has("counts", "uses")) {
+  private static Meaning meaning(JsonNode schema, Annotations annotations) {
+    if (annotations.has("counts", "uses")) {
       return Meaning.USES;
-    } else if (comment.has("counts", "peak")) {
+    } else if (annotations.has("counts", "peak")) {
       return Meaning.PEAK;
     }
     return schema.has("additionalProperties") || schema.path("minimum").asLong(-1) == 0
@@ -86,11 +86,11 @@ final class SchemaReader {
   }
 
   /** The facts of the machine, and schemas of earlier releases, state no unit. */
-  private static Unit unit(String column, Comment comment) {
+  private static Unit unit(String column, Annotations annotations) {
     var isBytes =
         SchemaField.isNamedAsBytes(column)
             || Set.of("environment.totalMemory", "environment.maxHeap").contains(column);
-    return comment.value("unit", Unit.values()).orElse(isBytes ? Unit.BYTES : Unit.NONE);
+    return annotations.value("unit", Unit.values()).orElse(isBytes ? Unit.BYTES : Unit.NONE);
   }
 
   private static List<String> words(JsonNode schema) {
