@@ -333,6 +333,18 @@
 
   <profiles>
     <profile>
+      <!-- Windows cannot delete a file that a class loader or a log still has open. -->
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <argLine>-Djunit.jupiter.tempdir.deletion.strategy.default=org.junit.jupiter.api.io.TempDirDeletionStrategy$IgnoreFailures</argLine>
+      </properties>
+    </profile>
+    <profile>
       <!-- Everything that mvn verify leaves out: what needs Linux, root, a browser, another JDK or
            strace, and what takes long. -->
       <id>full</id>

@@ -15,9 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs unmodified Apache Kafka from its published artifacts. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Kafka cannot delete a topic there")
 public class KafkaIT {
 
   private static final String SOON = "first-report=PT2S,interval=PT3S,endpoint=";

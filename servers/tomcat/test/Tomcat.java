@@ -7,6 +7,7 @@ import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Ports;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +167,9 @@ public final class Tomcat implements RealServer {
         .option("-Djava.util.logging.config.file=" + base.resolve("conf/logging.properties"))
         .option("-Djava.util.logging.manager=org.apache.juli.ClassLoaderLogManager")
         .main(
-            home.resolve("bin/bootstrap.jar") + ":" + home.resolve("bin/tomcat-juli.jar"),
+            home.resolve("bin/bootstrap.jar")
+                + File.pathSeparator
+                + home.resolve("bin/tomcat-juli.jar"),
             "org.apache.catalina.startup.Bootstrap",
             arguments);
   }

@@ -11,9 +11,12 @@ import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Tomcat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a typical Apache Tomcat. {@code server.TomcatIT} tests the rest. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "catalina.sh")
 class TomcatSmokeIT {
 
   @TempDir Path directory;

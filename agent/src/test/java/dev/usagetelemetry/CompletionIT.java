@@ -9,11 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests Bash completion with the script that the jar prints. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "Bash 4 or newer")
 class CompletionIT {
 
   /** Does what the Tab key does: calls the function registered for the first word. */

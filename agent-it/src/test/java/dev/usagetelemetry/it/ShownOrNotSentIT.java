@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +98,7 @@ class ShownOrNotSentIT {
     "2>/dev/full, INFO",
     "2>/dev/null, INFO",
   })
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "/proc and /dev/full")
   void sends_nothing_if_the_message_cannot_be_shown(String standardError, String level)
       throws Exception {
     var server = new EmbeddedServer(directory);

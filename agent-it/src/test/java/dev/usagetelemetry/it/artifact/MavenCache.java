@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Caches folders that take Maven a while to fill, below target until the next clean. Uses the Maven
@@ -19,6 +20,8 @@ import java.util.Comparator;
 final class MavenCache {
 
   private static final Duration TO_DOWNLOAD = Duration.ofMinutes(8);
+
+  private static final String MVN = OS.WINDOWS.isCurrentOs() ? "mvn.cmd" : "mvn";
 
   private MavenCache() {}
 
@@ -62,7 +65,7 @@ final class MavenCache {
   static void maven(Path folder, String... arguments) throws IOException {
     var command =
         new JavaCommand(folder)
-            .program(Path.of(System.getProperty("it.maven.home"), "bin", "mvn"), arguments)
+            .program(Path.of(System.getProperty("it.maven.home"), "bin", MVN), arguments)
             .argument("--batch-mode", "--quiet")
             .argument("-Dmaven.repo.local=" + System.getProperty("it.maven.repository"));
     command.withQuickJvms().waitingUpTo(TO_DOWNLOAD).succeed();

@@ -6,6 +6,7 @@ import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Ports;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ public record EmbeddedServer(Path directory) {
   /** Starts it under a SecurityManager that it installs itself and that trusts only the server. */
   public JavaProcess startGuarded(JavaCommand command) throws IOException {
     var trusted = new StringBuilder();
-    for (var jar : classPath().split(":", -1)) {
+    for (var jar : classPath().split(File.pathSeparator, -1)) {
       trusted.append(
           "grant codeBase \"file:%s\" { permission java.security.AllPermission; };%n"
               .formatted(jar));
@@ -63,7 +64,7 @@ public record EmbeddedServer(Path directory) {
   public static String classPath() throws IOException {
     return Artifacts.classPath(
             "tomcat-embed", "org.apache.tomcat.embed:tomcat-embed-core:" + VERSION)
-        + ":"
+        + File.pathSeparator
         + Built.jar("example-programs.jar");
   }
 

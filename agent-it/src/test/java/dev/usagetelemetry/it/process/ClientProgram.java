@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it.process;
 
 import dev.usagetelemetry.it.artifact.Built;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class ClientProgram implements AutoCloseable {
       JavaCommand command, String classPath, String source, String... arguments)
       throws IOException {
     var file = Built.source(source).toString();
-    var libraries = classPath + ":" + Built.jar("example-programs.jar");
+    var libraries = classPath + File.pathSeparator + Built.jar("example-programs.jar");
     return new ClientProgram(command.option("-Xmx200m").main(libraries, file, arguments).start());
   }
 

@@ -66,7 +66,7 @@ public final class JavaProcess implements AutoCloseable {
   }
 
   private static boolean isJvm(ProcessHandle process) {
-    return process.info().command().orElse("").endsWith("/java");
+    return process.info().command().orElse("").matches(".*[/\\\\]java(\\.exe)?");
   }
 
   public boolean isAlive() {
@@ -172,7 +172,7 @@ public final class JavaProcess implements AutoCloseable {
   /** Not {@code readString}: a character may be half written. */
   private static String read(Path file) {
     try {
-      return new String(Files.readAllBytes(file), UTF_8);
+      return new String(Files.readAllBytes(file), UTF_8).replace(System.lineSeparator(), "\n");
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AnswerFileTest {
@@ -33,6 +35,7 @@ class AnswerFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links")
   void does_not_follow_a_link() throws Exception {
     var target = Files.createFile(folder.resolve("target"));
     var link = folder.resolve("usage-telemetry-answer1.json");

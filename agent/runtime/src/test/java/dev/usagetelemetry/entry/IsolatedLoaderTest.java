@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class IsolatedLoaderTest {
@@ -77,6 +79,7 @@ class IsolatedLoaderTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file is locked")
   void the_jar_may_be_replaced_while_it_is_open() throws Exception {
     assertThat(loader.getResourceAsStream("profiles.index")).asString(UTF_8).isEqualTo("inside");
     Files.delete(jar);

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,7 @@ class NamedFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "mkfifo")
   void rejects_a_named_pipe_without_waiting_for_it() throws Exception {
     var pipe = folder.resolve("pipe");
     var made = new ProcessBuilder("mkfifo", pipe.toString()).start();
@@ -66,6 +69,7 @@ class NamedFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/dev/zero", "/dev/null", "/dev/tty", "/proc/self/fd/0"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "/dev")
   void rejects_a_device(String device) {
     assertThatExceptionOfType(UnusableFile.class)
         .isThrownBy(() -> NamedFile.text(Path.of(device).toFile(), BOUND));
@@ -83,6 +87,7 @@ class NamedFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links")
   void distinguishes_a_missing_file_from_a_broken_link() throws Exception {
     var gone = folder.resolve("gone");
     assertRefused(gone, "does not exist");

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,7 +120,7 @@ class LedgerTest {
 
     var oldest = new LedgerFiles(file()).oldestFirst().get(0);
     var lines = Files.readAllLines(oldest);
-    Files.write(oldest, lines.subList(1, lines.size()));
+    writeLines(oldest, lines.subList(1, lines.size()));
     assertThat(problem(1000)).startsWith("entry 1 is missing: the first entry has number ");
     Files.delete(oldest);
     assertThat(problem(1000)).startsWith("entry 1 is missing: the first entry has number ");
@@ -217,7 +218,7 @@ class LedgerTest {
 
     var lines = Files.readAllLines(file());
     lines.set(1, lines.get(1) + " ");
-    Files.write(file(), lines);
+    writeLines(file(), lines);
     assertThat(problem(FULL)).startsWith("line 2 ");
   }
 
@@ -259,12 +260,12 @@ class LedgerTest {
     Files.writeString(file(), String.join("\r\n", lines) + "\r\n");
     assertThat(problem(FULL)).isEqualTo("line 1 is not a line of a ledger");
 
-    Files.write(file(), lines.stream().map(line -> line.substring(0, 100)).toList());
+    writeLines(file(), lines.stream().map(line -> line.substring(0, 100)).toList());
     assertThat(problem(FULL)).isEqualTo("line 2 is not a line of a ledger");
 
     var oneCut = new ArrayList<>(lines);
     oneCut.set(2, lines.get(2).substring(0, 100));
-    Files.write(file(), oneCut);
+    writeLines(file(), oneCut);
     assertThat(problem(FULL)).isEqualTo("line 3 is not a line of a ledger");
   }
 
@@ -287,6 +288,7 @@ class LedgerTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "/proc")
   void does_not_touch_a_file_that_the_host_has_open() throws Exception {
     try (var database = FileChannel.open(file(), CREATE_NEW, WRITE);
         var lock = database.lock()) {
@@ -317,6 +319,7 @@ class LedgerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/dev/stdout", "/proc/self/fd/1", "host.log", "link"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "/proc")
   void does_not_write_to_the_hosts_empty_standard_output(String path) throws Exception {
     var log = Files.createFile(folder.resolve("host.log"));
     Files.createSymbolicLink(folder.resolve("link"), log);
@@ -328,6 +331,7 @@ class LedgerTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links")
   void keeps_all_files_next_to_the_target_of_a_link() throws Exception {
     var disk = Files.createDirectory(folder.resolve("disk"));
     Files.createFile(disk.resolve("kept.json"));
@@ -359,6 +363,7 @@ class LedgerTest {
 
   @Test
   @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "mkfifo")
   void does_not_wait_for_a_pipe_in_place_of_the_ledger() throws Exception {
     var lock = new LedgerFiles(file()).lock();
     for (var pipe : List.of(lock, file())) {
@@ -449,5 +454,10 @@ class LedgerTest {
   private static Entry entry() {
     return new Entry(
         NOW, UUID.randomUUID(), "kafka", "{\"version\":\"4.4.0\"}", Map.of(), "sent", null);
+  }
+
+  /** A line of a ledger ends with a line feed on every system. */
+  private static void writeLines(Path file, List<String> lines) throws IOException {
+    Files.writeString(file, String.join("\n", lines) + "\n");
   }
 }

@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which file descriptors count as read by somebody. Each replaces that of standard error. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "/proc")
 class DescriptorsTest {
 
   private final Path file;

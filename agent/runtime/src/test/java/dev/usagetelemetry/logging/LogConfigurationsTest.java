@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * bytes that it wrote. The agent must never call a text shown that is not there, and must find the
  * text if the configuration has only parts that it understands.
  */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
 class LogConfigurationsTest {
 
   static final String TEXT =

@@ -18,6 +18,8 @@ import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.util.SetSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,7 @@ class LogInspectorTest {
           reload4j | CUT_AT_20                                                     | UNKNOWN
           reload4j | CUT_AT_200                                                    | LOG
           """)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void a_text_gets_as_far_as_the_appenders_write_it(String name, String root, Reach reach)
       throws Exception {
     try (var framework = new LoggingFramework(name, folder, "INFO", root)) {
@@ -101,6 +104,7 @@ class LogInspectorTest {
   @SetSystemProperty(
       key = "log4j2.contextSelector",
       value = "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void an_asynchronous_log4j_logger_counts_like_any_other() throws Exception {
     try (var log4j = new LoggingFramework("log4j2", folder)) {
       var logger = Reflected.field(logger(log4j, LogRoute.LOGGER), "logger");
@@ -112,6 +116,7 @@ class LogInspectorTest {
 
   /** Such an appender has no reference in the configuration. */
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void a_log4j_appender_counts_that_a_program_has_added() throws Exception {
     try (var log4j = new LoggingFramework("log4j2", folder)) {
       var logger = Reflected.field(logger(log4j, "alone"), "logger");
@@ -125,6 +130,7 @@ class LogInspectorTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void a_jdk_handler_counts_if_it_writes_the_line_somewhere() throws IOException {
     var file = new FileHandler(folder.resolve("jul.log").toString());
     assertThat(reach(handledBy())).isEqualTo(Reach.NOBODY);
@@ -162,6 +168,7 @@ class LogInspectorTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void parent_handlers_count_unless_the_logger_ignores_them() {
     try (var probe = new JulProbe()) {
       var logger = Logger.getAnonymousLogger();
@@ -181,6 +188,7 @@ class LogInspectorTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void the_level_of_the_logger_behind_a_servers_own_classes_counts() {
     try (var probe = new JulProbe()) {
       assertThat(reach(new Inner(probe.logger))).isEqualTo(Reach.LOG);
@@ -203,6 +211,7 @@ class LogInspectorTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "/proc")
   void a_deleted_log_file_reaches_nobody() throws Exception {
     try (var logback = new LoggingFramework("logback", folder)) {
       var logger = logger(logback, LogRoute.LOGGER);

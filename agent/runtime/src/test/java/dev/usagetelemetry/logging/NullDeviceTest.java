@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class NullDeviceTest {
 
   @Test
   void the_null_device_is_never_ruled_out_whatever_was_written() throws IOException {
-    try (var device = new FileOutputStream("/dev/null")) {
+    try (var device = new FileOutputStream(Redirect.DISCARD.file())) {
       device.write(new byte[100]);
       assertThat(NullDevice.isRuledOut(device.getFD())).isFalse();
     }

@@ -7,6 +7,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,6 +16,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +42,7 @@ class SilentConsoleTest {
           () -> simple("System.err"));
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "a pipe counts as a console only with /proc")
   void a_silenced_console_does_not_show_the_text() throws Exception {
     for (var console : consoles) {
       assertThat(on(standardError(), console)).isTrue();
@@ -49,7 +53,7 @@ class SilentConsoleTest {
   @Test
   void a_redirected_console_shows_the_text_unless_it_leads_to_the_null_device() throws Exception {
     try (var file = new FileOutputStream(folder.resolve("console.log").toFile());
-        var device = new FileOutputStream("/dev/null")) {
+        var device = new FileOutputStream(Redirect.DISCARD.file())) {
       assertThat(on(file, () -> jul(new ConsoleHandler()))).isTrue();
       assertThat(on(device, () -> jul(new ConsoleHandler()))).isFalse();
     }
@@ -64,6 +68,7 @@ class SilentConsoleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/dev/null", "/dev/full"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "/dev/full")
   void slf4j_simple_shows_nothing_if_it_writes_to_a_device(String device) throws Exception {
     assertThat(on(standardError(), () -> simple(device))).isFalse();
   }

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProfilesTest {
@@ -99,6 +101,7 @@ class ProfilesTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no such file names")
   void a_file_name_cannot_forge_a_log_line() throws Exception {
     Files.writeString(folder.resolve("a\u001b[31m\nUsage telemetry.json"), "{}");
     assertThatThrownBy(() -> Profiles.read(List.of(folder.toFile())))

@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Makes the files of another runtime, in a folder that stands for the root. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links")
 class ContainerCluesTest {
 
   private static final String ID =

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +21,7 @@ import oshi.util.GlobalConfig;
  * Shows the files of another machine to OSHI alone, so a fact of that machine can come from nowhere
  * else. OSHI keeps its paths and the system's name in constants, so each case needs its own JVM.
  */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "OSHI's code for Linux")
 class OshiTest {
 
   private static final long MIB = 1 << 20;

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,7 @@ class PolicyFileTest {
 
   /** Whoever has planted a policy could remove it before the agent asks who may write it. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the variable counts there")
   void names_the_file_that_it_has_read_and_not_the_one_that_it_has_ignored() throws Exception {
     var planted = Files.writeString(folder.resolve("planted"), "mode=log-only").toFile();
     var sources = new ArrayList<File>();
@@ -91,6 +94,7 @@ class PolicyFileTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links")
   void rejects_an_unusable_file_in_the_standard_location() throws Exception {
     var link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("gone"));
     assertRejected(

@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Counts the classes that the JVM loads to read the settings when nothing is set. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "counts the JDK's classes for Linux")
 class SettingsCostTest {
 
   /** Reads the settings only if it has an argument, to compare both cases. */

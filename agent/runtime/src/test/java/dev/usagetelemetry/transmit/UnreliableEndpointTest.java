@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Sends to endpoints that are down, or do not answer in time. */
 @Timeout(10)
@@ -61,6 +63,7 @@ class UnreliableEndpointTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "a second loopback address")
   void gives_up_if_no_connection_is_accepted_or_tries_the_next_address() throws Exception {
     var first = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
     var second = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});

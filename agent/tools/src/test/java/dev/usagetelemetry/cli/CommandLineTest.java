@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +44,7 @@ class CommandLineTest {
     var status = Commands.run(line.split(" ", -1), full, new PrintStream(err, true, UTF_8));
 
     assertThat(status).isEqualTo(1);
-    assertThat(err.toString(UTF_8))
+    assertThat(CommandRun.text(err))
         .isEqualTo("Some of the output is lost: standard output is full or closed.\n");
   }
 
@@ -102,6 +104,7 @@ class CommandLineTest {
           check kafka --classpath /no/such.jar:/nor/this | check: no such file or folder: /no/such.jar
           version                   | version: the jar's manifest cannot be read
           """)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "paths of Unix")
   void a_failure_prints_one_line_and_exits_with_1(String line, String complaint) {
     assertThat(run(line)).isEqualTo(new CommandRun(1, "", complaint + "\n"));
   }
@@ -115,6 +118,7 @@ class CommandLineTest {
 
   /** An escape sequence in a file's name could move the cursor. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no such file names")
   void a_failure_repeats_no_control_character() {
     assertThat(run("ledger verify a\u001B[2Jb").err())
         .isEqualTo("ledger: no such ledger: a?[2Jb\n");

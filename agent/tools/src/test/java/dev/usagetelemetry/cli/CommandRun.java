@@ -18,6 +18,11 @@ public record CommandRun(int exit, String out, String err) {
             Arrays.stream(words).map(Object::toString).toArray(String[]::new),
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8));
-    return new CommandRun(exit, out.toString(UTF_8), err.toString(UTF_8));
+    return new CommandRun(exit, text(out), text(err));
+  }
+
+  /** With the line endings of a text block, on Windows too. */
+  public static String text(ByteArrayOutputStream printed) {
+    return printed.toString(UTF_8).replace(System.lineSeparator(), "\n");
   }
 }

@@ -175,7 +175,8 @@ final class RunningCollector implements AutoCloseable {
         process.destroyForcibly();
         throw new IOException("it did not stop");
       }
-      if (process.exitValue() != 0) {
+      // Windows can only kill a process.
+      if (process.supportsNormalTermination() && process.exitValue() != 0) {
         throw new IOException("it ended with " + process.exitValue() + ": " + log());
       }
     } catch (InterruptedException interrupted) {

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +77,7 @@ class LedgerCommandTest {
     } else {
       lines.replaceAll(line -> line.replace(version, changed));
     }
-    Files.write(file(), lines);
+    Files.writeString(file(), String.join("\n", lines) + "\n");
 
     var verified = run("verify", "--last", last);
     assertThat(verified.exit()).isEqualTo(1);
@@ -189,6 +191,7 @@ class LedgerCommandTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links")
   void leaves_a_foreign_file_alone_and_sends_nothing() throws Exception {
     append("1.0", FAILED);
     var notes = Files.writeString(folder.resolve("notes.txt"), "milk\n");

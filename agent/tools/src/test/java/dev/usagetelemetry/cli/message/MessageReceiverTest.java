@@ -3,6 +3,7 @@ package dev.usagetelemetry.cli.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.cli.CommandRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -39,7 +40,7 @@ class MessageReceiverTest {
     assertThat(request("POST", "", MESSAGE.replace(",", ",\n "))).startsWith("HTTP/1.1 204");
 
     assertThat(file).content(UTF_8).isEqualTo(MESSAGE + "\n" + MESSAGE + "\n");
-    assertThat(printed.toString(UTF_8))
+    assertThat(CommandRun.text(printed))
         .startsWith(
             """
             {
