@@ -1,0 +1,50 @@
+# Runs a script of .ci as root on Debian, with all that the full tests need.
+name: On Debian
+
+on:
+  workflow_call:
+    inputs:
+      command:
+        type: string
+        required: true
+      minutes:
+        type: number
+        required: true
+
+permissions:
+  contents: read
+
+jobs:
+  debian:
+    runs-on: ubuntu-latest
+    timeout-minutes: ${{ inputs.minutes }}
+    container:
+      image: debian:12
+      # Tests make namespaces and mounts, trace system calls, and wait for orphans to end.
+      options: --privileged --init
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install Git, a JDK and Maven
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq ca-certificates git maven openjdk-17-jdk procps
+          # The workspace belongs to the runner's user.
+          git config --system safe.directory '*'
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
+          post-cleanup: none
+      - run: .ci/missing --install
+      - name: ${{ inputs.command }}
+        env:
+          COMMAND: ${{ inputs.command }}
+        run: sh -c "$COMMAND"
