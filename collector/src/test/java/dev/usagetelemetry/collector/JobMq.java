@@ -17,6 +17,7 @@ import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,8 +69,11 @@ public final class JobMq {
   }
 
   public ResultTable ask(String sql, int minGroup) throws Exception {
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(minGroup, null));
-    var query = new Query(data.scratch(), products, maker, TODAY, minGroup == 1);
+    var maker =
+        new FiguresMaker(data, products, new PublicationPolicy(new Threshold(minGroup), null));
+    var query =
+        new Query(
+            data.scratch(), products, days -> maker.make(days, TODAY), new Threshold(minGroup));
     return new Archive(data, products).read(TODAY, null, files -> query.answer(sql, files));
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,6 +55,6 @@ final class FigureOptions {
         throw new IllegalArgumentException("--cross: no product has a field " + field);
       }
     }
-    return PublicationPolicy.of(minGroup, versions, products, crossed, withTests);
+    return PublicationPolicy.of(new Threshold(minGroup), versions, products, crossed, withTests);
   }
 }

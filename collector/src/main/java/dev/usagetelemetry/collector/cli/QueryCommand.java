@@ -102,7 +102,9 @@ final class QueryCommand implements Callable<Integer> {
     var messages = TypedPath.messages(data);
     var policy = figureOptions.policy(products);
     var maker = new FiguresMaker(messages, products, policy);
-    var answering = new Query(messages.scratch(), products, maker, today, policy.minGroup() <= 1);
+    var answering =
+        new Query(
+            messages.scratch(), products, files -> maker.make(files, today), policy.threshold());
     return new Archive(messages, products)
         .read(today, null, files -> answering.answer(sql, only(files, products)));
   }

@@ -82,9 +82,9 @@ class InstallationsTest {
     var product = Products.with(List.of()).find(id).orElseThrow();
     var fleet = Fleet.of(List.of(product), NODES, 7, DAYS.from(), DAYS.to());
     try (var connection = DuckDb.inMemory(folder)) {
-      ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());
-      var identity = NodeIdentity.of(connection, product, "days");
-      var installations = new Installations(connection, identity, DAYS, SPANS);
+      var messages = ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());
+      var identity = NodeIdentity.of(product, messages);
+      var installations = new Installations(messages, identity, DAYS, SPANS);
       var truth = fleet.truth(product);
       var counted = new ArrayList<Counted>();
       for (var span : Stream.concat(DAYS.eachDay().stream(), SPANS.stream()).toList()) {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
@@ -8,9 +9,10 @@ import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -27,8 +29,8 @@ class ChangesTest {
           "Flag",
           "",
           List.of(
-              new Division.Group(new Cell("yes", 0), "flag"),
-              new Division.Group(new Cell("no", 0), "NOT flag")));
+              new Division.Group("yes", figure(0), "flag"),
+              new Division.Group("no", figure(0), "NOT flag")));
 
   @TempDir Path folder;
 
@@ -60,17 +62,16 @@ class ChangesTest {
   }
 
   /** Compares two days of a thousand nodes. Each was alone, and now is this part of a cluster. */
-  private List<String> changes(int before, int now, String part, int least) throws SQLException {
-    try (var connection = DuckDb.inMemory(folder);
-        var statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE VIEW before AS SELECT i < %d AS flag FROM range(1000) t(i)".formatted(before));
-      statement.execute(
-          "CREATE VIEW now AS SELECT i < %d AS flag FROM range(1000) t(i)".formatted(now));
+  private List<String> changes(int before, int now, String weight, int minGroup)
+      throws SQLException {
+    try (var connection = DuckDb.inMemory(folder)) {
+      var flags = "SELECT i < %d AS flag FROM range(1000) t(i)";
       return new Changes(
-              new PublicationPolicy(least, null),
-              Overlaps.ofSingles(connection, "before", List.of(FLAG), "1"),
-              Overlaps.ofSingles(connection, "now", List.of(FLAG), part))
+              new Threshold(minGroup),
+              Overlaps.ofSingles(
+                  Relation.of(connection, flags.formatted(before)), List.of(FLAG), "1"),
+              Overlaps.ofSingles(
+                  Relation.of(connection, flags.formatted(now)), List.of(FLAG), weight))
           .words(List.of(FLAG));
     }
   }
@@ -82,11 +83,14 @@ class ChangesTest {
     var fleet = Fleet.of(List.of(kafka), 1000, 7, days.from(), days.to());
     var bad = fleet.truth(kafka).badRelease().version();
     try (var connection = DuckDb.inMemory(folder)) {
-      ReportTable.create(connection, folder, fleet, days.from(), days.to());
-      var identity = NodeIdentity.of(connection, kafka, "days");
+      var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
+      var identity = NodeIdentity.of(kafka, messages);
       assertThat(
               VanishedNodes.words(
-                  connection, kafka, identity, days, new PublicationPolicy(20, null)))
+                  new StoredDays(messages, days, List.of()),
+                  kafka,
+                  identity,
+                  new PublicationPolicy(new Threshold(20), null)))
           .singleElement()
           .asString()
           .contains("never seen again after version " + bad + ",");

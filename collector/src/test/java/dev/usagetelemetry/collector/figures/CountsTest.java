@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Figures.Total;
 import dev.usagetelemetry.collector.figures.Figures.Use;
 import dev.usagetelemetry.collector.page.Page;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -48,10 +49,13 @@ class CountsTest {
     var figures = figures(1);
 
     assertThat(figures.uses())
-        .containsExactly(new Use("deliveries", "installations", 40L, 100.0, 9_600L, null));
+        .map(CountsTest::values)
+        .containsExactly(Arrays.asList("deliveries", "installations", 40L, 100.0, 9_600L, null));
     assertThat(chart(figures, "daily:deliveries").rows())
+        .map(Row::values)
         .containsExactly(List.of("2026-11-25", 9_600L), List.of("2026-11-26", 9_600L));
     assertThat(chart(figures, "deliveries").rows())
+        .map(Row::values)
         .containsExactly(List.of("200 to 499", 40L, 100.0));
   }
 
@@ -67,7 +71,8 @@ class CountsTest {
     }
 
     assertThat(figures(1).uses())
-        .containsExactly(new Use("backups", "installations", 20L, 25.0, 0L, null));
+        .map(CountsTest::values)
+        .containsExactly(Arrays.asList("backups", "installations", 20L, 25.0, 0L, null));
   }
 
   @Test
@@ -77,8 +82,11 @@ class CountsTest {
     var figures = figures(20);
 
     assertThat(figures.uses())
-        .containsExactly(new Use("deliveries", "installations", 30L, 100.0, 6_000L, 15_000L));
-    assertThat(figures.totals()).containsExactly(new Total("queues.count", "", 150, 270L, null));
+        .map(CountsTest::values)
+        .containsExactly(Arrays.asList("deliveries", "installations", 30L, 100.0, 6_000L, 15_000L));
+    assertThat(figures.totals())
+        .map(CountsTest::values)
+        .containsExactly(Arrays.asList("queues.count", "", 150L, 270L, null));
     assertThat(chart(figures, "queues.count").words()).endsWith("Sum over nodes: 150 to 270.");
   }
 
@@ -100,14 +108,16 @@ class CountsTest {
                         node == 0 ? Long.MAX_VALUE : 1,
                         node < 19 ? "'7.7.7':5," : ""));
 
-    var figures = product.figures(new PublicationPolicy(20, null), JobMq.TODAY);
+    var figures = product.figures(new PublicationPolicy(new Threshold(20), null), JobMq.TODAY);
 
     assertThat(figures.products().get(0).uses())
+        .map(CountsTest::values)
         .containsExactly(
-            new Use("deliveries", "installations", 40L, 40.0, 58_000L, null),
-            new Use("backups", "installations", null, null, null, null));
+            Arrays.asList("deliveries", "installations", 40L, 40.0, 58_000L, null),
+            Arrays.asList("backups", "installations", null, null, null, null));
     assertThat(figures.products().get(0).totals())
-        .containsExactly(new Total("clients", "2.0", 100, null, null));
+        .map(CountsTest::values)
+        .containsExactly(Arrays.asList("clients", "2.0", 100L, null, null));
     assertThat(Page.json(figures)).doesNotContain("7.7.7", "daily:backups");
     assertThat(FigureMetrics.text(figures))
         .contains(
@@ -140,12 +150,17 @@ class CountsTest {
 
     var figures =
         product
-            .figures(new PublicationPolicy(1, null, List.of("queues.count"), false), JobMq.TODAY)
+            .figures(
+                new PublicationPolicy(new Threshold(1), null, List.of("queues.count"), false),
+                JobMq.TODAY)
             .products()
             .get(0);
 
-    assertThat(figures.totals()).containsExactly(new Total("queues.count", "", 70, null, 35L));
+    assertThat(figures.totals())
+        .map(CountsTest::values)
+        .containsExactly(Arrays.asList("queues.count", "", 70L, null, 35L));
     assertThat(chart(figures, "sum:queues.count").rows())
+        .map(Row::values)
         .containsExactly(List.of("2026-11-26", 70L));
   }
 
@@ -165,12 +180,15 @@ class CountsTest {
     var figures = figures(1);
 
     assertThat(chart(figures, "jobs.Running").rows())
+        .map(Row::values)
         .containsExactly(
             List.of("0", 3L, 30.0), List.of("2 to 4", 1L, 10.0), List.of("absent", 6L, 60.0));
     assertThat(chart(figures, "plugins.Ldap").rows())
+        .map(Row::values)
         .containsExactly(
             List.of("absent", 6L, 60.0), List.of("none", 3L, 30.0), List.of("1.2", 1L, 10.0));
     assertThat(chart(figures, "clients").rows())
+        .map(Row::values)
         .containsExactly(
             Arrays.asList("5.10", 1L, 25.0, 4L, null), Arrays.asList("5.9", 1L, 25.0, 2L, null));
     assertThat(chart(figures, "connections.peak").words())
@@ -209,6 +227,7 @@ class CountsTest {
 
     assertThat(chart(figures, "environment.maxHeap").labels()).containsExactly("2 GB to 5 GB");
     assertThat(chart(figures, "environment.linuxRelease").rows())
+        .map(Row::values)
         .containsExactly(List.of("Ubuntu 24", 1L, 100.0));
   }
 
@@ -228,9 +247,10 @@ class CountsTest {
         node -> "'uptime':'00:00:01','countedFor':'00:00:01','backups':" + Long.MAX_VALUE);
 
     assertThat(figures(1).uses())
+        .map(CountsTest::values)
         .containsExactly(
-            new Use("deliveries", "installations", 1L, 100.0, null, null),
-            new Use("backups", "installations", 2L, 100.0, null, null));
+            Arrays.asList("deliveries", "installations", 1L, 100.0, null, null),
+            Arrays.asList("backups", "installations", 2L, 100.0, null, null));
   }
 
   private void send(LocalDate day, int from, int to, IntFunction<String> fields) throws Exception {
@@ -242,12 +262,34 @@ class CountsTest {
             .toList());
   }
 
+  private static List<Object> values(Use use) {
+    return Row.named(use.field())
+        .withText(use.among())
+        .with(use.users())
+        .with(use.percent())
+        .with(use.perDay())
+        .with(use.perDayAtMost())
+        .values();
+  }
+
+  private static List<Object> values(Total total) {
+    return Row.named(total.field())
+        .withText(total.version())
+        .with(total.overNodes())
+        .with(total.atMost())
+        .with(total.overInstallations())
+        .values();
+  }
+
   private static String id(int node) {
     return "00000000-0000-8000-8000-%012d".formatted(node);
   }
 
   private ProductFigures figures(int minGroup) throws Exception {
-    return product.figures(new PublicationPolicy(minGroup, null), JobMq.TODAY).products().get(0);
+    return product
+        .figures(new PublicationPolicy(new Threshold(minGroup), null), JobMq.TODAY)
+        .products()
+        .get(0);
   }
 
   private static Chart chart(ProductFigures figures, String id) {

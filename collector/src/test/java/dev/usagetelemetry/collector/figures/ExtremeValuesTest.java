@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
@@ -12,6 +13,7 @@ import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -50,9 +52,9 @@ class ExtremeValuesTest {
 
     assertThat(shown(data, products))
         .hasSameSizeAs(PRODUCTS)
-        .allSatisfy(told -> assertThat(told.nodes()).isEqualTo(SIZES.size()))
+        .allSatisfy(product -> assertThat(product.nodes()).isEqualTo(figure(SIZES.size())))
         .allSatisfy(
-            told -> assertThat(told.charts()).allSatisfy(ExtremeValuesTest::assertReadable));
+            product -> assertThat(product.charts()).allSatisfy(ExtremeValuesTest::assertReadable));
   }
 
   @ParameterizedTest
@@ -97,15 +99,12 @@ class ExtremeValuesTest {
   }
 
   private static List<ProductFigures> shown(DataFolder data, Products products) throws Exception {
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(1, null));
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
     return new Archive(data, products).read(DAY, null, files -> maker.make(files, DAY)).products();
   }
 
   private static void assertReadable(Chart chart) {
-    assertThat(chart.rows())
-        .extracting(row -> row.get(0))
-        .asString()
-        .doesNotContainPattern("\\d{7}");
+    assertThat(chart.rows()).extracting(Row::name).asString().doesNotContainPattern("\\d{7}");
   }
 
   private static List<StoredMessage> messages(Product product) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -23,14 +25,13 @@ class NodesInUseTest {
   /** Version 1.0 has two tests, 1.1 has one, and 1.2 was never seen before. */
   private static final String MESSAGES =
       """
-      CREATE TABLE days AS SELECT DATE '2026-11-27' AS day, * FROM (VALUES
+      SELECT DATE '2026-11-27' AS day, * FROM (VALUES
           ('long', 90000, '1.0'), ('restarted', 3600, '1.0'), ('test', 3600, '1.0'),
           ('trial', 3600, 'v1.0'), ('longer', 900000, '1.1'), ('updated', 3600, '1.1'),
           ('rare test', 3600, '1.1'), ('early', 3600, 'v1.2'), ('keen', 3600, '1.2'))
         t(node, uptime, version)
       UNION ALL SELECT DATE '2026-11-26', * FROM (VALUES
-          ('restarted', 90000, '1.0'), ('updated', 90000, '1.0'), ('gone', 3600, '1.1'));
-      CREATE VIEW everybody AS FROM days WHERE day = DATE '2026-11-27'
+          ('restarted', 90000, '1.0'), ('updated', 90000, '1.0'), ('gone', 3600, '1.1'))
       """;
 
   @TempDir Path folder;
@@ -47,7 +48,7 @@ class NodesInUseTest {
   void shares_leave_out_tests(
       String which,
       int days,
-      int least,
+      int minGroup,
       boolean withTests,
       String release,
       String tests,
@@ -56,25 +57,34 @@ class NodesInUseTest {
     var products = Products.with(List.of());
     var list =
         release == null ? null : Files.writeString(folder.resolve("list"), "kafka " + release);
-    var policy = PublicationPolicy.of(least, list, products, List.of(), withTests);
-    try (var connection = DuckDb.inMemory(folder);
-        var statement = connection.createStatement()) {
-      statement.execute(MESSAGES);
-      var versions = new VersionCounts(connection, products.named("kafka"), policy);
-      var inUse = new NodesInUse(connection, versions, policy, DaySpan.until(DAY, days));
-      var count = inUse.select("day", "everybody", DAY);
-      var left = Rows.of(connection, "FROM everybody EXCEPT FROM day ORDER BY node");
-      assertThat(left).hasSize((int) count);
+    var policy =
+        PublicationPolicy.of(new Threshold(minGroup), list, products, List.of(), withTests);
+    try (var connection = DuckDb.inMemory(folder)) {
+      var messages = Relation.of(connection, MESSAGES);
+      var everybody = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
+      var versions = new VersionCounts(messages, products.named("kafka"), policy);
+      var inUse =
+          new NodesInUse(
+              new StoredDays(messages, DaySpan.until(DAY, days), List.of()), everybody, policy);
+
+      var charted = inUse.forCharts(versions);
+
+      var left =
+          Rows.of(
+              connection,
+              "FROM %s EXCEPT FROM %s ORDER BY node"
+                  .formatted(everybody.messages(), charted.nodes().messages()));
+      assertThat(left).hasSize((int) charted.tests());
       assertThat(left.stream().map(row -> (String) row.get(1)).collect(joining("+")))
           .as(which)
           .isEqualTo(tests);
-      assertThat(VersionsInUse.of(connection, "day", versions, DAY, "1").groups())
-          .map(group -> group.label() + "=" + group.nodes())
+      var groups = VersionsInUse.of(charted.nodes(), versions, "1").groups();
+      assertThat(groups.labels())
+          .map(label -> label + "=" + groups.count(label))
           .containsExactlyInAnyOrder(shares.split(" "));
-      inUse.selectComparable("compared", "everybody", DAY);
-      assertThat(Rows.of(connection, "FROM compared"))
+      assertThat(inUse.forComparison().messages().count())
           .as("a comparison of days makes no exception")
-          .hasSize(withTests ? 9 : 4);
+          .isEqualTo(withTests || days == 1 ? 9 : 4);
     }
   }
 }

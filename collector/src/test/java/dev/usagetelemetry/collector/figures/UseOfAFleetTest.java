@@ -1,10 +1,12 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -39,7 +41,12 @@ class UseOfAFleetTest {
             Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
     var truth = product.storeFleet(3_000, TODAY.minusDays(10), TODAY);
 
-    var uses = product.figures(new PublicationPolicy(1, null), TODAY).products().get(0).uses();
+    var uses =
+        product
+            .figures(new PublicationPolicy(new Threshold(1), null), TODAY)
+            .products()
+            .get(0)
+            .uses();
 
     assertThat(uses)
         .extracting(Use::field)
@@ -49,8 +56,12 @@ class UseOfAFleetTest {
       var percent = truth.percentUsing(use.field(), LAST);
       System.out.printf("%s; the truth is %d a day and %.1f%%%n", use, perDay, percent);
       assertThat(use.among()).isEqualTo(hasIds ? "installations" : "nodes");
-      assertThat(use.perDay()).as("%s", use).isCloseTo(perDay, withPercentage(5));
-      assertThat(use.percent()).as("%s", use).isBetween(percent - 2, percent + 2);
+      assertThat(requireNonNull(use.perDay()).number().longValue())
+          .as("%s", use)
+          .isCloseTo(perDay, withPercentage(5));
+      assertThat(requireNonNull(use.percent()).number().doubleValue())
+          .as("%s", use)
+          .isBetween(percent - 2, percent + 2);
     }
   }
 }

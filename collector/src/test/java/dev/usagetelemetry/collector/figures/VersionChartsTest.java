@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -36,20 +38,20 @@ class VersionChartsTest {
             kafka 4.1.1 2026-02-01 2027-02-01
             kafka 3.9.1 2025-11-27 2026-11-27
             """);
-    var policy = PublicationPolicy.of(1, file, products, List.of(), false);
-    try (var connection = DuckDb.inMemory(folder);
-        var statement = connection.createStatement()) {
-      statement.execute(
-          """
-          CREATE TABLE days AS
+    var policy = PublicationPolicy.of(new Threshold(1), file, products, List.of(), false);
+    try (var connection = DuckDb.inMemory(folder)) {
+      var messages =
+          Relation.of(
+              connection,
+              """
           SELECT DATE '2026-11-26' AS day, unnest(repeat(['4.3.1'], 9) || ['v4.4.0']) AS version
           UNION ALL SELECT DATE '2026-11-27',
             unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '5', '5'])
           """);
-      var versions = new VersionCounts(connection, kafka, policy);
-      statement.execute("CREATE VIEW day AS FROM days WHERE day = DATE '2026-11-27'");
-      var inUse = VersionsInUse.of(connection, "day", versions, DAY, "1");
-      charts = new VersionCharts(versions, inUse, policy);
+      var versions = new VersionCounts(messages, kafka, policy);
+      var nodes = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
+      var inUse = VersionsInUse.of(nodes, versions, "1");
+      charts = new VersionCharts(versions, inUse, policy.threshold());
       headlines = new VersionHeadlines(versions, inUse, policy);
     }
   }
@@ -57,7 +59,7 @@ class VersionChartsTest {
   @Test
   void the_headlines_say_who_is_up_to_date() {
     assertThat(headlines.headlines())
-        .extracting(Headline::id, Headline::number)
+        .extracting(Headline::id, headline -> headline.number().number())
         .containsExactly(
             Tuple.tuple("versions.latest", 50L),
             Tuple.tuple("versions.age", 299L),
@@ -70,7 +72,7 @@ class VersionChartsTest {
   void a_version_has_one_name_and_the_newest_comes_first() {
     var now = charts.charts().get(0);
     assertThat(now.rows())
-        .extracting(row -> row.get(0), row -> row.get(1))
+        .extracting(Row::name, row -> row.values().get(1))
         .containsExactly(
             Tuple.tuple("4.4.0", 2L),
             Tuple.tuple("4.3.1", 2L),
@@ -83,7 +85,7 @@ class VersionChartsTest {
   void a_release_spreads_from_its_first_day() {
     var spread = charts.charts().get(1);
     assertThat(spread.columns()).startsWith("days since release", "4.4.0", "4.3.1");
-    assertThat(spread.rows().get(0)).startsWith(0, 10.0);
-    assertThat(spread.rows().get(1)).startsWith(1, 20.0);
+    assertThat(spread.rows().get(0).values()).startsWith(0, 10.0);
+    assertThat(spread.rows().get(1).values()).startsWith(1, 20.0);
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.fleet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What a synthetic fleet reports, as the table {@code days} with the columns that counts need. It
- * is much faster than writing, reading and storing whole messages.
+ * What a synthetic fleet reports, as a table with the columns that counts need. It is much faster
+ * than writing, reading and storing whole messages.
  */
 public final class ReportTable {
 
   private static final String TABLE =
       """
-      CREATE TABLE days AS SELECT day, node, uptime, version, size AS "configuration.clusterSize",
+      SELECT day, node, uptime, version, size AS "configuration.clusterSize",
         size AS "cluster.memberCount", 17::BIGINT AS "environment.javaVersion",
         CASE WHEN members IS NOT NULL THEN map(string_split(members, ' ')::UUID[],
           list_transform(string_split(members, ' '), lambda each: 'Alive')) END AS gossip
@@ -34,7 +35,7 @@ public final class ReportTable {
   private ReportTable() {}
 
   /** Creates the table. */
-  public static void create(
+  public static Relation create(
       Connection connection, Path folder, Fleet fleet, LocalDate first, LocalDate last)
       throws SQLException, IOException {
     var lines = new ArrayList<String>();
@@ -47,9 +48,7 @@ public final class ReportTable {
       lines.addAll(ofDay.values());
     }
     var file = Files.write(folder.resolve("reports.csv"), lines);
-    try (var statement = connection.createStatement()) {
-      statement.execute(TABLE.formatted(DuckDb.quoteLiteral(file)));
-    }
+    return Relation.of(connection, TABLE.formatted(DuckDb.quoteLiteral(file))).materialized();
   }
 
   /** As the collector names it: by its id, or by a digest of the message. */

@@ -18,6 +18,7 @@ import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class EveryProfileTest {
       }
       store.begin(DAY.plusDays(1));
     }
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(1, null));
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
     var sql =
         """
         SELECT product, any_value(p.nodes), any_value(number), any_value(coalesce(at_most, number)),
@@ -71,7 +72,8 @@ class EveryProfileTest {
         FROM nodes JOIN products p USING (product) JOIN headlines USING (product)
         WHERE headline = 'installations' GROUP BY 1
         """;
-    var query = new Query(data.scratch(), products, maker, DAY, true);
+    var query =
+        new Query(data.scratch(), products, days -> maker.make(days, DAY), new Threshold(1));
     var rows =
         new Archive(data, products).read(DAY, null, files -> query.answer(sql, files)).rows();
 

@@ -15,6 +15,7 @@ import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -59,12 +60,15 @@ class TestRunsTest {
       assertThat(after.stream().filter(isTests.negate()))
           .hasSize(2)
           .isEqualTo(before.stream().filter(isTests.negate()).toList());
-      assertThat(after).filteredOn(isTests).singleElement().matches(tests -> tests.number() >= 150);
+      assertThat(after)
+          .filteredOn(isTests)
+          .singleElement()
+          .matches(tests -> tests.number().number().longValue() >= 150);
     }
   }
 
   private static List<Headline> headlines(DataFolder data, Products products) throws Exception {
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(1, null));
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
     var figures = new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
     return figures.products().get(0).headlines();
   }

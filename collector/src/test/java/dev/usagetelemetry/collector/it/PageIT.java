@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.export.SyntheticFigures.bar;
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -8,8 +10,10 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Row;
 import dev.usagetelemetry.collector.figures.UseCharts;
 import dev.usagetelemetry.collector.page.Page;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("full")
 class PageIT {
 
-  private static final int LEAST = 20;
+  private static final int MIN_GROUP = 20;
   private static final Pattern ROW = Pattern.compile("<tr>(.*?)</tr>", Pattern.DOTALL);
   private static final Pattern CELL = Pattern.compile("<t[dh]>(.*?)</t[dh]>", Pattern.DOTALL);
 
@@ -120,10 +124,17 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   @Test
   void a_chart_can_be_saved_as_a_table_without_formulas_and_as_a_picture() throws Exception {
-    var rows = List.<List<Object>>of(List.of("=1+1", 30L, 60.0), List.of("a, \"b\"", 20L, 40.0));
+    var rows = List.of(bar("=1+1", 30, 50), bar("a, \"b\"", 20, 50));
     var chart =
         new Chart(
-            "version", "Versions", "", Kind.BARS, COLUMNS, rows, List.of(25L, 20L), List.of());
+            "version",
+            "Versions",
+            "",
+            Kind.BARS,
+            COLUMNS,
+            rows,
+            List.of(figure(25), figure(20)),
+            List.of());
 
     var dom = dom(product("Kafka", List.of(), List.of(), chart), FOLLOW);
 
@@ -144,7 +155,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             "",
             Kind.BARS,
             COLUMNS,
-            List.of(List.of("2.0", 20L, 40.0), List.of("1.0", 30L, 60.0)));
+            List.of(bar("2.0", 20, 50), bar("1.0", 30, 50)));
     var stack =
         new Chart(
             "versions",
@@ -152,14 +163,14 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             "",
             Kind.STACK,
             List.of("day", "1.0", "2.0"),
-            List.of(List.of("2026-11-27", 30L, 20L)));
+            List.of(Row.named("2026-11-27").with(figure(30)).with(figure(20))));
     var product =
         new ProductFigures(
             "kafka",
             "Kafka",
             DAY,
-            50,
-            0,
+            figure(50),
+            figure(0),
             List.of(),
             List.of(),
             List.of(bars, stack),
@@ -176,8 +187,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   @Test
   void a_word_without_a_space_cannot_widen_the_page() throws Exception {
     var word = "word".repeat(50);
-    var chart = new Chart("a", word, word, Kind.BARS, COLUMNS, List.of(List.of(word, 30L, 100.0)));
-    var headline = new Headline("a", 30, word, word);
+    var chart = new Chart("a", word, word, Kind.BARS, COLUMNS, List.of(bar(word, 30, 30)));
+    var headline = new Headline("a", figure(30), word, word);
     assertThat(dom(product(word, List.of(headline), List.of(word), chart), MEASURE))
         .containsPattern("<title>(\\d+) in \\1</title>");
   }
@@ -188,8 +199,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         "kafka",
         name,
         DAY,
-        50,
-        0,
+        figure(50),
+        figure(0),
         headlines,
         changes,
         List.of(chart),
@@ -202,7 +213,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   /** The page of one product, after a script at its end has run. */
   private String dom(ProductFigures product, String script) throws Exception {
-    var html = Page.html(new Figures(DAY, LEAST, null, List.of(product)));
+    var html = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(product)));
     var page = temporary.resolve("page.html");
     // The library that draws the charts has a "</body>" of its own.
     Files.writeString(page, html.replace("</body>\n</html>", script + "</body></html>"));
@@ -213,7 +224,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
     for (var product : figures.path("products")) {
       var nodes = product.path("nodes").longValue();
       var tests = product.path("tests").longValue();
-      assertThat(tests).as("tests").matches(count -> count == 0 || count >= LEAST);
+      assertThat(tests).as("tests").matches(count -> count == 0 || count >= MIN_GROUP);
       for (var chart : product.path("charts")) {
         var sum = 0L;
         for (var row : chart.path("rows")) {
@@ -228,13 +239,13 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
                   .limit(ofNodes)
                   .filter(JsonNode::isIntegralNumber)
                   .toList()) {
-            assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(LEAST);
+            assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(MIN_GROUP);
             sum += cell.longValue();
           }
         }
         for (var cell :
             chart.path("installations").valueStream().filter(JsonNode::isIntegralNumber).toList()) {
-          assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(LEAST);
+          assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(MIN_GROUP);
         }
         if (chart.path("kind").stringValue().equals("BARS")) {
           assertThat(sum).as("all nodes are in %s", chart.path("id")).isEqualTo(nodes - tests);

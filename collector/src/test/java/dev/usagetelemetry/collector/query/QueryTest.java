@@ -1,8 +1,10 @@
 package dev.usagetelemetry.collector.query;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Fleet;
@@ -15,11 +17,13 @@ import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,6 +44,9 @@ class QueryTest {
   private static DataFolder data;
   private static Truth truth;
 
+  /** By the smallest group. To make them takes much longer than to answer a query. */
+  private static Map<Integer, Figures> figures;
+
   @BeforeAll
   static void storeFleet() throws Exception {
     products = Products.with(List.of());
@@ -51,6 +58,7 @@ class QueryTest {
     try (var store = DayFiles.withoutExpiry(data, products)) {
       new PastDays(reader, store).store(fleet, FIRST, TODAY);
     }
+    figures = Map.of(1, figures(1), 20, figures(20));
   }
 
   static List<ReadyQuery> ready() {
@@ -138,8 +146,10 @@ class QueryTest {
     try (var store = DayFiles.withoutExpiry(unpacked, products)) {
       store.store(LAST, List.of(new StoredMessage("kafka", new UUID(0, 1), "{}")));
     }
-    var maker = new FiguresMaker(unpacked, products, new PublicationPolicy(20, null));
-    var query = new Query(unpacked.scratch(), products, maker, TODAY, false);
+    var maker =
+        new FiguresMaker(unpacked, products, new PublicationPolicy(new Threshold(20), null));
+    var query =
+        new Query(unpacked.scratch(), products, days -> maker.make(days, TODAY), new Threshold(20));
     var sql = "FROM read_parquet(current_setting('temp_directory') || '%s')".formatted(files);
 
     assertThatThrownBy(
@@ -155,10 +165,17 @@ class QueryTest {
     assertThat(answer.csv()).contains("\"'=1+1\",\"x\"\"").endsWith(",-5\r\n");
   }
 
-  private static ResultTable ask(String sql, int minGroup) throws Exception {
-    var policy = new PublicationPolicy(minGroup, null, List.of("configuration.insecure"), false);
+  private static Figures figures(int minGroup) throws Exception {
+    var policy =
+        new PublicationPolicy(
+            new Threshold(minGroup), null, List.of("configuration.insecure"), false);
     var maker = new FiguresMaker(data, products, policy);
-    var query = new Query(data.scratch(), products, maker, TODAY, minGroup == 1);
+    return new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
+  }
+
+  private static ResultTable ask(String sql, int minGroup) throws Exception {
+    var shown = requireNonNull(figures.get(minGroup));
+    var query = new Query(data.scratch(), products, files -> shown, shown.threshold());
     return new Archive(data, products).read(TODAY, null, files -> query.answer(sql, files));
   }
 }

@@ -4,11 +4,14 @@ import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When the figures need a look: they are compared with those of a week before, since many nodes
@@ -66,7 +69,7 @@ public record Rule(Kind kind, int percent) {
       }
       for (var chart : product.charts()) {
         if (chart.id().equals(kind.chart)) {
-          fallen(product, chart, figures.minGroup(), lines);
+          fallen(product, chart, figures.threshold(), lines);
         }
       }
     }
@@ -79,21 +82,22 @@ public record Rule(Kind kind, int percent) {
     return product.day().isBefore(yesterday) && product.day().isAfter(yesterday.minusDays(WEEK));
   }
 
-  private void fallen(ProductFigures product, Chart chart, int minGroup, List<String> to) {
+  private void fallen(ProductFigures product, Chart chart, Threshold threshold, List<String> to) {
     var points = Point.of(chart);
     var before = product.day().minusDays(WEEK);
     for (var then : points) {
       if (then.since().equals(before) && !then.series().equals(Grouping.OTHER)) {
-        // A number that is hidden now may be as large as that.
         var now =
             points.stream()
                 .filter(point -> point.since().equals(product.day()))
                 .filter(point -> point.series().equals(then.series()))
-                .mapToDouble(Point::number)
+                .map(Point::figure)
                 .findFirst()
-                .orElse(minGroup - 1);
-        if (hasFallen(then.number(), now)) {
-          to.add(line(product, then, now < minGroup ? 0 : now));
+                .orElse(null);
+        // A number that is hidden now may be as large as that.
+        var atMost = now == null ? threshold.minGroup() - 1 : now.number().doubleValue();
+        if (hasFallen(then.figure().number().doubleValue(), atMost)) {
+          to.add(line(product, then, now));
         }
       }
     }
@@ -103,13 +107,13 @@ public record Rule(Kind kind, int percent) {
     return now <= before * (100 - percent) / 100 && before - now > CHANCE * Math.sqrt(before + now);
   }
 
-  private String line(ProductFigures product, Point before, double now) {
-    return "%s%s: %s on %s, after %,.0f a week before"
+  private String line(ProductFigures product, Point before, @Nullable Figure now) {
+    return "%s%s: %s on %s, after %s a week before"
         .formatted(
             product.name(),
             kind == Kind.DIP ? "" : " " + before.series(),
-            now == 0 ? "no group of nodes is left" : "%,.0f nodes".formatted(now),
+            now == null ? "no group of nodes is left" : now + " nodes",
             product.day(),
-            before.number());
+            before.figure());
   }
 }

@@ -8,9 +8,9 @@ public record Estimate(long atLeast, long atMost) {
 
   /** A range within a hundredth is one number, since no estimate is better than that. */
   static Estimate of(double atLeast, double atMost) {
-    var most = whole(Math.max(atLeast, atMost));
-    var least = Math.max(whole(atLeast), Math.min(1, most));
-    return new Estimate(least, (most - least) * 100 < least ? least : most);
+    var upper = whole(Math.max(atLeast, atMost));
+    var lower = Math.max(whole(atLeast), Math.min(1, upper));
+    return new Estimate(lower, (upper - lower) * 100 < lower ? lower : upper);
   }
 
   /** Whether the two numbers differ. */

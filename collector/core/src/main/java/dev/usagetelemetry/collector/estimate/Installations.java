@@ -3,7 +3,7 @@ package dev.usagetelemetry.collector.estimate;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,25 +29,24 @@ public final class Installations {
    * @param data the days that count
    * @param spans to count, besides each day
    */
-  public Installations(
-      Connection connection, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
+  public Installations(Relation messages, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
       throws SQLException {
     this.data = data;
-    var nameless = NamelessNodes.read(connection, identity, data);
+    var nameless = NamelessNodes.read(messages, identity, data);
     this.fewest = nameless.fewest();
     this.most = nameless.most();
-    for (var who : Population.values()) {
-      named.put(who, new JoinedIds());
+    for (var population : Population.values()) {
+      named.put(population, new JoinedIds());
     }
     for (var ids : data.byIds()) {
       var parts = new ArrayList<>(ids.eachDay());
       for (var span : spans) {
         span.and(ids).filter(part -> !parts.contains(part)).ifPresent(parts::add);
       }
-      var presence = new Presence(connection, identity, ids);
+      var presence = new Presence(messages, identity, ids);
       for (var joined : named.entrySet()) {
-        var who = joined.getKey();
-        joined.getValue().add(presence.in(parts, who), presence.starts(who));
+        var population = joined.getKey();
+        joined.getValue().add(presence.in(parts, population), presence.starts(population));
       }
     }
     var withIds = sum(data, day -> named(day, Population.IN_USE));
@@ -64,39 +63,40 @@ public final class Installations {
    * How many there were.
    *
    * @param span one of those given, or a day
-   * @param who whom to count; the upper end of a range over several days has everybody
+   * @param population whom to count; the upper end of a range over several days has everybody
    */
-  public Estimate in(DaySpan span, Population who) {
+  public Estimate in(DaySpan span, Population population) {
     if (areNamed) {
-      return Estimate.of(byIds(span, who, fewest), byIds(span, who, most));
+      return Estimate.of(byIds(span, population, fewest), byIds(span, population, most));
     }
-    var busiest = span.eachDay().stream().mapToDouble(day -> on(day, who, fewest)).max().orElse(0);
+    var busiest =
+        span.eachDay().stream().mapToDouble(day -> on(day, population, fewest)).max().orElse(0);
     return Estimate.of(
         busiest,
         span.days() == 1
-            ? on(span, who, most)
+            ? on(span, population, most)
             : named(span, Population.EVERYBODY) + most.atMostIn(span));
   }
 
-  private double on(DaySpan day, Population who, NamelessNodes nameless) {
-    return named(day, who) + nameless.on(day.from(), who);
+  private double on(DaySpan day, Population population, NamelessNodes nameless) {
+    return named(day, population) + nameless.on(day.from(), population);
   }
 
   /** The few without an id come and go as the others do. Each of their tests is there for a day. */
-  private double byIds(DaySpan span, Population who, NamelessNodes nameless) {
+  private double byIds(DaySpan span, Population population, NamelessNodes nameless) {
     var withIds = sum(span, day -> named(day, Population.IN_USE));
     var inUse = sum(span, day -> nameless.on(day.from(), Population.IN_USE));
-    var tests = sum(span, day -> nameless.on(day.from(), who)) - inUse;
+    var tests = sum(span, day -> nameless.on(day.from(), population)) - inUse;
     var growth = withIds == 0 ? 1.0 / span.days() : named(span, Population.IN_USE) / withIds;
-    return named(span, who) + inUse * growth + tests;
+    return named(span, population) + inUse * growth + tests;
   }
 
   private static double sum(DaySpan span, ToDoubleFunction<DaySpan> ofDay) {
     return span.eachDay().stream().mapToDouble(ofDay).sum();
   }
 
-  private double named(DaySpan span, Population who) {
+  private double named(DaySpan span, Population population) {
     // After one day, nobody has been seen on another one.
-    return requireNonNull(named.get(data.days() == 1 ? Population.EVERYBODY : who)).in(span);
+    return requireNonNull(named.get(data.days() == 1 ? Population.EVERYBODY : population)).in(span);
   }
 }

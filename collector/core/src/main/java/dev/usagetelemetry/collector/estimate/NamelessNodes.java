@@ -2,8 +2,8 @@ package dev.usagetelemetry.collector.estimate;
 
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ final class NamelessNodes {
       sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
       sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0))
     FROM (SELECT day, %s AS low, %s AS high, uptime // 86400 AS age
-      FROM days WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
+      FROM %s WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
     GROUP BY 1
     """;
 
@@ -55,14 +55,14 @@ final class NamelessNodes {
   record Bounds(NamelessNodes fewest, NamelessNodes most) {}
 
   /** Reads the messages once for both. */
-  static Bounds read(Connection connection, NodeIdentity identity, DaySpan data)
-      throws SQLException {
+  static Bounds read(Relation messages, NodeIdentity identity, DaySpan data) throws SQLException {
     var rows =
         Rows.of(
-            connection,
+            messages.connection(),
             DAYS.formatted(
                 identity.share().least(),
                 identity.share().most(),
+                messages,
                 identity.isNamed(),
                 DuckDb.quoteLiteral(data.from()),
                 DuckDb.quoteLiteral(data.to())));
@@ -80,10 +80,10 @@ final class NamelessNodes {
   }
 
   /** How many reported on a day. If nobody has ever been up for a day, nobody is a test. */
-  double on(LocalDate day, Population who) {
+  double on(LocalDate day, Population population) {
     var ages = days.get(day);
     if (ages == null
-        || who == Population.EVERYBODY
+        || population == Population.EVERYBODY
         || days.size() == 1
         || total.first() >= total.all() - NONE) {
       return on(day);

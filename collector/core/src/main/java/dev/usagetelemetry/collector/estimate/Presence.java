@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.estimate;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,12 +23,11 @@ final class Presence {
    */
   private static final String TABLE =
       """
-      CREATE OR REPLACE TEMP TABLE presence AS
       SELECT days, days & ~old AS young, coalesce(older, false) AS older FROM (
         SELECT bit_or(1::HUGEINT << nth) AS days,
           bit_or(CASE WHEN %5$s THEN 0::HUGEINT ELSE 1::HUGEINT << nth END) AS old,
           bool_or(uptime // 86400 > nth) AS older
-        FROM (SELECT *, (day - DATE %1$s)::INTEGER AS nth FROM days
+        FROM (SELECT *, (day - DATE %1$s)::INTEGER AS nth FROM %7$s
           WHERE day BETWEEN DATE %1$s AND DATE %2$s AND %3$s)
         GROUP BY %4$s HAVING %6$s)
       """;
@@ -37,7 +36,7 @@ final class Presence {
       """
       SELECT count(*) FILTER (is_first), sum(bit_count(late)) - count(*) FILTER (is_first)
       FROM (SELECT late, (late & days & -days) <> 0 AS is_first
-        FROM (SELECT days, young & ~%s::HUGEINT AS late FROM presence WHERE %s))
+        FROM (SELECT days, young & ~%s::HUGEINT AS late FROM %s))
       """;
 
   private static final String SEEN = "(days & %s::HUGEINT) <> 0";
@@ -77,27 +76,28 @@ final class Presence {
     }
   }
 
-  private final Connection connection;
+  private final Relation presence;
   private final DaySpan ids;
 
   /** Reads the messages of a span in which ids stay the same. */
-  Presence(Connection connection, NodeIdentity identity, DaySpan ids) throws SQLException {
-    this.connection = connection;
+  Presence(Relation messages, NodeIdentity identity, DaySpan ids) throws SQLException {
     this.ids = ids;
-    try (var statement = connection.createStatement()) {
-      statement.execute(
-          TABLE.formatted(
-              DuckDb.quoteLiteral(ids.from()),
-              DuckDb.quoteLiteral(ids.to()),
-              identity.isNamed(),
-              identity.installation(),
-              TestRuns.IS_YOUNG,
-              identity.isInstallation()));
-    }
+    this.presence =
+        messages
+            .derive(
+                TABLE.formatted(
+                    DuckDb.quoteLiteral(ids.from()),
+                    DuckDb.quoteLiteral(ids.to()),
+                    identity.isNamed(),
+                    identity.installation(),
+                    TestRuns.IS_YOUNG,
+                    identity.isInstallation(),
+                    messages))
+            .materialized();
   }
 
   /** Counts in spans that are within this one. */
-  Map<DaySpan, Seen> in(List<DaySpan> spans, Population who) throws SQLException {
+  Map<DaySpan, Seen> in(List<DaySpan> spans, Population population) throws SQLException {
     var counts = new ArrayList<String>();
     var atOnce = SEEN.formatted(DaySpan.day(ids.from()).bits(ids.from()));
     var left = "(NOT " + SEEN.formatted(lastDays().bits(ids.from())) + " OR " + TEST + ")";
@@ -112,11 +112,7 @@ final class Presence {
     }
     var counted = new LinkedHashMap<DaySpan, Seen>();
     if (!spans.isEmpty()) {
-      var row =
-          Rows.of(
-                  connection,
-                  "SELECT " + String.join(", ", counts) + " FROM presence WHERE " + condition(who))
-              .get(0);
+      var row = presence.where(condition(population)).aggregate(String.join(", ", counts));
       var numbers = row.stream().mapToDouble(Rows::real).toArray();
       var at = 0;
       for (var span : spans) {
@@ -126,8 +122,8 @@ final class Presence {
     return counted;
   }
 
-  private static String condition(Population who) {
-    return switch (who) {
+  private static String condition(Population population) {
+    return switch (population) {
       case EVERYBODY -> "true";
       case IN_USE -> "NOT " + TEST;
     };
@@ -137,9 +133,13 @@ final class Presence {
     return ids.days() <= PATIENCE ? ids : DaySpan.until(ids.to(), PATIENCE);
   }
 
-  Starts starts(Population who) throws SQLException {
+  Starts starts(Population population) throws SQLException {
     var firstDay = DaySpan.day(ids.from()).bits(ids.from());
-    var row = Rows.of(connection, STARTS.formatted(firstDay, condition(who))).get(0);
+    var row =
+        Rows.of(
+                presence.connection(),
+                STARTS.formatted(firstDay, presence.where(condition(population))))
+            .get(0);
     return new Starts(Rows.real(row.get(0)), Rows.real(row.get(1)));
   }
 }

@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Figures.Total;
 import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ public final class FigureMetrics {
 
   private void add(ProductFigures product) {
     var day = product.day().atStartOfDay(ZoneOffset.UTC).toEpochSecond();
-    put("day_timestamp_seconds", day, "product", product.id());
+    line("day_timestamp_seconds", day, List.of("product", product.id()));
     put("nodes", product.nodes(), "product", product.id());
     for (var headline : product.headlines()) {
       put("headline", headline.number(), "product", product.id(), "headline", headline.id());
@@ -125,12 +126,8 @@ public final class FigureMetrics {
   private void groups(ProductFigures product, Chart chart) {
     for (var at = 0; at < chart.rows().size(); at++) {
       var row = chart.rows().get(at);
-      var labels =
-          List.of(
-              "product", product.id(), "field", chart.id(), "value", String.valueOf(row.get(0)));
-      if (row.get(1) instanceof Number nodes) {
-        put("group_nodes", nodes, labels);
-      }
+      var labels = List.of("product", product.id(), "field", chart.id(), "value", row.name());
+      put("group_nodes", row.figure(1), labels);
       var installations = at < chart.installations().size() ? chart.installations().get(at) : null;
       if (installations != null) {
         put("group_installations", installations, labels);
@@ -144,16 +141,16 @@ public final class FigureMetrics {
     for (var point : points) {
       var labels = List.of("product", product.id(), "chart", chart.id(), "series", point.series());
       if (last.filter(point.since()::equals).isPresent()) {
-        put("trend", point.number(), labels);
+        put("trend", point.figure(), labels);
       }
       if (WITH_HISTORY.contains(chart.id())
           && point.since().isAfter(product.day().minusDays(HISTORY_DAYS))) {
-        put("history", point.number(), and(labels, "day", point.since().toString()));
+        put("history", point.figure(), and(labels, "day", point.since().toString()));
       }
     }
   }
 
-  private void put(String name, @Nullable Number value, String... labels) {
+  private void put(String name, @Nullable Figure value, String... labels) {
     put(name, value, List.of(labels));
   }
 
@@ -162,10 +159,13 @@ public final class FigureMetrics {
    *
    * @param labels names and values in turns
    */
-  private void put(String name, @Nullable Number value, List<String> labels) {
-    if (value == null) {
-      return;
+  private void put(String name, @Nullable Figure value, List<String> labels) {
+    if (value != null) {
+      line(name, value.number(), labels);
     }
+  }
+
+  private void line(String name, Number value, List<String> labels) {
     var line = new StringBuilder(PREFIX).append(name).append('{');
     for (var at = 0; at < labels.size(); at += 2) {
       line.append(at == 0 ? "" : ",").append(labels.get(at));

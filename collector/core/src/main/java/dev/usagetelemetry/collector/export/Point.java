@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.export;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
+import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
  * @param since the day, or the first one of the week or month
  * @param series the name of the line, such as a version
  */
-public record Point(LocalDate since, String series, double number) {
+public record Point(LocalDate since, String series, Figure figure) {
 
   private static final Set<Kind> LINES = Set.of(Kind.LINE, Kind.STACK);
 
@@ -25,12 +26,13 @@ public record Point(LocalDate since, String series, double number) {
   public static List<Point> of(Chart chart) {
     var points = new ArrayList<Point>();
     for (var row : chart.rows()) {
-      var label = String.valueOf(row.get(0));
+      var label = row.name();
       if (LINES.contains(chart.kind()) && DATE.matcher(label).matches()) {
         var since = date(label);
-        for (var column = 1; column < row.size(); column++) {
-          if (row.get(column) instanceof Number number) {
-            points.add(new Point(since, chart.columns().get(column), number.doubleValue()));
+        for (var column = 1; column < chart.columns().size(); column++) {
+          var figure = row.figure(column);
+          if (figure != null) {
+            points.add(new Point(since, chart.columns().get(column), figure));
           }
         }
       }

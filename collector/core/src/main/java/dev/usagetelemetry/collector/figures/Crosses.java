@@ -8,7 +8,6 @@ import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tables of one field by another. Their numbers are multiples of the smallest group that may be
@@ -63,23 +62,22 @@ final class Crosses {
 
   private Chart chart(Division division, Division by) {
     var header = new ArrayList<>(List.of(division.title()));
-    by.groups().forEach(group -> header.add(group.cell().label()));
-    var rows = new ArrayList<List<@Nullable Object>>();
+    by.groups().forEach(group -> header.add(group.value()));
+    var rows = new ArrayList<Row>();
     for (var group : division.groups()) {
-      var row = new ArrayList<@Nullable Object>();
-      row.add(group.cell().label());
+      var row = Row.named(group.value());
       for (var other : by.groups()) {
         var nodes = overlaps.both(Measure.NODES, division, group, by, other);
-        row.add(policy.threshold().roundedDown(Math.round(nodes)));
+        row = row.with(policy.threshold().roundedDown(Math.round(nodes)));
       }
       rows.add(row);
     }
     return new Chart(
             division.id() + " by " + by.id(),
             division.title() + " by " + BY.get(by.id()),
-            policy.minGroup() > 1
-                ? "Nodes, rounded down to a multiple of %d.".formatted(policy.minGroup())
-                : "Nodes.",
+            policy.threshold().isOwnFleet()
+                ? "Nodes."
+                : "Nodes, rounded down to %s.".formatted(policy.threshold().multiple()),
             Kind.TABLE,
             header,
             rows)

@@ -3,13 +3,12 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.identity.Rounding;
-import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -19,47 +18,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The sums of some counts on each of the last days, without tests; of uses, their rates. */
 final class DailySums {
 
-  /** Creates the view {@code counting}: the messages of these days, without those of tests. */
-  private static final String VIEW = "CREATE OR REPLACE VIEW counting AS FROM lately WHERE %s";
-
-  private static final int DAYS = 60;
-
   private final Map<LocalDate, Map<SchemaField, RoundedSum>> days = new TreeMap<>();
 
-  /** Reads only these fields. Leaves the view {@code counting} for {@link FeatureUsers}. */
+  /** Reads only these fields. */
   DailySums(
-      Connection connection,
+      RecentMessages recent,
       List<SchemaField> fields,
       NodeIdentity identity,
-      InstallationCounts counts,
-      PublicationPolicy policy)
+      InstallationCounts counts)
       throws SQLException {
-    var span = counts.lately(DAYS);
-    try (var statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE OR REPLACE VIEW lately AS FROM days WHERE day BETWEEN DATE %s AND DATE %s"
-              .formatted(DuckDb.quoteLiteral(span.from()), DuckDb.quoteLiteral(span.to())));
-      statement.execute(
-          "CREATE OR REPLACE TEMP TABLE seen_lately AS " + TestRuns.seenAgain("lately"));
-      statement.execute(
-          VIEW.formatted("NOT " + TestRuns.IS_YOUNG + " OR node IN (FROM seen_lately)"));
-      if (policy.withTests() || span.days() == 1 || isEverybodyATest(connection)) {
-        statement.execute(VIEW.formatted("true"));
-      }
-    }
     var sums =
         fields.stream()
             .map(field -> sql(field, identity.rounding()))
             .collect(Collectors.joining(", "));
     // Shares read the members of each cluster, which is slow, and lasting ids need no factor.
     var share = counts.estimates().areNamed() ? "0" : identity.share().most();
-    var sql = "SELECT day, sum(%s), %s FROM counting GROUP BY 1".formatted(share, sums);
-    for (var row : Rows.of(connection, sql)) {
+    for (var row :
+        recent.messages().select("day, sum(%s), %s".formatted(share, sums), "GROUP BY 1")) {
       var day = LocalDate.parse(String.valueOf(row.get(0)));
       var factor = factor(counts, day, Rows.real(row.get(1)));
       var ofDay = new HashMap<SchemaField, RoundedSum>();
@@ -68,14 +47,6 @@ final class DailySums {
       }
       days.put(day, ofDay);
     }
-  }
-
-  private static boolean isEverybodyATest(Connection connection) throws SQLException {
-    return Rows.of(
-                connection,
-                "SELECT 1 FROM lately WHERE NOT %s LIMIT 1".formatted(TestRuns.IS_YOUNG))
-            .isEmpty()
-        && Rows.of(connection, "SELECT 1 FROM counting LIMIT 1").isEmpty();
   }
 
   private static String sql(SchemaField field, Rounding rounding) {
@@ -101,14 +72,15 @@ final class DailySums {
   }
 
   /** A row for each day, with a number for each field; none if all are hidden. */
-  List<List<@Nullable Object>> rows(List<SchemaField> fields, Threshold threshold) {
-    var rows = new ArrayList<List<@Nullable Object>>();
+  List<Row> rows(List<SchemaField> fields, Threshold threshold) {
+    var rows = new ArrayList<Row>();
     for (var day : days.keySet()) {
-      var row = new ArrayList<@Nullable Object>(List.of(day.toString()));
-      fields.forEach(
-          field -> row.add(on(day, field).map(sum -> sum.atLeast(threshold)).orElse(null)));
+      var row = Row.named(day.toString());
+      for (var field : fields) {
+        row = row.with(on(day, field).map(sum -> sum.atLeast(threshold)).orElse(null));
+      }
       // The days before a field was introduced say nothing.
-      if (!rows.isEmpty() || row.stream().skip(1).anyMatch(each -> each != null)) {
+      if (!rows.isEmpty() || row.hasFigure()) {
         rows.add(row);
       }
     }

@@ -1,18 +1,15 @@
 package dev.usagetelemetry.collector.figures;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.suppression.Division;
-import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Overlaps;
 import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import dev.usagetelemetry.collector.suppression.SubtractionGuard;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -24,103 +21,82 @@ import org.jspecify.annotations.Nullable;
 /** The charts of one day, which divide its nodes by each field. */
 final class DayCharts {
 
-  private final Connection connection;
   private final DayFields fields;
-  private final PublicationPolicy policy;
+  private final Threshold threshold;
   private final LocalDate day;
-  private final Division versions;
+  private final Overlaps overlaps;
   private final List<Division> shown = new ArrayList<>();
-  private @Nullable Overlaps now;
+  private final List<Chart> charts = new ArrayList<>();
 
   /**
-   * The charts of the nodes in the view {@code day}.
+   * Makes the charts.
    *
-   * @param versions the day's nodes by version, which another chart shows
+   * @param versions the same nodes by version, which another chart shows
+   * @param weight the fraction of an installation that a node is, as SQL
    */
   DayCharts(
-      Connection connection,
+      NodesOfDay nodes,
       DayFields fields,
-      PublicationPolicy policy,
-      LocalDate day,
-      Division versions) {
-    this.connection = connection;
+      Division versions,
+      String weight,
+      Totals totals,
+      Threshold threshold)
+      throws SQLException {
     this.fields = fields;
-    this.policy = policy;
-    this.day = day;
-    this.versions = versions;
-  }
-
-  /**
-   * The charts.
-   *
-   * @param part of an installation that a node is, as SQL
-   */
-  List<Chart> charts(String part, Totals totals) throws SQLException {
+    this.threshold = threshold;
+    this.day = nodes.day();
     var all = Stream.concat(Stream.of(versions), fields.divisions().stream()).toList();
-    var overlaps = Overlaps.of(connection, "day", all, part);
-    now = overlaps;
-    var least = policy.minGroup();
-    var hidden = new SubtractionGuard(all, overlaps, least, Measure.NODES).withdrawn(new BitSet());
+    this.overlaps = Overlaps.of(nodes.messages(), all, weight);
+    var total = threshold.count(Math.round(overlaps.all(Measure.NODES)));
+    var hidden =
+        new SubtractionGuard(all, overlaps, threshold, Measure.NODES).withdrawn(new BitSet());
     var nodesOnly =
-        new SubtractionGuard(all, overlaps, least, Measure.INSTALLATIONS).withdrawn(hidden);
-    var charts = new ArrayList<Chart>();
-    for (var at = 0; at < all.size(); at++) {
+        new SubtractionGuard(all, overlaps, threshold, Measure.INSTALLATIONS).withdrawn(hidden);
+    shown.add(versions);
+    for (var at = 1; total != null && at < all.size(); at++) {
       var division = all.get(at);
-      if (!hidden.get(at) && division.isInformative() && !division.equals(versions)) {
+      if (!hidden.get(at) && division.isInformative()) {
         shown.add(division);
         var isKnown = division.hasEachNodeOnce() && !nodesOnly.get(at);
         charts.add(
-            chart(division, totals)
-                .withInstallations(isKnown ? installations(overlaps, at, division) : List.of()));
+            chart(division, total, totals)
+                .withInstallations(isKnown ? installations(at, division) : List.of()));
       }
     }
+  }
+
+  List<Chart> charts() {
     return charts;
   }
 
-  /** Fields by each other, after the charts have been made. */
-  List<Chart> crosses() {
-    return new Crosses(policy, all(), requireNonNull(now)).charts();
+  /** Those that a chart shows, the versions first. */
+  List<Division> divisions() {
+    return shown;
   }
 
-  private List<Division> all() {
-    return Stream.concat(Stream.of(versions), shown.stream()).toList();
+  /** Of these divisions, and of those that are not shown. */
+  Overlaps overlaps() {
+    return overlaps;
   }
 
-  /** What has changed from the nodes of one view to those of another, in words. */
-  List<String> changes(String before, String after, String part) throws SQLException {
-    // A field that is new in the schema has not changed.
-    var columns = DuckDb.columns(connection, before).keySet();
-    var comparable =
-        all().stream()
-            .filter(Division::hasEachNodeOnce)
-            .filter(each -> columns.containsAll(each.columns()))
-            .toList();
-    var then = Overlaps.ofSingles(connection, before, comparable, part);
-    var later = Overlaps.ofSingles(connection, after, comparable, part);
-    return new Changes(policy, then, later).words(comparable);
-  }
-
-  private List<@Nullable Long> installations(Overlaps overlaps, int at, Division division) {
-    var numbers = new ArrayList<Long>();
+  private List<@Nullable Figure> installations(int at, Division division) {
+    var counts = new ArrayList<Long>();
     for (var group = 0; group < division.groups().size(); group++) {
-      numbers.add(Math.round(overlaps.in(Measure.INSTALLATIONS, at, group)));
+      counts.add(Math.round(overlaps.in(Measure.INSTALLATIONS, at, group)));
     }
-    return Grouping.withoutSmall(policy.minGroup(), numbers);
+    return threshold.summands(counts);
   }
 
-  private Chart chart(Division division, Totals totals) {
-    var nodes = fields.nodes();
-    var rows = new ArrayList<List<@Nullable Object>>();
+  private Chart chart(Division division, Figure total, Totals totals) {
+    var rows = new ArrayList<Row>();
     for (var group : division.groups()) {
-      var cell = group.cell();
-      rows.add(
-          List.of(cell.label(), cell.nodes(), Math.round(1000.0 * cell.nodes() / nodes) / 10.0));
+      rows.add(Row.named(group.value()).with(group.nodes()).with(group.nodes().percentOf(total)));
     }
     var words =
         Words.sentences(
             division.about(),
             reading(division),
-            Words.nodes(nodes) + " on " + day,
+            Words.nodes(total) + " on " + day,
             totals.words(division.id()));
     return new Chart(
             division.id(),

@@ -6,11 +6,9 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Divisions;
 import dev.usagetelemetry.collector.suppression.Grouping;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +19,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Which fields of a product the page shows, and how each divides the nodes of the view {@code day}.
- */
+/** Which fields of a product the page shows, and how each divides the nodes of a day. */
 final class DayFields {
 
   private static final Logger LOG = LoggerFactory.getLogger(DayFields.class);
@@ -46,25 +42,19 @@ final class DayFields {
   private final Divisions divisions;
   private final Set<String> present;
   private final List<SchemaField> shown;
-  private final long nodes;
 
-  DayFields(Connection connection, Product product, PublicationPolicy policy, Headings headings)
+  DayFields(NodesOfDay nodes, Product product, PublicationPolicy policy, Headings headings)
       throws SQLException {
     this.product = product;
     this.policy = policy;
-    this.divisions = new Divisions(connection, policy.minGroup(), headings);
-    this.present = DuckDb.columns(connection, "everybody").keySet();
+    this.divisions = new Divisions(nodes.messages(), policy.threshold(), headings);
+    this.present = nodes.messages().columns();
     this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
-    this.nodes = Rows.number(Rows.of(connection, "SELECT count(*) FROM day").get(0).get(0));
   }
 
   /** Those that are stored and within the limit, in the order of the schema. */
   List<SchemaField> all() {
     return shown;
-  }
-
-  long nodes() {
-    return nodes;
   }
 
   /** Those that tell something. */
@@ -131,7 +121,7 @@ final class DayFields {
               field.column().equals(RELEASE) && present.contains(DISTRIBUTION)
                   ? divisions.releases(field, DISTRIBUTION)
                   : divisions.words(field, DayFields::plausible));
-      case MAP -> Optional.of(divisions.components(field, nodes));
+      case MAP -> Optional.of(divisions.components(field));
     };
   }
 

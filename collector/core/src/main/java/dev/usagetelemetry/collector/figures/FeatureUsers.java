@@ -5,24 +5,21 @@ import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
-import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * How many installations use each feature at all, from the view {@code counting}. One that has
- * counted only for some hours may have missed a rare use. Such installations are taken to use a
- * feature as often as the others do, unless more of them were seen to.
+ * How many installations use each feature at all. One that has counted only for some hours may have
+ * missed a rare use. Such installations are taken to use a feature as often as the others do,
+ * unless more of them were seen to.
  */
 final class FeatureUsers {
 
   /** In seconds: nearly a day. */
   private static final int LONG_ENOUGH = 20 * 3_600;
 
-  /** The part of messages that must name their installation, for installations to be counted. */
+  /** The share of messages that must name their installation, for installations to be counted. */
   private static final double NAMED = 0.9;
 
   private static final String UNITS =
@@ -41,13 +38,7 @@ final class FeatureUsers {
    * @param seen to use it
    * @param estimated to use it
    */
-  record Users(long all, long seen, long estimated) {
-
-    /** An estimate must not lift a small group over the threshold. */
-    @Nullable Long shown(Threshold threshold) {
-      return threshold.part(seen, all) == null ? null : threshold.part(estimated, all);
-    }
-  }
+  record Users(long all, long seen, long estimated) {}
 
   private final List<Users> users = new ArrayList<>();
   private final boolean areInstallations;
@@ -58,7 +49,7 @@ final class FeatureUsers {
    *
    * @param week the last days
    */
-  FeatureUsers(Connection connection, List<SchemaField> fields, NodeIdentity identity, DaySpan week)
+  FeatureUsers(RecentMessages recent, List<SchemaField> fields, NodeIdentity identity, DaySpan week)
       throws SQLException {
     // Nothing links the days before a change of ids to those after it.
     var linked =
@@ -66,9 +57,10 @@ final class FeatureUsers {
             .reduce((one, later) -> later.days() < one.days() ? one : later)
             .orElse(week);
     var named =
-        "SELECT avg(%s::INTEGER) FROM %s"
-            .formatted(identity.isNamed(), during(DaySpan.day(linked.to())));
-    this.areInstallations = Rows.real(Rows.of(connection, named).get(0).get(0)) >= NAMED;
+        recent
+            .during(DaySpan.day(linked.to()))
+            .aggregate("avg(%s::INTEGER)".formatted(identity.isNamed()));
+    this.areInstallations = Rows.real(named.get(0)) >= NAMED;
     this.days = areInstallations ? linked : DaySpan.day(week.to());
     var units = new ArrayList<String>();
     var counts = new ArrayList<String>();
@@ -81,18 +73,16 @@ final class FeatureUsers {
             .formatted(
                 String.join(", ", counts),
                 String.join(", ", units),
-                during(days),
+                recent.during(days),
                 areInstallations ? identity.isNamed() : "true",
                 areInstallations ? identity.installation() : "node");
-    var numbers = Rows.of(connection, sql).get(0).stream().mapToLong(Rows::number).toArray();
+    var numbers =
+        Rows.of(recent.messages().connection(), sql).get(0).stream()
+            .mapToLong(Rows::number)
+            .toArray();
     for (var at = 0; at < numbers.length; at += 4) {
       users.add(estimate(numbers[at], numbers[at + 1], numbers[at + 2], numbers[at + 3]));
     }
-  }
-
-  private static String during(DaySpan span) {
-    return "(FROM counting WHERE day BETWEEN DATE %s AND DATE %s)"
-        .formatted(DuckDb.quoteLiteral(span.from()), DuckDb.quoteLiteral(span.to()));
   }
 
   /**

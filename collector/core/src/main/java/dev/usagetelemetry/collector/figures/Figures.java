@@ -1,22 +1,29 @@
 package dev.usagetelemetry.collector.figures;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All figures that are shown, for people and for programs.
+ * All figures that are shown, for people and for programs. Each number is a {@link Figure}.
  *
  * @param made the day they were made
- * @param minGroup how many nodes a group needs to be shown
+ * @param threshold how many nodes a group needs to be shown
  * @param fleet all products side by side, if everything may be shown
  * @param products those with enough nodes
  */
 public record Figures(
-    LocalDate made, int minGroup, @Nullable Chart fleet, List<ProductFigures> products) {
+    LocalDate made,
+    @JsonProperty("minGroup") Threshold threshold,
+    @Nullable Chart fleet,
+    List<ProductFigures> products) {
 
   /**
    * The figures of a product.
@@ -36,8 +43,8 @@ public record Figures(
       String id,
       String name,
       LocalDate day,
-      long nodes,
-      long tests,
+      Figure nodes,
+      @Nullable Figure tests,
       List<Headline> headlines,
       List<String> changes,
       List<Chart> charts,
@@ -59,10 +66,10 @@ public record Figures(
   public record Use(
       String field,
       String among,
-      @Nullable Long users,
-      @Nullable Double percent,
-      @Nullable Long perDay,
-      @Nullable Long perDayAtMost) {}
+      @Nullable Figure users,
+      @Nullable Figure percent,
+      @Nullable Figure perDay,
+      @Nullable Figure perDayAtMost) {}
 
   /**
    * The sum of a count over the nodes of the last day.
@@ -75,9 +82,9 @@ public record Figures(
   public record Total(
       String field,
       String version,
-      long overNodes,
-      @Nullable Long atMost,
-      @Nullable Long overInstallations) {}
+      Figure overNodes,
+      @Nullable Figure atMost,
+      @Nullable Figure overInstallations) {}
 
   /**
    * A number that stands for itself.
@@ -90,18 +97,18 @@ public record Figures(
    */
   public record Headline(
       String id,
-      long number,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long atMost,
+      Figure number,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure atMost,
       String unit,
       String words) {
 
-    public Headline(String id, long number, String unit, String words) {
+    public Headline(String id, Figure number, String unit, String words) {
       this(id, number, null, unit, words);
     }
 
     /** What people read right after the number. */
     public String suffix() {
-      return atMost == null ? unit : " to %,d%s".formatted(atMost, unit);
+      return atMost == null ? unit : " to " + atMost + unit;
     }
   }
 
@@ -138,26 +145,21 @@ public record Figures(
       String words,
       Kind kind,
       List<String> columns,
-      List<List<@Nullable Object>> rows,
-      List<@Nullable Long> installations,
+      List<Row> rows,
+      List<@Nullable Figure> installations,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> labels) {
 
     public Chart(
-        String id,
-        String title,
-        String words,
-        Kind kind,
-        List<String> columns,
-        List<List<@Nullable Object>> rows) {
+        String id, String title, String words, Kind kind, List<String> columns, List<Row> rows) {
       this(id, title, words, kind, columns, rows, List.of(), List.of());
     }
 
-    Chart withInstallations(List<@Nullable Long> numbers) {
+    Chart withInstallations(List<@Nullable Figure> numbers) {
       return new Chart(id, title, words, kind, columns, rows, numbers, labels);
     }
 
     Chart withLabels(List<String> ofRows) {
-      var isSame = ofRows.equals(rows.stream().map(row -> String.valueOf(row.get(0))).toList());
+      var isSame = ofRows.equals(rows.stream().map(Row::name).toList());
       return new Chart(
           id, title, words, kind, columns, rows, installations, isSame ? List.of() : ofRows);
     }
@@ -174,26 +176,19 @@ public record Figures(
 
     /** The columns that people see. */
     public List<String> header() {
-      return installations.isEmpty() ? columns : with(columns, "installations");
+      return installations.isEmpty()
+          ? columns
+          : Stream.concat(columns.stream(), Stream.of("installations")).toList();
     }
 
     /** The rows that people see. */
-    public List<List<@Nullable Object>> table() {
-      var table = new ArrayList<List<@Nullable Object>>();
+    public List<Row> table() {
+      var table = new ArrayList<Row>();
       for (var at = 0; at < rows.size(); at++) {
-        var row = new ArrayList<>(rows.get(at));
-        if (!labels.isEmpty()) {
-          row.set(0, labels.get(at));
-        }
-        table.add(installations.isEmpty() ? row : with(row, installations.get(at)));
+        var row = labels.isEmpty() ? rows.get(at) : rows.get(at).renamed(labels.get(at));
+        table.add(installations.isEmpty() ? row : row.with(installations.get(at)));
       }
       return table;
-    }
-
-    private static <T extends @Nullable Object> List<T> with(List<T> cells, T last) {
-      var all = new ArrayList<>(cells);
-      all.add(last);
-      return all;
     }
   }
 }

@@ -10,7 +10,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Computes the figures from Parquet files, with DuckDB. */
 public final class FiguresMaker {
@@ -32,21 +31,24 @@ public final class FiguresMaker {
    * @param today shown only if there is no earlier day
    */
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
-    var told = new ArrayList<ProductFigures>();
-    var fleet = new ArrayList<List<@Nullable Object>>();
-    try (var connection = DuckDb.inMemory(data.scratch())) {
+    var shown = new ArrayList<ProductFigures>();
+    var fleet = new ArrayList<Row>();
+    try (var database = DuckDb.inMemory(data.scratch())) {
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
         if (product.isPresent()) {
-          var maker = new ProductMaker(connection, product.get(), policy, entry.getValue(), today);
-          maker.figures().ifPresent(told::add);
-          if (policy.isOwnFleet()) {
-            fleet.add(maker.fleetRow());
+          // A product's temporary tables end with its connection.
+          try (var connection = database.duplicate()) {
+            var days = StoredDays.of(connection, entry.getValue(), today);
+            new ProductMaker(product.get(), days, policy).figures().ifPresent(shown::add);
+            if (policy.threshold().isOwnFleet()) {
+              fleet.add(FleetRow.of(product.get(), days, policy));
+            }
           }
         }
       }
     }
-    var chart = policy.isOwnFleet() && !fleet.isEmpty() ? FleetRow.chart(fleet) : null;
-    return new Figures(today, policy.minGroup(), chart, List.copyOf(told));
+    var chart = fleet.isEmpty() ? null : FleetRow.chart(fleet);
+    return new Figures(today, policy.threshold(), chart, List.copyOf(shown));
   }
 }

@@ -5,11 +5,11 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,73 +19,70 @@ import org.jspecify.annotations.Nullable;
 /** One product in an organization's overview of all that it runs. */
 final class FleetRow {
 
-  private static final String NODES =
-      """
-      SELECT count(*), count(*) FILTER (%s), count(*) FILTER (uptime >= 90 * 86400) FROM everybody
-      """;
-
-  private static final String VERSIONS =
-      "SELECT version, count(*) FROM everybody WHERE version IS NOT NULL GROUP BY 1 ORDER BY 1";
+  private static final String COUNTS =
+      "count(*), count(*) FILTER (%s), count(*) FILTER (uptime >= 90 * 86400)";
 
   /** Tests never stay, and after the day on which all ids change, nobody has an earlier one. */
   private static final String SILENT =
       """
-      SELECT count(DISTINCT node) FROM days
+      SELECT count(DISTINCT node) FROM %3$s
       WHERE day < DATE %1$s AND day >= greatest(DATE %1$s - 7, DATE %2$s) AND uptime >= 86400
-        AND node NOT IN (SELECT node FROM everybody)
+        AND node NOT IN (SELECT node FROM %4$s)
       """;
 
   private FleetRow() {}
 
-  static List<@Nullable Object> of(
-      Connection connection, Product product, PublicationPolicy policy, LocalDate day)
-      throws SQLException {
+  static Row of(Product product, StoredDays days, PublicationPolicy policy) throws SQLException {
+    var threshold = policy.threshold();
+    var nodes = days.lastDay();
     var insecure = product.field("configuration", "insecure").isPresent();
     var counts =
-        Rows.of(
-                connection,
-                NODES.formatted(
-                    insecure ? DuckDb.quoteIdentifier("configuration.insecure") : "false"))
-            .get(0);
-    var idsFrom = DaySpan.ofIds(day).from();
-    var row = new ArrayList<@Nullable Object>();
-    row.add(product.name());
-    row.add(counts.get(0));
-    var versions = versions(connection, product, policy);
-    row.add((long) versions.size());
-    row.add(
-        versions.entrySet().stream()
-            .max(Map.Entry.comparingByValue())
-            .map(Map.Entry::getKey)
-            .orElse(null));
-    row.add(insecure ? counts.get(1) : null);
-    row.add(counts.get(2));
-    row.add(
-        product.hasNodes() && product.idsOutliveProcess() && day.isAfter(idsFrom)
-            ? Rows.of(
-                    connection,
-                    SILENT.formatted(DuckDb.quoteLiteral(day), DuckDb.quoteLiteral(idsFrom)))
-                .get(0)
-                .get(0)
-            : null);
-    return row;
+        nodes
+            .messages()
+            .aggregate(
+                COUNTS.formatted(
+                    insecure ? DuckDb.quoteIdentifier("configuration.insecure") : "false"));
+    var versions = versions(nodes.messages(), product, policy);
+    return Row.named(product.name())
+        .with(threshold.count(Rows.number(counts.get(0))))
+        .with(threshold.countOrZero(versions.size()))
+        .withText(
+            versions.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(null))
+        .with(insecure ? threshold.countOrZero(Rows.number(counts.get(1))) : null)
+        .with(threshold.countOrZero(Rows.number(counts.get(2))))
+        .with(silent(product, days.messages(), nodes, threshold));
+  }
+
+  private static @Nullable Figure silent(
+      Product product, Relation all, NodesOfDay nodes, Threshold threshold) throws SQLException {
+    var idsFrom = DaySpan.ofIds(nodes.day()).from();
+    if (!product.hasNodes() || !product.idsOutliveProcess() || !nodes.day().isAfter(idsFrom)) {
+      return null;
+    }
+    var sql =
+        SILENT.formatted(
+            DuckDb.quoteLiteral(nodes.day()), DuckDb.quoteLiteral(idsFrom), all, nodes.messages());
+    return threshold.countOrZero(Rows.number(Rows.of(all.connection(), sql).get(0).get(0)));
   }
 
   /** Nodes by version, as far as versions are shown. */
   private static Map<String, Long> versions(
-      Connection connection, Product product, PublicationPolicy policy) throws SQLException {
+      Relation nodes, Product product, PublicationPolicy policy) throws SQLException {
     var versions = new TreeMap<String, Long>(Comparator.reverseOrder());
     if (product.field("version").isEmpty()) {
       return versions; // such as a server whose jar does not state one
     }
-    for (var row : Rows.of(connection, VERSIONS)) {
+    for (var row : nodes.where("version IS NOT NULL").select("version, count(*)", "GROUP BY 1")) {
       var shown = policy.shownVersion(product.id(), String.valueOf(row.get(0)));
       versions.merge(shown, Rows.number(row.get(1)), Long::sum);
     }
     return versions;
   }
 
-  static Chart chart(List<List<@Nullable Object>> rows) {
+  static Chart chart(List<Row> rows) {
     return new Chart(
         "fleet",
         "All products",

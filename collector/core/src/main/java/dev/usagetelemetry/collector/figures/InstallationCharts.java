@@ -7,10 +7,7 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** How many installations there are: by day, week and month. */
 final class InstallationCharts {
@@ -47,14 +44,12 @@ final class InstallationCharts {
   private final Installations installations;
   private final Population counted;
   private final Threshold threshold;
-  private final int least;
 
-  InstallationCharts(InstallationCounts counts, PublicationPolicy policy) {
+  InstallationCharts(InstallationCounts counts, Threshold threshold) {
     this.counts = counts;
     this.installations = counts.estimates();
     this.counted = counts.counted();
-    this.threshold = policy.threshold();
-    this.least = policy.minGroup();
+    this.threshold = threshold;
   }
 
   List<Chart> charts() {
@@ -80,33 +75,33 @@ final class InstallationCharts {
     var known = known(spans);
     var header = new ArrayList<>(List.of(first));
     header.addAll(known.columns);
-    var rows = new ArrayList<List<@Nullable Object>>();
+    var rows = new ArrayList<Row>();
     for (var span : spans) {
-      var row = new ArrayList<@Nullable Object>();
-      row.add(span.from().toString().substring(0, characters));
-      row.addAll(numbers(span, known));
-      rows.add(row);
+      rows.add(
+          withFigures(Row.named(span.from().toString().substring(0, characters)), span, known));
     }
     return new Chart(id, title, known.words, Kind.LINE, header, rows);
   }
 
-  private List<@Nullable Long> numbers(DaySpan span, Known known) {
-    if (known == Known.ALL) {
-      return Collections.singletonList(shown(installations.in(span, counted).atLeast()));
-    } else if (known == Known.OPEN_END) {
-      var inUse = installations.in(span, counted);
-      var to = threshold.upperEnd(inUse.atLeast(), inUse.atMost());
-      return Arrays.asList(shown(inUse.atLeast()), inUse.atMost() < least ? null : to);
-    }
-    var all = installations.in(span, Population.EVERYBODY);
-    var least = shown(all.atLeast());
-    if (known == Known.RANGE) {
-      return Arrays.asList(least, least == null ? null : Long.valueOf(all.atMost()));
-    }
-    var inUse = installations.in(span, Population.IN_USE).atLeast();
-    var tests = all.atLeast() - inUse;
-    // The difference would show a few tests.
-    return Arrays.asList(shown(inUse), threshold.allowsDifference(tests) ? least : null);
+  private Row withFigures(Row row, DaySpan span, Known known) {
+    return switch (known) {
+      case ALL -> row.with(threshold.count(installations.in(span, counted).atLeast()));
+      case OPEN_END -> {
+        var inUse = installations.in(span, counted);
+        yield row.with(threshold.count(inUse.atLeast()))
+            .with(threshold.upperEnd(inUse.atLeast(), inUse.atMost()));
+      }
+      case RANGE -> {
+        var all = installations.in(span, Population.EVERYBODY);
+        var atLeast = threshold.count(all.atLeast());
+        yield row.with(atLeast).with(atLeast == null ? null : threshold.count(all.atMost()));
+      }
+      case TESTS -> {
+        var all = installations.in(span, Population.EVERYBODY).atLeast();
+        var inUse = installations.in(span, Population.IN_USE).atLeast();
+        yield row.with(threshold.count(inUse)).with(threshold.superset(all, inUse));
+      }
+    };
   }
 
   private Known known(List<DaySpan> spans) {
@@ -115,9 +110,5 @@ final class InstallationCharts {
       return isRange ? Known.OPEN_END : Known.ALL;
     }
     return installations.areNamed() && !isRange ? Known.TESTS : Known.RANGE;
-  }
-
-  private @Nullable Long shown(long number) {
-    return threshold.shown(number);
   }
 }

@@ -5,7 +5,6 @@ import dev.usagetelemetry.collector.estimate.Estimate;
 import dev.usagetelemetry.collector.estimate.Installations;
 import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -27,21 +26,14 @@ final class InstallationCounts {
   private final List<DaySpan> months;
   private final Installations installations;
 
-  /**
-   * Counts.
-   *
-   * @param data the days that count
-   */
-  InstallationCounts(
-      Connection connection, NodeIdentity identity, DaySpan data, PublicationPolicy policy)
+  InstallationCounts(StoredDays days, NodeIdentity identity, PublicationPolicy policy)
       throws SQLException {
-
-    this.data = data;
+    this.data = days.span();
     this.weeks = whole(day -> day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
     this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
     var lately = Stream.of(lately(WEEK), lately(MONTH));
     var spans = Stream.of(weeks.stream(), months.stream(), lately).flatMap(each -> each).toList();
-    this.installations = new Installations(connection, identity, data, spans);
+    this.installations = new Installations(days.messages(), identity, data, spans);
     // Without ids, a server that restarts daily looks like a test, and only the vendor can know.
     this.counted =
         policy.withTests() && !installations.areNamed() ? Population.EVERYBODY : Population.IN_USE;

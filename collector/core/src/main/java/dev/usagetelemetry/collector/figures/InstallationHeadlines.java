@@ -23,39 +23,37 @@ final class InstallationHeadlines {
   private final Population counted;
   private final DaySpan data;
   private final Threshold threshold;
-  private final int least;
 
-  InstallationHeadlines(InstallationCounts counts, PublicationPolicy policy) {
+  InstallationHeadlines(InstallationCounts counts, Threshold threshold) {
     this.counts = counts;
     this.installations = counts.estimates();
     this.counted = counts.counted();
     this.data = counts.data();
-    this.threshold = policy.threshold();
-    this.least = policy.minGroup();
+    this.threshold = threshold;
   }
 
   List<Headline> headlines() {
     var span = installations.areNamed() ? counts.lately(MONTH) : DaySpan.day(data.to());
     var inUse = installations.in(span, counted);
-    var tests = installations.in(span, Population.EVERYBODY).atLeast() - inUse.atLeast();
-    if (inUse.atMost() < Math.max(1, least)) {
+    var tests =
+        threshold.nonZeroCount(
+            installations.in(span, Population.EVERYBODY).atLeast() - inUse.atLeast());
+    if (threshold.nonZeroCount(inUse.atMost()) == null) {
       return List.of();
     }
     var when = span.days() == 1 ? "on " + span.to() : "in the last %d days".formatted(span.days());
     var headlines = new ArrayList<Headline>();
     var what = inUse.atMost() == 1 ? "installation " : "installations ";
-    // A lower end that is too small to be shown gives way to one that says nothing.
-    var from = inUse.atLeast() < least ? 1 : inUse.atLeast();
-    var to =
-        inUse.isRange() ? Long.valueOf(threshold.upperEnd(inUse.atLeast(), inUse.atMost())) : null;
+    var from = threshold.lowerEnd(inUse.atLeast());
+    var to = inUse.isRange() ? threshold.upperEnd(inUse.atLeast(), inUse.atMost()) : null;
     headlines.add(new Headline("installations", from, to, "", what + when));
-    if (tests >= Math.max(1, least)) {
+    if (tests != null) {
       headlines.add(
           new Headline(
               "tests",
               tests,
               "",
-              tests == 1
+              tests.isOne()
                   ? "more was a test installation, up for some hours"
                   : "more were test installations, up for some hours"));
     }
@@ -75,12 +73,14 @@ final class InstallationHeadlines {
             ? Math.max(1, installations.in(counts.lately(MONTH), Population.IN_USE).atLeast() - now)
             : now + before;
     var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50);
-    if (isChance || Math.min(now, before) < least) {
+    var to = threshold.mean(now);
+    var from = threshold.mean(before);
+    if (isChance || to == null || from == null) {
       return Optional.empty();
     }
     return Optional.of(
-        "%,d installations on an average day, %s from %,d"
-            .formatted(Math.round(now), now > before ? "up" : "down", Math.round(before)));
+        "%s installations on an average day, %s from %s"
+            .formatted(to, now > before ? "up" : "down", from));
   }
 
   private double onAnyDay(DaySpan days) {

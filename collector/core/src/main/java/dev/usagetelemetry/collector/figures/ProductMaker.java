@@ -1,124 +1,97 @@
 package dev.usagetelemetry.collector.figures;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Rows;
-import java.nio.file.Path;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Computes the figures of a product. The view {@code days} has all its messages, {@code everybody}
- * those of the last day, and {@code day} the same without tests.
- */
+/** Computes the figures of a product. Each step takes the results of earlier ones. */
 final class ProductMaker {
 
   private static final int MONTH = 30;
 
-  private final Connection connection;
   private final Product product;
+  private final StoredDays days;
   private final PublicationPolicy policy;
+  private final Threshold threshold;
 
-  private final List<Path> files;
-  private final DaySpan days;
-
-  /**
-   * Opens the messages.
-   *
-   * @param files one for each day
-   * @param today counts only if there is no earlier day
-   */
-  ProductMaker(
-      Connection connection,
-      Product product,
-      PublicationPolicy policy,
-      List<Path> files,
-      LocalDate today)
-      throws SQLException {
-    this.connection = connection;
+  ProductMaker(Product product, StoredDays days, PublicationPolicy policy) {
     this.product = product;
+    this.days = days;
     this.policy = policy;
-    this.files = files;
-    MessageView.create(connection, "days", files);
-    this.days = days(today);
-    MessageView.create(connection, "everybody", of(days.to()));
-  }
-
-  List<@Nullable Object> fleetRow() throws SQLException {
-    return FleetRow.of(connection, product, policy, days.to());
+    this.threshold = policy.threshold();
   }
 
   /** The figures; empty if too few nodes have reported. */
   Optional<ProductFigures> figures() throws SQLException {
-    var day = days.to();
-    var least = policy.minGroup();
-    var nodes = Rows.number(Rows.of(connection, "SELECT count(*) FROM everybody").get(0).get(0));
-    if (nodes < least) {
+    var everybody = days.lastDay();
+    var nodes = threshold.count(everybody.messages().count());
+    if (nodes == null) {
       return Optional.empty();
     }
-    var identity = NodeIdentity.of(connection, product, "days");
-    var installations = new InstallationCounts(connection, identity, days, policy);
-    var part = identity.part(connection, installations.onLastDay().atMost());
-    var lately = new InstallationHeadlines(installations, policy);
+    var identity = NodeIdentity.of(product, days.messages());
+    var installations = new InstallationCounts(days, identity, policy);
+    var weight = identity.weight(everybody.messages(), installations.onLastDay().atMost());
+    var lately = new InstallationHeadlines(installations, threshold);
     var headlines = new ArrayList<>(lately.headlines());
     var charts = new ArrayList<Chart>();
-    charts.add(new TrendCharts(connection, product, policy).nodes());
-    var versions = new VersionCounts(connection, product, policy);
-    var inUse = new NodesInUse(connection, versions, policy, days);
-    var tests = inUse.select("day", "everybody", day);
-    var versionsInUse = VersionsInUse.of(connection, "day", versions, day, part);
-    var ofVersions = new VersionCharts(versions, versionsInUse, policy);
+    charts.add(TrendCharts.nodes(days.messages(), product, threshold));
+    var versions = new VersionCounts(days.messages(), product, policy);
+    var inUse = new NodesInUse(days, everybody, policy);
+    var charted = inUse.forCharts(versions);
+    var versionsInUse = VersionsInUse.of(charted.nodes(), versions, weight);
     var changes = new ArrayList<String>();
     if (product.field("version").isPresent()) {
-      changes.addAll(VanishedNodes.words(connection, product, identity, days, policy));
+      changes.addAll(VanishedNodes.words(days, product, identity, policy));
       charts.add(TrendCharts.versions(versions));
-      charts.addAll(ofVersions.charts());
-      inUse.selectWithoutTests("in_use", "everybody", day);
-      var withoutTests = VersionsInUse.of(connection, "in_use", versions, day, part);
+      charts.addAll(new VersionCharts(versions, versionsInUse, threshold).charts());
+      var withoutTests = VersionsInUse.of(inUse.forHeadlines(), versions, weight);
       headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
     }
-    charts.addAll(new InstallationCharts(installations, policy).charts());
+    charts.addAll(new InstallationCharts(installations, threshold).charts());
     var headings = new Headings(product);
-    var fields = new DayFields(connection, product, policy, headings);
-    var uses = new UseCharts(connection, fields.all(), headings, identity, installations, policy);
+    var fields = new DayFields(charted.nodes(), product, policy, headings);
+    var uses =
+        new UseCharts(days.messages(), fields.all(), headings, identity, installations, policy);
     charts.addAll(uses.charts());
-    var totals = new Totals(connection, fields.all(), identity, policy.threshold());
+    var totals = new Totals(charted.nodes(), fields.all(), identity, threshold);
     var ofDay =
-        new DayCharts(connection, fields, policy, day, versions.division(versionsInUse.groups()));
-    charts.addAll(ofDay.charts(part, totals));
-    var tallies = new VersionTallies(connection, identity.rounding(), policy.threshold());
-    charts.addAll(tallies.charts(fields.all(), headings, day));
+        new DayCharts(
+            charted.nodes(),
+            fields,
+            versions.division(versionsInUse.groups()),
+            weight,
+            totals,
+            threshold);
+    charts.addAll(ofDay.charts());
+    var tallies =
+        new VersionTallies(charted.nodes(), fields.all(), headings, identity.rounding(), threshold);
+    charts.addAll(tallies.charts());
     lately.change().ifPresent(changes::add);
-    changes.addAll(changes(ofDay, inUse, part));
+    changes.addAll(changes(ofDay.divisions(), inUse, weight));
     return Optional.of(
         new ProductFigures(
             product.id(),
             product.name(),
-            day,
+            everybody.day(),
             nodes,
-            tests,
+            threshold.countOrZero(charted.tests()),
             List.copyOf(headlines),
             List.copyOf(changes),
             installations.onLastDay().isRange()
                 ? charts.stream().map(Chart::withoutInstallations).toList()
                 : List.copyOf(charts),
-            ofDay.crosses(),
+            new Crosses(policy, ofDay.divisions(), ofDay.overlaps()).charts(),
             uses.uses(),
             Stream.concat(totals.of(charts).stream(), tallies.totals().stream()).toList(),
             versions.inOrder(),
@@ -135,33 +108,14 @@ final class ProductMaker {
     return sections;
   }
 
-  private List<String> changes(DayCharts ofDay, NodesInUse inUse, String part) throws SQLException {
-    var before = days.to().minusDays(MONTH);
-    if (of(before).isEmpty()) {
+  private List<String> changes(List<Division> divisions, NodesInUse now, String weight)
+      throws SQLException {
+    var earlier = days.on(days.span().to().minusDays(MONTH));
+    if (earlier.isEmpty()) {
       return List.of();
     }
-    MessageView.create(connection, "everybody_before", of(before));
-    inUse.selectComparable("earlier", "everybody_before", before);
-    inUse.selectComparable("later", "everybody", days.to());
-    return ofDay.changes("earlier", "later", part);
-  }
-
-  private List<Path> of(LocalDate day) {
-    return files.stream().filter(file -> file.endsWith(day + ".parquet")).toList();
-  }
-
-  /** The days that are over, or today if there is no other. */
-  private DaySpan days(LocalDate today) throws SQLException {
-    var row =
-        Rows.of(
-                connection,
-                "SELECT min(day), coalesce(max(day) FILTER (day < DATE %s), max(day)) FROM days"
-                    .formatted(DuckDb.quoteLiteral(today)))
-            .get(0);
-    return new DaySpan(date(row.get(0)), date(row.get(1)));
-  }
-
-  private static LocalDate date(@Nullable Object day) {
-    return LocalDate.parse(String.valueOf(requireNonNull(day)));
+    var before = new NodesInUse(days, earlier.get(), policy);
+    return Changes.between(
+        before.forComparison(), now.forComparison(), divisions, weight, threshold);
   }
 }

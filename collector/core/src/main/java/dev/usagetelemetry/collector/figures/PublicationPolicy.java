@@ -13,17 +13,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules for what the figures may show.
  *
- * @param minGroup how many nodes a group needs to be shown
+ * @param threshold hides small groups
  * @param versions those that are shown by name; null for all
  * @param crossed the fields to show by version, size, environment and Java version
  * @param withTests whether the shares count tests too
  */
 public record PublicationPolicy(
-    int minGroup, @Nullable ReleasedVersions versions, List<String> crossed, boolean withTests) {
+    Threshold threshold,
+    @Nullable ReleasedVersions versions,
+    List<String> crossed,
+    boolean withTests) {
 
   /** Without crossed fields and tests. */
-  public PublicationPolicy(int minGroup, @Nullable ReleasedVersions versions) {
-    this(minGroup, versions, List.of(), false);
+  public PublicationPolicy(Threshold threshold, @Nullable ReleasedVersions versions) {
+    this(threshold, versions, List.of(), false);
   }
 
   /**
@@ -32,10 +35,14 @@ public record PublicationPolicy(
    * @param file null for no list
    */
   public static PublicationPolicy of(
-      int minGroup, @Nullable Path file, Products products, List<String> crossed, boolean withTests)
+      Threshold threshold,
+      @Nullable Path file,
+      Products products,
+      List<String> crossed,
+      boolean withTests)
       throws IOException {
     return new PublicationPolicy(
-        minGroup, file == null ? null : ReleasedVersions.in(file, products), crossed, withTests);
+        threshold, file == null ? null : ReleasedVersions.in(file, products), crossed, withTests);
   }
 
   boolean isCrossed(String field) {
@@ -58,14 +65,5 @@ public record PublicationPolicy(
     return versions == null
         ? shown.stream().map(version -> new Release(version, null, null)).toList()
         : versions.of(product);
-  }
-
-  Threshold threshold() {
-    return new Threshold(minGroup);
-  }
-
-  /** Whether the figures are for the owner of the whole fleet. */
-  boolean isOwnFleet() {
-    return minGroup <= 1;
   }
 }

@@ -9,10 +9,9 @@ import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
-import dev.usagetelemetry.collector.suppression.Quantity;
+import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Sum;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,18 +20,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/** The sums of the counts in the view {@code day}. */
+/** The sums of the counts of a day. */
 final class Totals {
 
-  private static final int COLUMNS = RoundedSum.COLUMNS + 2;
+  private static final int COLUMNS = RoundedSum.COLUMNS + Sum.COLUMNS;
 
   private final Map<String, Total> byField = new LinkedHashMap<>();
   private final Map<String, Unit> units = new HashMap<>();
 
   /** Reads the nodes once for all fields. */
-  Totals(
-      Connection connection, List<SchemaField> fields, NodeIdentity identity, Threshold threshold)
+  Totals(NodesOfDay nodes, List<SchemaField> fields, NodeIdentity identity, Threshold threshold)
       throws SQLException {
     var counts = fields.stream().filter(Totals::addsUp).toList();
     if (counts.isEmpty()) {
@@ -41,31 +40,27 @@ final class Totals {
     var rounding = new Rounding("\"is coarse\"");
     var columns = new ArrayList<String>();
     // Only peers that know their number share an installation equally.
-    columns.add("avg((\"least share\" = \"most share\" AND \"most share\" > 0)::INTEGER) >= 0.9");
+    columns.add("avg((\"min share\" = \"max share\" AND \"max share\" > 0)::INTEGER) >= 0.9");
     for (var field : counts) {
       var count = DuckDb.quoteIdentifier(field.column());
       columns.add(RoundedSum.sql(count, UnaryOperator.identity(), rounding));
-      columns.add("sum(%1$s * \"most share\"), max(%1$s * \"most share\")".formatted(count));
+      // A client has no share, so it does not contribute to the sum over installations.
+      columns.add(Sum.sql(count + " * \"max share\""));
     }
     var sql =
-        "SELECT %s FROM (SELECT *, %s AS %s, %s::DOUBLE AS \"least share\", %s::DOUBLE AS \"most share\" FROM day)"
+        "SELECT %s FROM (SELECT *, %s AS %s, %s::DOUBLE AS \"min share\", %s::DOUBLE AS \"max share\" FROM %s)"
             .formatted(
                 String.join(", ", columns),
                 identity.rounding().isCoarse(),
                 rounding.isCoarse(),
                 identity.share().least(),
-                identity.share().most());
-    var row = Rows.of(connection, sql).get(0);
+                identity.share().most(),
+                nodes.messages());
+    var row = Rows.of(nodes.messages().connection(), sql).get(0);
     for (var number = 0; number < counts.size(); number++) {
       var at = 1 + number * COLUMNS;
-      var sum = RoundedSum.of(row, at);
-      var shared =
-          new Sum(
-              sum.sum().reporters(),
-              sum.sum().contributors(),
-              Rows.real(row.get(at + COLUMNS - 2)),
-              Rows.real(row.get(at + COLUMNS - 1)));
-      add(counts.get(number), sum, Boolean.TRUE.equals(row.get(0)) ? shared : sum.sum(), threshold);
+      var weighted = Boolean.TRUE.equals(row.get(0)) ? Sum.of(row, at + RoundedSum.COLUMNS) : null;
+      add(counts.get(number), RoundedSum.of(row, at), weighted, threshold);
     }
   }
 
@@ -77,10 +72,10 @@ final class Totals {
         && !field.path().get(0).equals("environment");
   }
 
-  private void add(SchemaField field, RoundedSum sum, Sum shared, Threshold threshold) {
+  private void add(SchemaField field, RoundedSum sum, @Nullable Sum weighted, Threshold threshold) {
     var overNodes = sum.atLeast(threshold);
     if (overNodes != null) {
-      var once = shared.shown(threshold);
+      var once = weighted == null ? null : weighted.figure(threshold);
       byField.put(
           field.column(),
           new Total(
@@ -107,14 +102,13 @@ final class Totals {
       return "";
     }
     var unit = units.getOrDefault(field, Unit.NONE);
-    var words = "Sum over nodes: " + Quantity.of(total.overNodes(), unit);
+    var words = "Sum over nodes: " + total.overNodes().toString(unit);
     var atMost = total.atMost();
     var once = total.overInstallations();
     return words
-        + (atMost == null ? "" : " to " + Quantity.of(atMost, unit))
+        + (atMost == null ? "" : " to " + atMost.toString(unit))
         + (once == null
             ? ""
-            : "; counting each cluster once, with the mean of its nodes: "
-                + Quantity.of(once, unit));
+            : "; counting each cluster once, with the mean of its nodes: " + once.toString(unit));
   }
 }

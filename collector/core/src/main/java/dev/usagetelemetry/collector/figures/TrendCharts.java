@@ -3,35 +3,23 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
-import dev.usagetelemetry.collector.suppression.Cell;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The charts over time: nodes per day, and their versions. */
 final class TrendCharts {
 
-  private final Connection connection;
-  private final Product product;
-  private final PublicationPolicy policy;
+  private TrendCharts() {}
 
-  TrendCharts(Connection connection, Product product, PublicationPolicy policy) {
-    this.connection = connection;
-    this.product = product;
-    this.policy = policy;
-  }
-
-  Chart nodes() throws SQLException {
-    var rows = new ArrayList<List<@Nullable Object>>();
-    for (var row : Rows.of(connection, "SELECT day, count(*) FROM days GROUP BY 1 ORDER BY 1")) {
-      var nodes = Rows.number(row.get(1));
-      var told = new ArrayList<@Nullable Object>();
-      told.add(String.valueOf(row.get(0)));
-      told.add(policy.threshold().shown(nodes));
-      rows.add(told);
+  static Chart nodes(Relation messages, Product product, Threshold threshold) throws SQLException {
+    var rows = new ArrayList<Row>();
+    for (var row : messages.select("day, count(*)", "GROUP BY 1 ORDER BY 1")) {
+      rows.add(
+          Row.named(String.valueOf(row.get(0))).with(threshold.count(Rows.number(row.get(1)))));
     }
     var what =
         product.hasNodes()
@@ -42,16 +30,14 @@ final class TrendCharts {
 
   static Chart versions(VersionCounts versions) {
     var names = versions.names();
-    var rows = new ArrayList<List<@Nullable Object>>();
-    versions
-        .days()
-        .forEach(
-            (day, cells) -> {
-              var row = new ArrayList<@Nullable Object>();
-              row.add(day.toString());
-              names.forEach(name -> row.add(Cell.shown(cells, name)));
-              rows.add(row);
-            });
+    var rows = new ArrayList<Row>();
+    for (var day : versions.days()) {
+      var row = Row.named(day.toString());
+      for (var name : names) {
+        row = row.with(versions.on(day).count(name));
+      }
+      rows.add(row);
+    }
     var header = new ArrayList<>(List.of("day"));
     header.addAll(names);
     return new Chart(

@@ -7,16 +7,14 @@ import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Who uses which feature, and sums over time: of all uses, and of the counts that are crossed. */
 public final class UseCharts {
@@ -29,6 +27,9 @@ public final class UseCharts {
 
   public static final String SUM = "sum:";
 
+  /** How far back the sums reach. */
+  private static final int DAYS = 60;
+
   private final Headings headings;
   private final Threshold threshold;
   private final List<Use> uses = new ArrayList<>();
@@ -36,7 +37,7 @@ public final class UseCharts {
 
   /** Reads no message if the product counts no use. */
   UseCharts(
-      Connection connection,
+      Relation messages,
       List<SchemaField> fields,
       Headings headings,
       NodeIdentity identity,
@@ -57,16 +58,13 @@ public final class UseCharts {
     if (features.isEmpty() && crossed.isEmpty()) {
       return;
     }
+    var recent = RecentMessages.of(messages, counts.lately(DAYS), policy);
     var sums =
         new DailySums(
-            connection,
-            Stream.concat(features.stream(), crossed.stream()).toList(),
-            identity,
-            counts,
-            policy);
+            recent, Stream.concat(features.stream(), crossed.stream()).toList(), identity, counts);
     if (!features.isEmpty()) {
       var users =
-          new FeatureUsers(connection, features, identity, counts.lately(InstallationCounts.WEEK));
+          new FeatureUsers(recent, features, identity, counts.lately(InstallationCounts.WEEK));
       addFeatures(features, users, sums, counts.data().to());
       addUses(features, sums);
     }
@@ -90,29 +88,30 @@ public final class UseCharts {
 
   private void addFeatures(
       List<SchemaField> features, FeatureUsers users, DailySums sums, LocalDate day) {
-    var rows = new ArrayList<List<@Nullable Object>>();
+    var rows = new ArrayList<Row>();
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
       var counted = users.users().get(at);
-      if (counted.all() >= Math.max(1, threshold.least())) {
-        var shown = counted.shown(threshold);
-        var percent =
-            shown == null
-                ? null
-                : Double.valueOf(Math.round(1000.0 * shown / counted.all()) / 10.0);
+      var share = threshold.proportion(counted.seen(), counted.estimated(), counted.all());
+      if (share != null) {
         // A sum over a few installations would tell what the share hides.
-        var sum = sums.on(day, field).filter(any -> shown != null);
+        var sum = sums.on(day, field).filter(any -> share.count() != null);
         var use =
             new Use(
                 field.column(),
                 users.among(),
-                shown,
-                percent,
+                share.count(),
+                share.percent(),
                 sum.map(each -> each.atLeast(threshold)).orElse(null),
                 sum.map(each -> each.atMost(threshold)).orElse(null));
         uses.add(use);
-        rows.add(Arrays.asList(use.field(), shown, percent, use.perDay(), use.perDayAtMost()));
+        rows.add(
+            Row.named(use.field())
+                .with(use.users())
+                .with(use.percent())
+                .with(use.perDay())
+                .with(use.perDayAtMost()));
         labels.add(headings.of(field));
       }
     }
@@ -156,7 +155,7 @@ public final class UseCharts {
   }
 
   private String precision() {
-    return threshold.least() > 1 ? "Rounded to two digits" : "";
+    return threshold.isOwnFleet() ? "" : "Rounded to two digits";
   }
 
   private void addLines(

@@ -7,7 +7,7 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.Grouping;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,12 +36,12 @@ final class VanishedNodes {
       WITH nodes AS (
         SELECT node, max(day) AS last, arg_max(version, day) AS version, count(*) AS days,
           bool_and(%5$s) AS young
-        FROM days WHERE day BETWEEN DATE %1$s AND DATE %2$s AND %3$s GROUP BY node)
+        FROM %6$s WHERE day BETWEEN DATE %1$s AND DATE %2$s AND %3$s GROUP BY node)
       SELECT version, sum(days), count(*) FILTER (last <= DATE %2$s - %4$d)
       FROM nodes WHERE version IS NOT NULL AND (days > 1 OR NOT young) GROUP BY 1
       """;
 
-  private record Vanished(double days, double nodes) {
+  private record Vanished(double days, long nodes) {
 
     Vanished plus(Vanished other) {
       return new Vanished(days + other.days, nodes + other.nodes);
@@ -52,13 +52,10 @@ final class VanishedNodes {
 
   /** A sentence about each such release. */
   static List<String> words(
-      Connection connection,
-      Product product,
-      NodeIdentity identity,
-      DaySpan data,
-      PublicationPolicy policy)
+      StoredDays days, Product product, NodeIdentity identity, PublicationPolicy policy)
       throws SQLException {
     var versions = new HashMap<String, Vanished>();
+    var data = days.span();
     var lately = DaySpan.until(data.to(), MONTHS).and(data).orElse(data);
     for (var ids : lately.byIds()) {
       var sql =
@@ -67,33 +64,38 @@ final class VanishedNodes {
               DuckDb.quoteLiteral(ids.to()),
               identity.isNamed(),
               PATIENCE,
-              TestRuns.IS_YOUNG);
-      for (var row : Rows.of(connection, sql)) {
+              TestRuns.IS_YOUNG,
+              days.messages());
+      for (var row : Rows.of(days.messages().connection(), sql)) {
         versions.merge(
             policy.shownVersion(product.id(), String.valueOf(row.get(0))),
-            new Vanished(Rows.real(row.get(1)), Rows.real(row.get(2))),
+            new Vanished(Rows.real(row.get(1)), Rows.number(row.get(2))),
             Vanished::plus);
       }
     }
-    return words(versions, policy);
+    return words(versions, policy.threshold());
   }
 
-  private static List<String> words(Map<String, Vanished> versions, PublicationPolicy policy) {
+  private static List<String> words(Map<String, Vanished> versions, Threshold threshold) {
     var all = versions.values().stream().reduce(new Vanished(0, 0), Vanished::plus);
     var words = new ArrayList<String>();
     versions.forEach(
         (version, vanished) -> {
-          var expected =
-              vanished.days() * (all.nodes() - vanished.nodes()) / (all.days() - vanished.days());
+          var others = new Vanished(all.days() - vanished.days(), all.nodes() - vanished.nodes());
+          var expected = vanished.days() * others.nodes() / others.days();
           var isMore = vanished.nodes() - expected > CHANCE * Math.sqrt(Math.max(1, expected));
-          var isMany = vanished.nodes() >= Math.max(policy.minGroup(), TIMES * expected);
-          if (isMore && isMany && !version.equals(Grouping.OTHER)) {
+          var isMany = vanished.nodes() >= TIMES * expected;
+          var nodes = threshold.rounded(vanished.nodes());
+          if (isMore && isMany && nodes != null && !version.equals(Grouping.OTHER)) {
+            var usual = threshold.extrapolated(others.nodes(), others.days(), vanished.days());
             words.add(
-                "About %,d nodes were never seen again after version %s, where %,d would be usual"
+                "About %s nodes were never seen again after version %s, %s"
                     .formatted(
-                        policy.threshold().rounded(Math.round(vanished.nodes())),
+                        nodes,
                         version,
-                        Math.round(expected)));
+                        usual == null
+                            ? "far more than usual"
+                            : "where " + usual + " would be usual"));
           }
         });
     return words;

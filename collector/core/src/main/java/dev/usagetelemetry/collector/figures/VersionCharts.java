@@ -3,9 +3,11 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.release.Release;
-import dev.usagetelemetry.collector.suppression.Cell;
 import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +24,14 @@ final class VersionCharts {
   private final VersionsInUse inUse;
   private final List<Release> releases;
   private final LocalDate day;
-  private final PublicationPolicy policy;
-  private final long nodes;
+  private final Threshold threshold;
 
-  VersionCharts(VersionCounts versions, VersionsInUse inUse, PublicationPolicy policy) {
+  VersionCharts(VersionCounts versions, VersionsInUse inUse, Threshold threshold) {
     this.versions = versions;
     this.inUse = inUse;
     this.releases = versions.releases();
     this.day = inUse.day();
-    this.policy = policy;
-    this.nodes = inUse.nodes();
+    this.threshold = threshold;
   }
 
   List<Chart> charts() {
@@ -50,47 +50,43 @@ final class VersionCharts {
 
   /** The versions of the day in their own order. */
   private Chart now() {
-    var rows = new ArrayList<List<@Nullable Object>>();
+    var rows = new ArrayList<Row>();
     var numbers = new ArrayList<Long>();
     var others =
         Stream.of(Grouping.OTHER, Division.ABSENT).map(label -> new Release(label, null, null));
     for (var release : Stream.concat(releases.stream(), others).toList()) {
-      var shown = Cell.shown(inUse.groups(), release.version());
-      if (shown != null) {
-        rows.add(row(release, shown));
+      if (inUse.groups().labels().contains(release.version())) {
+        rows.add(row(release));
         numbers.add(Math.round(inUse.installations().getOrDefault(release.version(), 0.0)));
       }
     }
     return new Chart(
             "version",
             "Versions",
-            "The newest first. %s on %s.".formatted(Words.nodes(nodes), day),
+            "The newest first. %s on %s.".formatted(Words.nodes(inUse.groups().total()), day),
             Kind.BARS,
             List.of("value", "nodes", "percent", "released", "support ends"),
             rows)
-        .withInstallations(Grouping.withoutSmall(policy.minGroup(), numbers));
+        .withInstallations(threshold.summands(numbers));
   }
 
-  private List<@Nullable Object> row(Release release, long shown) {
-    var row = new ArrayList<@Nullable Object>();
-    row.add(release.version());
-    row.add(shown);
-    row.add(Math.round(1000.0 * shown / nodes) / 10.0);
-    row.add(release.date() == null ? null : release.date().toString());
-    row.add(release.supportEnds() == null ? null : release.supportEnds().toString());
-    return row;
+  private Row row(Release release) {
+    return Row.named(release.version())
+        .with(inUse.groups().count(release.version()))
+        .with(inUse.groups().percent(release.version()))
+        .withDate(release.date())
+        .withDate(release.supportEnds());
   }
 
   /** How many percent of the nodes ran a release, by the days since it came out. */
   private Chart spread(List<Release> dated) {
-    var rows = new ArrayList<List<@Nullable Object>>();
+    var rows = new ArrayList<Row>();
     for (var passed = 0; passed <= LONGEST; passed++) {
-      var row = new ArrayList<@Nullable Object>();
-      row.add(passed);
+      var row = Row.ofDays(Duration.ofDays(passed));
       for (var release : dated) {
-        row.add(percent(release, passed));
+        row = row.with(percent(release, passed));
       }
-      if (row.subList(1, row.size()).stream().anyMatch(each -> each != null)) {
+      if (row.hasFigure()) {
         rows.add(row);
       }
     }
@@ -105,11 +101,8 @@ final class VersionCharts {
         rows);
   }
 
-  private @Nullable Double percent(Release release, int passed) {
+  private @Nullable Figure percent(Release release, int passed) {
     var date = release.date();
-    var cells = date == null ? List.<Cell>of() : versions.on(date.plusDays(passed));
-    var shown = Cell.shown(cells, release.version());
-    var all = cells.stream().mapToLong(Cell::nodes).sum();
-    return shown == null ? null : Math.round(1000.0 * shown / all) / 10.0;
+    return date == null ? null : versions.on(date.plusDays(passed)).percent(release.version());
   }
 }

@@ -1,15 +1,18 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
-import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Grouping;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -41,18 +44,16 @@ final class VersionCounts {
   private final Product product;
   private final PublicationPolicy policy;
   private final List<String> names;
-  private final Map<LocalDate, List<Cell>> days = new TreeMap<>();
+  private final Map<LocalDate, Breakdown> days = new TreeMap<>();
   private final NavigableMap<LocalDate, Map<String, Long>> counts = new TreeMap<>();
 
   /** What messages say for each shown version: {@code v4.4.0} and {@code 4.4.0} are one. */
   private final Map<String, Set<String>> texts = new TreeMap<>();
 
-  VersionCounts(Connection connection, Product product, PublicationPolicy policy)
-      throws SQLException {
+  VersionCounts(Relation messages, Product product, PublicationPolicy policy) throws SQLException {
     this.product = product;
     this.policy = policy;
-    var sql = "SELECT day, version, count(*) FROM days GROUP BY 1, 2 ORDER BY 1";
-    for (var row : Rows.of(connection, sql)) {
+    for (var row : messages.select("day, version, count(*)", "GROUP BY 1, 2 ORDER BY 1")) {
       var version = row.get(1);
       var name = nameOf(version);
       counts
@@ -63,7 +64,7 @@ final class VersionCounts {
       }
     }
     var named = named(counts);
-    counts.forEach((day, ofDay) -> days.put(day, group(ofDay, named, policy.minGroup())));
+    counts.forEach((day, ofDay) -> days.put(day, group(ofDay, named, policy.threshold())));
     this.names = named.stream().filter(this::isShown).collect(Collectors.toList());
   }
 
@@ -100,18 +101,17 @@ final class VersionCounts {
     return frequent.stream().filter(chosen::contains).toList();
   }
 
-  private static List<Cell> group(Map<String, Long> counts, List<String> named, int least) {
+  private static Breakdown group(
+      Map<String, Long> counts, List<String> named, Threshold threshold) {
     var cells = new LinkedHashMap<String, Long>();
     counts.forEach(
         (version, nodes) ->
             cells.merge(named.contains(version) ? version : Grouping.OTHER, nodes, Long::sum));
-    return Grouping.of(
-        least,
-        cells.entrySet().stream().map(cell -> new Cell(cell.getKey(), cell.getValue())).toList());
+    return threshold.breakdown(cells);
   }
 
   private boolean isShown(String name) {
-    return days.values().stream().flatMap(List::stream).anyMatch(cell -> cell.label().equals(name));
+    return days.values().stream().anyMatch(groups -> groups.labels().contains(name));
   }
 
   /** The versions that are shown on any day, the most frequent first, "other" last. */
@@ -128,13 +128,13 @@ final class VersionCounts {
     return policy.releases(product.id(), inOrder());
   }
 
-  /** The groups of each day. */
-  Map<LocalDate, List<Cell>> days() {
-    return days;
+  /** Those on which a node reported, in order. */
+  Set<LocalDate> days() {
+    return days.keySet();
   }
 
-  List<Cell> on(LocalDate day) {
-    return days.getOrDefault(day, List.of());
+  Breakdown on(LocalDate day) {
+    return days.getOrDefault(day, policy.threshold().breakdown(Map.of()));
   }
 
   /** The name for what a message says. */
@@ -168,8 +168,11 @@ final class VersionCounts {
   }
 
   /** Divides nodes into these groups of versions. */
-  Division division(List<Cell> cells) {
-    var groups = cells.stream().map(cell -> new Group(cell, condition(cell.label()))).toList();
+  Division division(Breakdown versions) {
+    var groups =
+        versions.labels().stream()
+            .map(name -> new Group(name, requireNonNull(versions.count(name)), condition(name)))
+            .toList();
     return new Division("version", "Version", "", groups);
   }
 

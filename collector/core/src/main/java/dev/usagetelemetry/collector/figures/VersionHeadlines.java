@@ -2,11 +2,13 @@ package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** How many nodes run the latest versions, how old versions are, and when their support ends. */
 final class VersionHeadlines {
@@ -17,7 +19,7 @@ final class VersionHeadlines {
   private final VersionsInUse inUse;
   private final List<Release> releases;
   private final LocalDate day;
-  private final PublicationPolicy policy;
+  private final Threshold threshold;
   private final long nodes;
 
   /**
@@ -33,43 +35,40 @@ final class VersionHeadlines {
             .filter(release -> policy.versions() != null || inUse.nodes(List.of(release)) > 0)
             .toList();
     this.day = inUse.day();
-    this.policy = policy;
+    this.threshold = policy.threshold();
     this.nodes = inUse.nodes();
   }
 
   List<Headline> headlines() {
-    if (nodes < Math.max(1, policy.minGroup())) {
-      return List.of();
-    }
     var headlines = new ArrayList<Headline>();
     if (releases.size() > LATEST) {
       var latest = releases.subList(0, LATEST);
       var names = Words.or(latest.stream().map(Release::version).toList());
+      var percent = percent(latest);
+      if (percent != null) {
+        headlines.add(
+            new Headline(
+                "versions.latest", percent, "%", "run one of the latest three versions: " + names));
+      }
+    }
+    var age = medianAge();
+    if (age != null) {
       headlines.add(
           new Headline(
-              "versions.latest",
-              percent(latest),
-              "%",
-              "run one of the latest three versions: " + names));
+              "versions.age",
+              age,
+              age.isOne() ? " day" : " days",
+              "is the age of the median version"));
     }
-    medianAge()
-        .ifPresent(
-            days ->
-                headlines.add(
-                    new Headline(
-                        "versions.age",
-                        days,
-                        days == 1 ? " day" : " days",
-                        "is the age of the median version")));
     var ended = percent(unsupported(day));
     var soon = percent(unsupported(day.plusDays(SOON)));
-    if (soon > 0) {
+    if (ended != null && soon != null && !soon.isZero()) {
       headlines.add(
           new Headline(
               "versions.unsupported",
               ended,
               "%",
-              "run a version without support. It will be %d%% in %d days if nobody updates"
+              "run a version without support. It will be %s%% in %d days if nobody updates"
                   .formatted(soon, SOON)));
     }
     return headlines;
@@ -81,18 +80,18 @@ final class VersionHeadlines {
         .toList();
   }
 
-  private long percent(List<Release> of) {
-    return Math.min(100, Math.round(100.0 * policy.threshold().rounded(inUse.nodes(of)) / nodes));
+  private @Nullable Figure percent(List<Release> of) {
+    return threshold.roundedPercent(inUse.nodes(of), nodes);
   }
 
-  /** How old the version is that half of the nodes are newer than; empty if it is not known. */
-  private Optional<Long> medianAge() {
-    for (var end = 1; end <= releases.size(); end++) {
-      if (2 * inUse.nodes(releases.subList(0, end)) >= nodes) {
-        return Optional.ofNullable(releases.get(end - 1).date())
-            .map(date -> ChronoUnit.DAYS.between(date, day));
-      }
+  /** How old the version is that half of the nodes are newer than; null if it is not known. */
+  private @Nullable Figure medianAge() {
+    var ages = new ArrayList<Threshold.Frequency>();
+    for (var release : releases) {
+      var date = release.date();
+      var age = date == null ? null : Long.valueOf(ChronoUnit.DAYS.between(date, day));
+      ages.add(new Threshold.Frequency(age, inUse.nodes(List.of(release))));
     }
-    return Optional.empty();
+    return threshold.median(ages, nodes);
   }
 }

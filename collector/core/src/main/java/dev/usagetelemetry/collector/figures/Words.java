@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,8 +19,8 @@ public final class Words {
   }
 
   /** {@code 1 node}, {@code 1,200 nodes}. */
-  public static String nodes(long nodes) {
-    return "%,d node%s".formatted(nodes, nodes == 1 ? "" : "s");
+  public static String nodes(Figure nodes) {
+    return nodes + (nodes.isOne() ? " node" : " nodes");
   }
 
   /** Sentences in a row. An empty one is left out, and each gets its period. */

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.identity;
 
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,8 +20,7 @@ public final class MessageView {
   private MessageView() {}
 
   /** A view of some files. It has all columns that the queries name, if necessary empty. */
-  public static void create(Connection connection, String name, List<Path> files)
-      throws SQLException {
+  public static Relation of(Connection connection, List<Path> files) throws SQLException {
     var messages = DuckDb.messages(files);
     var types = DuckDb.columns(connection, messages);
     var columns = new ArrayList<String>();
@@ -36,10 +36,6 @@ public final class MessageView {
             columns.add("NULL::%s AS %s".formatted(type, column));
           }
         });
-    try (var statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE OR REPLACE VIEW %s AS SELECT %s FROM %s"
-              .formatted(name, String.join(", ", columns), messages));
-    }
+    return Relation.of(connection, "SELECT " + String.join(", ", columns) + " FROM " + messages);
   }
 }

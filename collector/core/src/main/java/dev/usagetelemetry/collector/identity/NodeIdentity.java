@@ -2,9 +2,8 @@ package dev.usagetelemetry.collector.identity;
 
 import dev.usagetelemetry.collector.schema.Leaders;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
-import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
@@ -29,13 +28,12 @@ public record NodeIdentity(
   /**
    * Finds the rule for a product.
    *
-   * @param messages a view of all its messages, with the columns {@code node} and {@code uptime}
+   * @param messages all its messages, with the columns {@code node} and {@code uptime}
    */
-  public static NodeIdentity of(Connection connection, Product product, String messages)
-      throws SQLException {
-    var fields = ClusterFields.of(product, DuckDb.columns(connection, messages).keySet());
+  public static NodeIdentity of(Product product, Relation messages) throws SQLException {
+    var fields = ClusterFields.of(product, messages.columns());
     var leaders = product.leaders().orElse(null);
-    if (leaders == null && hasWorkers(connection, product, fields, messages)) {
+    if (leaders == null && hasWorkers(product, fields, messages)) {
       leaders = Leaders.ONE;
     }
     var share = leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);
@@ -58,8 +56,7 @@ public record NodeIdentity(
   }
 
   /** For a schema that does not say so: whether most followers do not know their cluster's size. */
-  private static boolean hasWorkers(
-      Connection connection, Product product, ClusterFields fields, String messages)
+  private static boolean hasWorkers(Product product, ClusterFields fields, Relation messages)
       throws SQLException {
     if (product.field("cluster", "nodeState").isEmpty()) {
       return false;
@@ -68,7 +65,7 @@ public record NodeIdentity(
     var sql =
         "SELECT avg(unaware::INTEGER) FROM (SELECT %s AS unaware FROM %s WHERE %s LIMIT 10000)"
             .formatted(fields.hasNoSize(), messages, fields.follows());
-    return Rows.real(Rows.of(connection, sql).get(0).get(0)) > 0.5;
+    return Rows.real(Rows.of(messages.connection(), sql).get(0).get(0)) > 0.5;
   }
 
   /**
@@ -85,9 +82,8 @@ public record NodeIdentity(
    * @param installations that all nodes of {@code everybody} are together; some of their nodes may
    *     be silent
    */
-  public String part(Connection connection, long installations) throws SQLException {
-    var rows = Rows.of(connection, "SELECT sum(%s) FROM everybody".formatted(share.most()));
-    var sum = Rows.real(rows.get(0).get(0));
+  public String weight(Relation everybody, long installations) throws SQLException {
+    var sum = Rows.real(everybody.aggregate("sum(" + share.most() + ")").get(0));
     return "(%s::DOUBLE * %s)".formatted(sum == 0 ? 0 : (double) installations / sum, share.most());
   }
 }

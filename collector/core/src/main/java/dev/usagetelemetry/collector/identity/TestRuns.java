@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.store.Relation;
+
 /**
  * Which nodes are tests, as SQL: those that were seen on one day only, and never up for a day. A
  * node without an id is never seen again, so its uptime alone decides.
@@ -19,9 +21,9 @@ public final class TestRuns {
 
   private TestRuns() {}
 
-  /** A query for the nodes of a view that look like tests on one day, but were seen on another. */
-  public static String seenAgain(String view) {
+  /** A query for the nodes that look like tests on one day, but were seen on another. */
+  public static String seenAgain(Relation messages) {
     return "SELECT node FROM %2$s WHERE node IN (SELECT node FROM %2$s WHERE %1$s) GROUP BY 1 HAVING count(*) > 1"
-        .formatted(IS_YOUNG, view);
+        .formatted(IS_YOUNG, messages);
   }
 }

@@ -49,7 +49,7 @@ final class Html {
     html.append("</tr></thead><tbody>\n");
     for (var row : chart.table()) {
       html.append("<tr>");
-      row.forEach(cell -> html.append("<td>").append(cell(cell)).append("</td>"));
+      row.values().forEach(cell -> html.append("<td>").append(cell(cell)).append("</td>"));
       html.append("</tr>\n");
     }
     return html.append("</tbody></table>").toString();

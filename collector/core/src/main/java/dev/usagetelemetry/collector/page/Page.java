@@ -52,7 +52,10 @@ public final class Page {
               .formatted(Html.escape(fleet.words()), Html.table(fleet)));
     }
     if (figures.products().isEmpty()) {
-      body.append(figures.minGroup() > 1 ? NOTHING.formatted(figures.minGroup()) : NOBODY);
+      body.append(
+          figures.threshold().isOwnFleet()
+              ? NOBODY
+              : NOTHING.formatted(figures.threshold().minGroup()));
     }
     body.append("<nav aria-label=\"Products\">");
     for (var product : figures.products()) {
@@ -71,10 +74,10 @@ public final class Page {
   }
 
   private static String intro(Figures figures) {
-    return figures.minGroup() > 1
-        ? ("<p class=\"soft\">Made on %s. Groups of fewer than %d nodes are shown as part"
+    return !figures.threshold().isOwnFleet()
+        ? ("<p class=\"soft\">Made on %s. Groups of %s nodes are shown as part"
                 + " of \"other\".</p>\n")
-            .formatted(figures.made(), figures.minGroup())
+            .formatted(figures.made(), figures.threshold().fewerThan())
         : "<p class=\"soft\">Made on %s. This page shows small groups, so do not publish it.</p>\n"
             .formatted(figures.made());
   }
@@ -106,15 +109,14 @@ public final class Page {
 
   private static String reported(ProductFigures product) {
     var nodes = "%s reported on %s.".formatted(Words.nodes(product.nodes()), product.day());
-    return product.tests() == 0
+    var tests = product.tests();
+    return tests == null || tests.isZero()
         ? nodes
-        : nodes
-            + " The shares leave out %,d that had been up for less than a day."
-                .formatted(product.tests());
+        : nodes + " The shares leave out %s that had been up for less than a day.".formatted(tests);
   }
 
   private static String headline(Headline headline) {
-    return "<p data-headline=\"%s\"><b>%,d%s</b> %s</p>\n"
+    return "<p data-headline=\"%s\"><b>%s%s</b> %s</p>\n"
         .formatted(
             Html.escape(headline.id()),
             headline.number(),

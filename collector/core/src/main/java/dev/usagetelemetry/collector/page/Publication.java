@@ -16,10 +16,10 @@ public final class Publication {
   /** Replaces each file as a whole, so that a web server never sends half of one. */
   public static void write(Figures figures, Products products, Path to) throws IOException {
     var dictionaries = Files.createDirectories(to.resolve("what-we-collect"));
-    for (var told : figures.products()) {
-      var product = products.find(told.id());
+    for (var shown : figures.products()) {
+      var product = products.find(shown.id());
       if (product.isPresent()) {
-        replace(dictionaries.resolve(told.id() + ".html"), DictionaryPage.html(product.get()));
+        replace(dictionaries.resolve(shown.id() + ".html"), DictionaryPage.html(product.get()));
       }
     }
     replace(to.resolve("figures.json"), Page.json(figures));

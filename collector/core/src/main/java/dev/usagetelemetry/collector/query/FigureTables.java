@@ -4,105 +4,121 @@ import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Puts the figures into tables. */
 final class FigureTables {
 
-  private final Connection connection;
+  private final Map<String, List<Row>> rows = new HashMap<>();
 
-  private FigureTables(Connection connection) {
-    this.connection = connection;
-  }
+  private FigureTables() {}
 
   static void create(Connection connection, Figures figures) throws SQLException {
-    try (var statement = connection.createStatement()) {
-      for (var table : Table.OF_FIGURES) {
-        statement.execute(table.create());
-      }
-    }
-    var tables = new FigureTables(connection);
+    var tables = new FigureTables();
+    figures.products().forEach(tables::add);
     // One transaction, since a page has thousands of rows.
     connection.setAutoCommit(false);
-    for (var product : figures.products()) {
-      tables.add(product);
+    for (var table : Table.OF_FIGURES) {
+      create(connection, table, tables.rows.getOrDefault(table.name(), List.of()));
     }
     connection.commit();
     connection.setAutoCommit(true);
   }
 
-  private void add(ProductFigures product) throws SQLException {
-    insert("products", product.id(), product.name(), product.day(), product.nodes());
+  private static void create(Connection connection, Table table, List<Row> rows)
+      throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(table.create());
+    }
+    var places = "?, ".repeat(table.columns().size() - 1) + "?";
+    try (var statement =
+        connection.prepareStatement("INSERT INTO %s VALUES (%s)".formatted(table.name(), places))) {
+      for (var row : rows) {
+        var values = row.values();
+        for (var at = 0; at < values.size(); at++) {
+          statement.setObject(at + 1, values.get(at));
+        }
+        statement.execute();
+      }
+    }
+  }
+
+  private void add(ProductFigures product) {
+    var id = Row.named(product.id());
+    insert("products", id.withText(product.name()).withDate(product.day()).with(product.nodes()));
     for (var headline : product.headlines()) {
       var words = (headline.suffix() + " " + headline.words()).strip();
-      insert("headlines", product.id(), headline.id(), headline.number(), words, headline.atMost());
+      insert(
+          "headlines",
+          id.withText(headline.id())
+              .with(headline.number())
+              .withText(words)
+              .with(headline.atMost()));
     }
     for (var change : product.changes()) {
-      insert("changes", product.id(), change);
+      insert("changes", id.withText(change));
     }
     for (var use : product.uses()) {
       insert(
           "uses",
-          product.id(),
-          use.field(),
-          use.among(),
-          use.users(),
-          use.percent(),
-          use.perDay(),
-          use.perDayAtMost());
+          id.withText(use.field())
+              .withText(use.among())
+              .with(use.users())
+              .with(use.percent())
+              .with(use.perDay())
+              .with(use.perDayAtMost()));
     }
     for (var total : product.totals()) {
       insert(
           "totals",
-          product.id(),
-          total.field(),
-          total.version().isEmpty() ? null : total.version(),
-          total.overNodes(),
-          total.atMost(),
-          total.overInstallations());
+          id.withText(total.field())
+              .withText(total.version().isEmpty() ? null : total.version())
+              .with(total.overNodes())
+              .with(total.atMost())
+              .with(total.overInstallations()));
     }
     for (var cross : product.crosses()) {
-      cross(product, cross);
+      cross(id, cross);
     }
     for (var chart : product.charts()) {
+      var ofChart = id.withText(chart.id());
       if (chart.hasGroups()) {
-        groups(product, chart);
+        groups(ofChart, chart);
       }
       for (var point : Point.of(chart)) {
-        insert("trends", product.id(), chart.id(), point.since(), point.series(), point.number());
+        insert(
+            "trends",
+            ofChart.withDate(point.since()).withText(point.series()).with(point.figure()));
       }
     }
   }
 
-  private void groups(ProductFigures product, Chart chart) throws SQLException {
+  private void groups(Row ofChart, Chart chart) {
     for (var at = 0; at < chart.rows().size(); at++) {
       var row = chart.rows().get(at);
       var installations = at < chart.installations().size() ? chart.installations().get(at) : null;
-      insert("groups", product.id(), chart.id(), row.get(0), row.get(1), installations);
+      insert("groups", ofChart.withText(row.name()).with(row.figure(1)).with(installations));
     }
   }
 
   /** Its id names both fields: {@code configuration.insecure by version}. */
-  private void cross(ProductFigures product, Chart cross) throws SQLException {
+  private void cross(Row product, Chart cross) {
     var fields = cross.id().split(" by ", 2);
     for (var row : cross.rows()) {
-      for (var column = 1; column < row.size(); column++) {
-        var by = cross.columns().get(column);
-        insert("crosses", product.id(), fields[0], row.get(0), fields[1], by, row.get(column));
+      var value = product.withText(fields[0]).withText(row.name()).withText(fields[1]);
+      for (var column = 1; column < cross.columns().size(); column++) {
+        insert("crosses", value.withText(cross.columns().get(column)).with(row.figure(column)));
       }
     }
   }
 
-  private void insert(String table, @Nullable Object... values) throws SQLException {
-    var places = "?, ".repeat(values.length - 1) + "?";
-    try (var statement =
-        connection.prepareStatement("INSERT INTO %s VALUES (%s)".formatted(table, places))) {
-      for (var at = 0; at < values.length; at++) {
-        statement.setObject(at + 1, values[at]);
-      }
-      statement.execute();
-    }
+  private void insert(String table, Row row) {
+    rows.computeIfAbsent(table, none -> new ArrayList<>()).add(row);
   }
 }

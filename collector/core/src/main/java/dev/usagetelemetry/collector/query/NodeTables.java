@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,7 +40,7 @@ final class NodeTables {
    */
   static void create(Connection connection, Products products, Map<String, List<Path>> files)
       throws SQLException {
-    var parts = new ArrayList<String>();
+    var selects = new ArrayList<String>();
     try (var statement = connection.createStatement()) {
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
@@ -47,24 +48,21 @@ final class NodeTables {
           var view = DuckDb.quoteIdentifier(entry.getKey());
           statement.execute(
               "CREATE VIEW %s AS FROM %s".formatted(view, DuckDb.messages(entry.getValue())));
-          var whole = DuckDb.quoteIdentifier("_" + entry.getKey());
-          MessageView.create(connection, whole, entry.getValue());
-          parts.add(part(connection, product.get(), whole));
+          selects.add(select(product.get(), MessageView.of(connection, entry.getValue())));
         }
       }
-      if (parts.isEmpty()) {
+      if (selects.isEmpty()) {
         statement.execute(Table.NODES.create());
       } else {
-        statement.execute("CREATE VIEW nodes AS " + String.join(" UNION ALL ", parts));
+        statement.execute("CREATE VIEW nodes AS " + String.join(" UNION ALL ", selects));
       }
     }
   }
 
   /** Nodes with the id of their installation share it equally, however many of them are silent. */
-  private static String part(Connection connection, Product product, String view)
-      throws SQLException {
-    var present = DuckDb.columns(connection, view).keySet();
-    var identity = NodeIdentity.of(connection, product, view);
+  private static String select(Product product, Relation messages) throws SQLException {
+    var present = messages.columns();
+    var identity = NodeIdentity.of(product, messages);
     var size =
         "if(%s, greatest(max(%s) OVER same, count(*) OVER same), %2$s)"
             .formatted(identity.isNamed(), identity.size());
@@ -89,7 +87,8 @@ final class NodeTables {
       columns.add("CAST(%s AS %s) AS %s".formatted(value, column.type(), column.name()));
     }
     return "(SELECT %s FROM %s WINDOW same AS (PARTITION BY day, %s, %s))"
-        .formatted(String.join(", ", columns), view, identity.isNamed(), identity.installation());
+        .formatted(
+            String.join(", ", columns), messages, identity.isNamed(), identity.installation());
   }
 
   private static String field(String name, Set<String> present) {

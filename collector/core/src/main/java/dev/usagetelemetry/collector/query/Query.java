@@ -1,12 +1,13 @@
 package dev.usagetelemetry.collector.query;
 
-import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -30,23 +31,22 @@ public final class Query {
 
   private final Path spill;
   private final Products products;
-  private final FiguresMaker maker;
-  private final LocalDate today;
+  private final Archive.Reading<Figures> figures;
   private final boolean isOwnFleet;
 
   /**
    * Reads nothing yet.
    *
-   * @param isOwnFleet whether the messages may be read too
+   * @param figures makes them, if a query reads any
+   * @param threshold of the figures; it decides whether the messages may be read too
    */
   public Query(
-      Path scratch, Products products, FiguresMaker maker, LocalDate today, boolean isOwnFleet) {
+      Path scratch, Products products, Archive.Reading<Figures> figures, Threshold threshold) {
     // SQL may always read the folder that DuckDB spills to, so no copy of a day may lie in it.
     this.spill = scratch.resolve("query");
     this.products = products;
-    this.maker = maker;
-    this.today = today;
-    this.isOwnFleet = isOwnFleet;
+    this.figures = figures;
+    this.isOwnFleet = threshold.isOwnFleet();
   }
 
   /**
@@ -60,7 +60,7 @@ public final class Query {
         var statement = connection.createStatement()) {
       requireSelect(connection, sql);
       if (READS_FIGURES.matcher(sql).find()) {
-        FigureTables.create(connection, maker.make(files, today));
+        FigureTables.create(connection, figures.of(files));
       }
       if (isOwnFleet) {
         NodeTables.create(connection, products, files);

@@ -24,20 +24,21 @@ public record Division(String id, String title, String about, List<Group> groups
   /**
    * A group of nodes.
    *
+   * @param value what they have in common, for programs; it stays as it was released
    * @param condition in SQL, which its nodes meet; empty for the rest
-   * @param label for people. That of the cell is for programs, and stays as it was released
+   * @param label the value for people
    */
-  public record Group(Cell cell, String condition, String label) {
+  public record Group(String value, Figure nodes, String condition, String label) {
 
-    public Group(Cell cell, String condition) {
-      this(cell, condition, cell.label());
+    public Group(String value, Figure nodes, String condition) {
+      this(value, nodes, condition, value);
     }
   }
 
   /** Whether it shows a group for a value, and not only "absent" and "other". */
   public boolean isInformative() {
     return groups.stream()
-        .map(group -> group.cell().label())
+        .map(Group::value)
         .anyMatch(label -> !label.equals(ABSENT) && !label.equals(Grouping.OTHER));
   }
 

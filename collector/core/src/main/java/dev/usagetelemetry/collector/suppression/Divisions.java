@@ -4,9 +4,9 @@ import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.Unit;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.Division.Group;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,14 +30,14 @@ public final class Divisions {
           + " WHEN \"environment.isContainer\" THEN 'in another container'"
           + " WHEN NOT \"environment.isContainer\" THEN 'not in a container' END";
 
-  private final Connection connection;
-  private final int least;
+  private final Relation nodes;
+  private final int minGroup;
   private final Headings headings;
 
-  public Divisions(Connection connection, int least, Headings headings) {
+  public Divisions(Relation nodes, Threshold threshold, Headings headings) {
     this.headings = headings;
-    this.connection = connection;
-    this.least = least;
+    this.nodes = nodes;
+    this.minGroup = threshold.minGroup();
   }
 
   public Division surroundings() throws SQLException {
@@ -49,9 +49,9 @@ public final class Divisions {
   }
 
   /** Divides by a flag or a word, which may be shown as another. */
-  public Division words(SchemaField field, UnaryOperator<String> told) throws SQLException {
+  public Division words(SchemaField field, UnaryOperator<String> naming) throws SQLException {
     var value = "CAST(" + DuckDb.quoteIdentifier(field.column()) + " AS VARCHAR)";
-    return new Division(field.column(), headings.of(field), field.about(), words(value, told));
+    return new Division(field.column(), headings.of(field), field.about(), words(value, naming));
   }
 
   /** Divides by a release, which means something only with the name in another column. */
@@ -63,20 +63,23 @@ public final class Divisions {
         field.column(), headings.of(field), field.about(), words(value, UnaryOperator.identity()));
   }
 
-  private List<Group> words(String value, UnaryOperator<String> told) throws SQLException {
+  private List<Group> words(String value, UnaryOperator<String> naming) throws SQLException {
     Map<String, String> conditions = new LinkedHashMap<>();
     var cells = new ArrayList<Cell>();
-    for (var row : Rows.of(connection, "SELECT " + value + ", count(*) FROM day GROUP BY 1")) {
+    for (var row : nodes.select(value + ", count(*)", "GROUP BY 1")) {
       var text = row.get(0);
-      var label = text == null ? Division.ABSENT : told.apply(word(text));
+      var label = text == null ? Division.ABSENT : naming.apply(word(text));
       conditions.put(
           label, text == null ? value + " IS NULL" : value + " = " + DuckDb.quoteLiteral(text));
       cells.add(new Cell(label, Rows.number(row.get(1))));
     }
-    return Grouping.of(least, MOST_WORDS, cells).stream()
-        .map(
-            cell -> new Group(cell, isOther(cell) ? "" : conditions.getOrDefault(cell.label(), "")))
+    return Grouping.of(minGroup, MOST_WORDS, cells).stream()
+        .map(cell -> group(cell, isOther(cell) ? "" : conditions.getOrDefault(cell.label(), "")))
         .toList();
+  }
+
+  private static Group group(Cell cell, String condition) {
+    return new Group(cell.label(), new Figure(cell.nodes()), condition);
   }
 
   private static boolean isOther(Cell cell) {
@@ -104,7 +107,7 @@ public final class Divisions {
         sizes.stream()
             .map(size -> ", " + Steps.histogram(size.value()))
             .collect(Collectors.joining());
-    var row = Rows.of(connection, "SELECT count(*)" + histograms + " FROM day").get(0);
+    var row = nodes.aggregate("count(*)" + histograms);
     var divisions = new HashMap<SchemaField, Division>();
     for (var at = 0; at < sizes.size(); at++) {
       var size = sizes.get(at);
@@ -114,44 +117,43 @@ public final class Divisions {
     return divisions;
   }
 
-  private Division steps(Size size, Map<Long, Long> counts, long nodes) {
+  private Division steps(Size size, Map<Long, Long> counts, long total) {
     var field = size.field();
     var value = size.value();
     var suffix =
         field.kind() == SchemaField.Kind.TIME_SPAN ? " days" : field.isNamedAsBytes() ? "B" : "";
-    var told = new ArrayList<Group>();
-    for (var range : Steps.of(least, counts, suffix)) {
-      told.add(
+    var shown = new ArrayList<Group>();
+    for (var range : Steps.of(minGroup, counts, suffix)) {
+      shown.add(
           new Group(
-              range.cell(),
+              range.cell().label(),
+              new Figure(range.cell().nodes()),
               range.condition(value),
               Quantity.range(range.from(), range.to(), size.unit())));
     }
     var inSteps = counts.values().stream().mapToLong(Long::longValue).sum();
-    var absent = nodes - inSteps;
-    if ((absent > 0 && absent < least) || (inSteps > 0 && told.isEmpty())) {
-      told.clear();
-      told.add(new Group(new Cell(Grouping.OTHER, absent + inSteps), ""));
+    var absent = total - inSteps;
+    if ((absent > 0 && absent < minGroup) || (inSteps > 0 && shown.isEmpty())) {
+      shown.clear();
+      shown.add(group(new Cell(Grouping.OTHER, absent + inSteps), ""));
     } else if (absent > 0) {
-      told.add(new Group(new Cell(Division.ABSENT, absent), "(" + value + ") IS NULL"));
+      shown.add(group(new Cell(Division.ABSENT, absent), "(" + value + ") IS NULL"));
     }
-    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(told));
+    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(shown));
   }
 
   /** Compares each component with all nodes that lack it, since a node may have several. */
-  public Division components(SchemaField field, long nodes) throws SQLException {
-    var told = new ArrayList<Group>();
-    for (var row :
-        Rows.of(
-            connection,
-            "SELECT id, count(*) FROM (SELECT unnest(map_keys(components)) AS id FROM day)"
-                + " GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT 30")) {
+  public Division components(SchemaField field) throws SQLException {
+    var total = nodes.count();
+    var ids = nodes.derive("SELECT unnest(map_keys(components)) AS id FROM " + nodes);
+    var shown = new ArrayList<Group>();
+    for (var row : ids.select("id, count(*)", "GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT 30")) {
       var with = Rows.number(row.get(1));
-      var without = nodes - with;
-      if (with >= least && (without == 0 || without >= least)) {
-        told.add(new Group(new Cell(String.valueOf(row.get(0)), with), ""));
+      var without = total - with;
+      if (with >= minGroup && (without == 0 || without >= minGroup)) {
+        shown.add(group(new Cell(String.valueOf(row.get(0)), with), ""));
       }
     }
-    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(told));
+    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(shown));
   }
 }

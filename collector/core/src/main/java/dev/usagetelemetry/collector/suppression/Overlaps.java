@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division.Group;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class Overlaps {
   private final double[][][] installations;
 
   private final int[][] groups;
-  private final double[] parts = new double[AT_A_TIME];
+  private final double[] weights = new double[AT_A_TIME];
 
   private Overlaps(List<Division> divisions) {
     var size = divisions.size();
@@ -53,29 +53,26 @@ public final class Overlaps {
   }
 
   /**
-   * Counts the nodes of a view.
+   * Counts some nodes.
    *
-   * @param part of an installation that a node is, as SQL
+   * @param weight the fraction of an installation that a node is, as SQL
    */
-  public static Overlaps of(
-      Connection connection, String view, List<Division> divisions, String part)
+  public static Overlaps of(Relation nodes, List<Division> divisions, String weight)
       throws SQLException {
-    return of(connection, view, divisions, part, divisions.size());
+    return of(nodes, divisions, weight, divisions.size());
   }
 
   /** Counts only single groups, and no pairs. */
-  public static Overlaps ofSingles(
-      Connection connection, String view, List<Division> divisions, String part)
+  public static Overlaps ofSingles(Relation nodes, List<Division> divisions, String weight)
       throws SQLException {
-    return of(connection, view, divisions, part, 1);
+    return of(nodes, divisions, weight, 1);
   }
 
-  private static Overlaps of(
-      Connection connection, String view, List<Division> divisions, String part, int others)
+  private static Overlaps of(Relation nodes, List<Division> divisions, String weight, int others)
       throws SQLException {
     var overlaps = new Overlaps(divisions);
-    try (var statement = connection.createStatement();
-        var rows = statement.executeQuery(sql(divisions, part) + view)) {
+    try (var statement = nodes.connection().createStatement();
+        var rows = statement.executeQuery(sql(divisions, weight) + nodes)) {
       for (var read = overlaps.read(rows); read > 0; read = overlaps.read(rows)) {
         overlaps.count(read, others);
       }
@@ -84,9 +81,9 @@ public final class Overlaps {
   }
 
   /** Seven groups fit into a number, which is much faster to read than seven columns. */
-  private static String sql(List<Division> divisions, String part) {
+  private static String sql(List<Division> divisions, String weight) {
     var columns = new ArrayList<String>();
-    columns.add("CAST(" + part + " AS DOUBLE)");
+    columns.add("CAST(" + weight + " AS DOUBLE)");
     for (var from = 0; from < divisions.size(); from += IN_A_COLUMN) {
       var packed = new ArrayList<String>();
       for (var at = from; at < Math.min(from + IN_A_COLUMN, divisions.size()); at++) {
@@ -100,7 +97,7 @@ public final class Overlaps {
   private int read(ResultSet rows) throws SQLException {
     var read = 0;
     while (read < AT_A_TIME && rows.next()) {
-      parts[read] = rows.getDouble(1);
+      weights[read] = rows.getDouble(1);
       for (var from = 0; from < groups.length; from += IN_A_COLUMN) {
         var packed = rows.getLong(2 + from / IN_A_COLUMN);
         for (var at = from; at < Math.min(from + IN_A_COLUMN, groups.length); at++) {
@@ -122,7 +119,7 @@ public final class Overlaps {
         for (var node = 0; node < read; node++) {
           var cell = groups[first][node] * width + groups[second][node];
           ofNodes[cell]++;
-          ofInstallations[cell] += parts[node];
+          ofInstallations[cell] += weights[node];
         }
       }
     }

@@ -6,7 +6,7 @@ import java.math.MathContext;
 import java.util.List;
 
 /** Numbers and ranges with their units, as people read them. */
-public final class Quantity {
+final class Quantity {
 
   /** A larger unit, which is used from {@code from} on. */
   private record Scale(double from, double size, String name) {}
@@ -41,7 +41,7 @@ public final class Quantity {
   private Quantity() {}
 
   /** A number: "1,200", "3.4 million", "50 GB", "17 min". */
-  public static String of(long number, Unit unit) {
+  static String of(long number, Unit unit) {
     return switch (unit) {
       case NONE -> scaled((double) number, OF_THINGS, 3);
       case BYTES -> scaled((double) number, OF_BYTES, 3);

@@ -63,7 +63,7 @@ final class Steps {
    * @param counts nodes by the lower end of their step
    * @param unit the text after a number, such as " days"
    */
-  static List<Range> of(int least, Map<Long, Long> counts, String unit) {
+  static List<Range> of(int minGroup, Map<Long, Long> counts, String unit) {
     var ranges = new ArrayList<Range>();
     var from = Long.MIN_VALUE;
     var nodes = 0L;
@@ -72,7 +72,7 @@ final class Steps {
       from = from == Long.MIN_VALUE ? step.getKey() : from;
       nodes += step.getValue();
       var left = sum(sorted.tailMap(step.getKey(), false));
-      if (nodes >= least && (left == 0 || left >= least)) {
+      if (nodes >= minGroup && (left == 0 || left >= minGroup)) {
         var cell = new Cell(label(from, step.getKey(), unit), nodes);
         ranges.add(new Range(cell, from < 0 ? Long.MIN_VALUE : from, highest(step.getKey())));
         from = Long.MIN_VALUE;

@@ -17,7 +17,7 @@ public final class SubtractionGuard {
 
   private final List<Division> divisions;
   private final Overlaps overlaps;
-  private final int least;
+  private final int minGroup;
   private final Measure measure;
   private final double all;
 
@@ -25,12 +25,12 @@ public final class SubtractionGuard {
    * A guard.
    *
    * @param overlaps of these divisions
-   * @param least how many a group needs to be shown
    */
-  public SubtractionGuard(List<Division> divisions, Overlaps overlaps, int least, Measure measure) {
+  public SubtractionGuard(
+      List<Division> divisions, Overlaps overlaps, Threshold threshold, Measure measure) {
     this.divisions = divisions;
     this.overlaps = overlaps;
-    this.least = least;
+    this.minGroup = threshold.minGroup();
     this.measure = measure;
     this.all = overlaps.all(measure);
   }
@@ -43,12 +43,12 @@ public final class SubtractionGuard {
   public BitSet withdrawn(BitSet withdrawn) {
     var more = new BitSet();
     more.or(withdrawn);
-    if (least <= 1) {
+    if (minGroup <= 1) {
       return more;
     }
     for (var second = 0; second < divisions.size(); second++) {
       for (var first = 0; first < second && !more.get(second); first++) {
-        if (!more.get(first) && tellTogether(first, second)) {
+        if (!more.get(first) && revealTogether(first, second)) {
           more.set(second);
         }
       }
@@ -56,10 +56,10 @@ public final class SubtractionGuard {
     return more;
   }
 
-  private boolean tellTogether(int first, int second) {
+  private boolean revealTogether(int first, int second) {
     for (var a = 0; a < divisions.get(first).groups().size(); a++) {
       for (var b = 0; b < divisions.get(second).groups().size(); b++) {
-        if (isKnown(first, a, second, b)) {
+        if (revealsSmallGroup(first, a, second, b)) {
           return true;
         }
       }
@@ -68,7 +68,7 @@ public final class SubtractionGuard {
   }
 
   /** Compares the nodes that are in both with the numbers that a reader sees. */
-  private boolean isKnown(int first, int a, int second, int b) {
+  private boolean revealsSmallGroup(int first, int a, int second, int b) {
     if (hasNoCondition(first, a) || hasNoCondition(second, b)) {
       return false;
     }
@@ -85,6 +85,6 @@ public final class SubtractionGuard {
   }
 
   private boolean isSmall(double rest) {
-    return rest >= NONE && rest < least;
+    return rest >= NONE && rest < minGroup;
   }
 }

@@ -9,17 +9,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * A sum over nodes, and the rule for showing it. A sum tells about single nodes if few have
  * contributed, if one outweighs the rest, or if it is exact enough to be subtracted from another.
- *
- * @param reporters nodes that have the number
- * @param contributors those with a number above zero
- * @param largest of the numbers
  */
-public record Sum(long reporters, long contributors, double total, double largest) {
+public final class Sum {
 
   /** How many columns {@link #sql} has. */
   public static final int COLUMNS = 4;
 
   private static final MathContext PUBLISHED = new MathContext(2);
+
+  private final long reporters;
+  private final long contributors;
+  private final double total;
+  private final double largest;
+
+  /**
+   * A sum.
+   *
+   * @param reporters nodes that have the number
+   * @param contributors those with a number above zero
+   * @param largest of the numbers
+   */
+  private Sum(long reporters, long contributors, double total, double largest) {
+    this.reporters = reporters;
+    this.contributors = contributors;
+    this.total = total;
+    this.largest = largest;
+  }
 
   /** The aggregates over a number that is not negative. */
   public static String sql(String number) {
@@ -36,20 +51,25 @@ public record Sum(long reporters, long contributors, double total, double larges
   }
 
   /** The same for a fleet that is larger by this factor. */
-  public Sum times(double factor) {
+  Sum times(double factor) {
     return new Sum(reporters, contributors, total * factor, largest * factor);
   }
 
+  /** Another total over the same reporters, in which this many make the difference. */
+  Sum withTotal(double other, long differing) {
+    return new Sum(reporters, differing, other, largest);
+  }
+
   /** The total, with two significant digits unless all may be shown; null if it is hidden. */
-  public @Nullable Long shown(Threshold threshold) {
-    var least = Math.max(1, threshold.least());
-    if (reporters < least || total >= Long.MAX_VALUE / 2.0) {
+  public @Nullable Figure figure(Threshold threshold) {
+    var minGroup = Math.max(1, threshold.minGroup());
+    if (reporters < minGroup || total >= Long.MAX_VALUE / 2.0) {
       return null;
-    } else if (least == 1 || contributors == 0) {
-      return Math.round(total);
-    } else if (contributors < least || 2 * largest > total) {
+    } else if (minGroup == 1 || contributors == 0) {
+      return new Figure(Math.round(total));
+    } else if (contributors < minGroup || 2 * largest > total) {
       return null;
     }
-    return Math.round(BigDecimal.valueOf(total).round(PUBLISHED).doubleValue());
+    return new Figure(Math.round(BigDecimal.valueOf(total).round(PUBLISHED).doubleValue()));
   }
 }

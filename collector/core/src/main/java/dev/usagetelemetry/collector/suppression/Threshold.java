@@ -1,53 +1,201 @@
 package dev.usagetelemetry.collector.suppression;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for a single number of nodes or installations.
- *
- * @param least how many a group needs to be shown
+ * The rules that turn counts of nodes or installations into {@link Figure}s. Each returns null for
+ * what it hides. Sums have theirs in {@link Sum}.
  */
-public record Threshold(int least) {
+public final class Threshold {
 
-  /** The number, or null if it is too small to be shown. */
-  public @Nullable Long shown(long number) {
-    return number < least ? null : number;
+  private final int minGroup;
+
+  /**
+   * Only the command line makes one, from {@code --min-group}.
+   *
+   * @param minGroup how many a group needs to be shown
+   */
+  public Threshold(int minGroup) {
+    this.minGroup = minGroup;
   }
 
-  /** Whether a reader may compute this difference of two numbers. */
-  public boolean allowsDifference(long difference) {
-    return difference <= 0 || difference >= least;
+  /** For the outputs, which state it. Code that makes figures must use a rule instead. */
+  @JsonValue
+  public int minGroup() {
+    return minGroup;
+  }
+
+  /** Whether the figures are for the owner of the whole fleet, from whom nothing is hidden. */
+  public boolean isOwnFleet() {
+    return minGroup <= 1;
+  }
+
+  /** An exact count. For one of several that add up to a total, use {@link #breakdown}. */
+  public @Nullable Figure count(long count) {
+    return count < minGroup ? null : new Figure(count);
+  }
+
+  /** The same, but never zero. */
+  public @Nullable Figure nonZeroCount(long count) {
+    return count == 0 ? null : count(count);
+  }
+
+  /** The same, but zero is shown: it sets nobody apart. */
+  public @Nullable Figure countOrZero(long count) {
+    return count == 0 ? new Figure(0) : count(count);
+  }
+
+  /** A mean of counts, as a whole number. */
+  public @Nullable Figure mean(double mean) {
+    return mean < minGroup ? null : new Figure(Math.round(mean));
+  }
+
+  /** Groups that add up to all nodes, from the nodes with each label. */
+  public Breakdown breakdown(Map<String, Long> nodes) {
+    return Breakdown.of(minGroup, nodes);
   }
 
   /**
-   * The upper end of a range, raised until its distance from the lower one shows no small group.
+   * Counts whose sum a reader may know, and that cannot be merged. It hides the small ones, and
+   * more of them until the hidden ones are large enough together.
    */
-  public long upperEnd(long from, long to) {
-    return allowsDifference(to - from) ? to : from + least;
-  }
-
-  /**
-   * Rounds a number that belongs to no chart, so that nobody can find a small group by comparing it
-   * with one.
-   */
-  public long rounded(long nodes) {
-    return least <= 1 ? nodes : Math.round((double) nodes / least) * least;
-  }
-
-  /** The highest multiple of the smallest group that may be shown; null if there is none. */
-  public @Nullable Long roundedDown(long nodes) {
-    var step = Math.max(1, least);
-    return nodes < step ? null : Long.valueOf(nodes / step * step);
-  }
-
-  /**
-   * A part of all, for a chart that no guard compares with the others: rounded, and null if it is
-   * small. Nobody and everybody are exact, since they set no group apart.
-   */
-  public @Nullable Long part(long part, long all) {
-    if (all < Math.max(1, least) || (part > 0 && part < least)) {
-      return null;
+  public List<@Nullable Figure> summands(List<Long> counts) {
+    var hidden = counts.stream().filter(count -> count < minGroup).mapToLong(Long::longValue).sum();
+    var smallestShown = (long) minGroup;
+    for (var count : counts.stream().sorted().toList()) {
+      if (count >= minGroup && isSmall(hidden)) {
+        hidden += count;
+        smallestShown = count + 1;
+      }
     }
-    return part >= all ? all : Math.min(all, rounded(part));
+    var figures = new ArrayList<@Nullable Figure>();
+    for (long count : counts) {
+      figures.add(count < smallestShown ? null : new Figure(count));
+    }
+    return figures;
+  }
+
+  /** A count that is shown beside that of a subset, unless their difference is a small group. */
+  public @Nullable Figure superset(long count, long subset) {
+    return isSmall(count - subset) ? null : count(count);
+  }
+
+  /** Whether a group may be shown without some of its nodes, if a reader knows its full size. */
+  public boolean allowsRemoving(long removed, long remaining) {
+    return removed > 0 && !isSmall(removed) && !isSmall(remaining);
+  }
+
+  /** The lower end of a range that is not empty. A small one becomes 1, which says nothing. */
+  public Figure lowerEnd(long from) {
+    return new Figure(from < minGroup ? 1 : from);
+  }
+
+  /** The upper end of a range, raised until its distance from the lower one is no small group. */
+  public @Nullable Figure upperEnd(long from, long to) {
+    return to < minGroup ? null : new Figure(isSmall(to - from) ? from + minGroup : to);
+  }
+
+  /**
+   * A count that belongs to no chart, as the nearest multiple of the smallest group. So nobody can
+   * find a small group by comparing it with a chart.
+   */
+  public @Nullable Figure rounded(long count) {
+    return count < minGroup ? null : new Figure(nearestMultiple(count));
+  }
+
+  /** The same as the next lower multiple, and never zero: for the cells of a cross table. */
+  public @Nullable Figure roundedDown(long count) {
+    var step = Math.max(1, minGroup);
+    return count < step ? null : new Figure(count / step * step);
+  }
+
+  /**
+   * A whole percentage, from a rounded count. A small group looks like nobody, or like the smallest
+   * group that is shown.
+   */
+  public @Nullable Figure roundedPercent(long count, long total) {
+    return isTooFew(total)
+        ? null
+        : new Figure(Math.min(100, Math.round(100.0 * nearestMultiple(count) / total)));
+  }
+
+  /**
+   * Some of a total, for a chart that no guard compares with the others: rounded, and hidden if
+   * they are few. Nobody and everybody are exact, since they set no group apart.
+   *
+   * @return null if the total is too small
+   */
+  public @Nullable Proportion proportion(long count, long total) {
+    return proportion(count, count, total);
+  }
+
+  /** The same for an estimate, which must not lift a small observed group over the threshold. */
+  public @Nullable Proportion proportion(long observed, long estimated, long total) {
+    if (isTooFew(total)) {
+      return null;
+    } else if (isSmall(observed) || isSmall(estimated)) {
+      return new Proportion(null, null);
+    }
+    var count =
+        new Figure(estimated >= total ? total : Math.min(total, nearestMultiple(estimated)));
+    return new Proportion(count, count.percentOf(total));
+  }
+
+  /**
+   * How many there would be in one exposure, at the rate of a count in another. A reader may know
+   * both exposures, so the count must not be a small group.
+   */
+  public @Nullable Figure extrapolated(long count, double fromExposure, double toExposure) {
+    return isSmall(count) ? null : new Figure(Math.round(toExposure * count / fromExposure));
+  }
+
+  /**
+   * Some nodes that have the same value.
+   *
+   * @param value null if it is unknown
+   */
+  public record Frequency(@Nullable Long value, long nodes) {}
+
+  /**
+   * The value that half of the nodes reach; null if it is unknown, or the total is too small.
+   *
+   * @param ordered by value; nodes that are missing from it come last
+   */
+  public @Nullable Figure median(List<Frequency> ordered, long total) {
+    var nodes = 0L;
+    for (var frequency : ordered) {
+      nodes += frequency.nodes();
+      if (2 * nodes >= total) {
+        var value = frequency.value();
+        return value == null || isTooFew(total) ? null : new Figure(value.longValue());
+      }
+    }
+    return null;
+  }
+
+  private boolean isSmall(long count) {
+    return count > 0 && count < minGroup;
+  }
+
+  private boolean isTooFew(long total) {
+    return total < Math.max(1, minGroup);
+  }
+
+  private long nearestMultiple(long count) {
+    return isOwnFleet() ? count : Math.round((double) count / minGroup) * minGroup;
+  }
+
+  /** In place of a hidden count in a sentence: "fewer than 20". */
+  public String fewerThan() {
+    return "fewer than " + minGroup;
+  }
+
+  /** What counts are rounded to, for a sentence: "a multiple of 20". */
+  public String multiple() {
+    return "a multiple of " + minGroup;
   }
 }

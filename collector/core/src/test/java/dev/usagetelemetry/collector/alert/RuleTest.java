@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.alert;
 
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,8 +8,8 @@ import dev.usagetelemetry.collector.export.SyntheticFigures;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
+import dev.usagetelemetry.collector.figures.Row;
 import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,8 @@ class RuleTest {
         Kind.LINE,
         List.of("day", series),
         List.of(
-            List.of(last.minusDays(7).toString(), before), Arrays.asList(last.toString(), now)));
+            Row.named(last.minusDays(7).toString()).with(figure(before)),
+            Row.named(last.toString()).with(now == null ? null : figure(now))));
   }
 
   private static Figures figures(LocalDate day, Chart chart) {

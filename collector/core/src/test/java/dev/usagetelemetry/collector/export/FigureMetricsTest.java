@@ -1,11 +1,12 @@
 package dev.usagetelemetry.collector.export;
 
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
+import dev.usagetelemetry.collector.figures.Row;
 import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,9 @@ class FigureMetricsTest {
             "",
             Kind.STACK,
             List.of("day", "4.4.0", "4.3.1"),
-            List.of(Arrays.asList("2026-12-21", 30L, 70L), Arrays.asList("2026-12-22", 90L, null)));
+            List.of(
+                Row.named("2026-12-21").with(figure(30)).with(figure(70)),
+                Row.named("2026-12-22").with(figure(90)).with(null)));
     assertThat(text(versions))
         .contains("# TYPE usage_telemetry_nodes gauge\nusage_telemetry_nodes{product=\"kafka\"} 90")
         .contains("usage_telemetry_day_timestamp_seconds{product=\"kafka\"} 1797897600\n")
@@ -40,8 +43,8 @@ class FigureMetricsTest {
             "",
             Kind.BARS,
             List.of("value", "nodes", "percent"),
-            List.of(List.of("a\"} 1\nb\\", 90L, 100.0)),
-            List.of(40L),
+            List.of(SyntheticFigures.bar("a\"} 1\nb\\", 90, 90)),
+            List.of(figure(40)),
             List.of());
     assertThat(text(words))
         .contains(

@@ -1,8 +1,13 @@
 package dev.usagetelemetry.collector.export;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Row;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +17,24 @@ public final class SyntheticFigures {
 
   private SyntheticFigures() {}
 
+  /** A count that nothing hides. */
+  public static Figure figure(long count) {
+    return requireNonNull(new Threshold(0).count(count));
+  }
+
+  /** A row of a chart of bars: a value, its nodes, and their percentage of a total. */
+  public static Row bar(String value, long nodes, long total) {
+    return Row.named(value).with(figure(nodes)).with(figure(nodes).percentOf(figure(total)));
+  }
+
   public static Figures of(LocalDate made, LocalDate day, long nodes, Chart chart) {
     var kafka =
         new ProductFigures(
             "kafka",
             "Apache Kafka",
             day,
-            nodes,
-            0,
+            figure(nodes),
+            figure(0),
             List.of(),
             List.of(),
             List.of(chart),
@@ -28,6 +43,6 @@ public final class SyntheticFigures {
             List.of(),
             List.of(),
             Map.of());
-    return new Figures(made, 20, null, List.of(kafka));
+    return new Figures(made, new Threshold(20), null, List.of(kafka));
   }
 }

@@ -1,13 +1,15 @@
 package dev.usagetelemetry.collector.figures;
 
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.suppression.Cell;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -23,15 +25,13 @@ class CrossesTest {
           "flag",
           "Flag",
           "",
-          List.of(
-              new Group(new Cell("yes", 55), "flag"), new Group(new Cell("no", 45), "NOT flag")));
+          List.of(new Group("yes", figure(55), "flag"), new Group("no", figure(45), "NOT flag")));
   private static final Division VERSION =
       new Division(
           "version",
           "Version",
           "",
-          List.of(
-              new Group(new Cell("2", 50), "version = 2"), new Group(new Cell("other", 50), "")));
+          List.of(new Group("2", figure(50), "version = 2"), new Group("other", figure(50), "")));
 
   @TempDir Path folder;
 
@@ -44,6 +44,7 @@ class CrossesTest {
               assertThat(chart.title()).isEqualTo("Flag by version");
               assertThat(chart.columns()).containsExactly("Flag", "2", "other");
               assertThat(chart.rows())
+                  .map(Row::values)
                   .containsExactly(Arrays.asList("yes", 40L, null), Arrays.asList("no", null, 40L));
             });
   }
@@ -51,6 +52,7 @@ class CrossesTest {
   @Test
   void an_own_fleet_sees_every_node() throws Exception {
     assertThat(crosses(1, "flag").get(0).rows())
+        .map(Row::values)
         .containsExactly(List.of("yes", 50L, 5L), Arrays.asList("no", null, 45L));
   }
 
@@ -59,15 +61,15 @@ class CrossesTest {
     assertThat(crosses(1, "another")).isEmpty();
   }
 
-  private List<Chart> crosses(int least, String field) throws SQLException {
-    try (var connection = DuckDb.inMemory(folder);
-        var statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE VIEW day AS SELECT i < 55 AS flag, CASE WHEN i < 50 THEN 2 ELSE 1 END AS version FROM range(100) t(i)");
+  private List<Chart> crosses(int minGroup, String field) throws SQLException {
+    try (var connection = DuckDb.inMemory(folder)) {
+      var nodes =
+          Relation.of(
+              connection,
+              "SELECT i < 55 AS flag, if(i < 50, 2, 1) AS version FROM range(100) t(i)");
       var divisions = List.of(VERSION, FLAG);
-      var policy = new PublicationPolicy(least, null, List.of(field), false);
-      return new Crosses(policy, divisions, Overlaps.of(connection, "day", divisions, "1"))
-          .charts();
+      var policy = new PublicationPolicy(new Threshold(minGroup), null, List.of(field), false);
+      return new Crosses(policy, divisions, Overlaps.of(nodes, divisions, "1")).charts();
     }
   }
 }

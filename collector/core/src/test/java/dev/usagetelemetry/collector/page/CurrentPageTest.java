@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
@@ -30,7 +31,7 @@ class CurrentPageTest {
       throw new IllegalStateException("no disk");
     }
     made++;
-    return new Figures(DAY.plusDays(made), 20, null, List.of());
+    return new Figures(DAY.plusDays(made), new Threshold(20), null, List.of());
   }
 
   private static String now(CompletionStage<String> text) {

@@ -11,30 +11,33 @@ import org.junit.jupiter.api.Test;
 /** Checks that nobody can see or compute a group with fewer nodes than allowed. */
 class GroupingTest {
 
-  private static final int LEAST = 20;
+  private static final int MIN_GROUP = 20;
 
   @Test
   void listsTheLargestGroupFirst() {
-    assertThat(Grouping.of(LEAST, List.of(new Cell("a", 20), new Cell("b", 300))))
+    assertThat(Grouping.of(MIN_GROUP, List.of(new Cell("a", 20), new Cell("b", 300))))
         .containsExactly(new Cell("b", 300), new Cell("a", 20));
   }
 
   @Test
   void mergesASmallGroupWithTheSmallestLargeOne() {
-    assertThat(Grouping.of(LEAST, List.of(new Cell("a", 3), new Cell("b", 30), new Cell("c", 40))))
-        .as("40 is told, and what is left of the 73 is at least 20")
+    assertThat(
+            Grouping.of(MIN_GROUP, List.of(new Cell("a", 3), new Cell("b", 30), new Cell("c", 40))))
+        .as("40 is shown, and what is left of the 73 is at least 20")
         .containsExactly(new Cell("c", 40), new Cell(Grouping.OTHER, 33));
   }
 
   @Test
   void mergesOnlySmallGroupsIfTheyAreLargeTogether() {
-    assertThat(Grouping.of(LEAST, List.of(new Cell("a", 12), new Cell("b", 11), new Cell("c", 40))))
+    assertThat(
+            Grouping.of(
+                MIN_GROUP, List.of(new Cell("a", 12), new Cell("b", 11), new Cell("c", 40))))
         .containsExactly(new Cell("c", 40), new Cell(Grouping.OTHER, 23));
   }
 
   @Test
   void showsNothingAboutTooFewNodes() {
-    assertThat(Grouping.of(LEAST, List.of(new Cell("a", 12), new Cell("b", 7)))).isEmpty();
+    assertThat(Grouping.of(MIN_GROUP, List.of(new Cell("a", 12), new Cell("b", 7)))).isEmpty();
   }
 
   @Test
@@ -52,15 +55,15 @@ class GroupingTest {
         cells.add(new Cell(label == 7 ? Grouping.OTHER : "v" + label, random.nextInt(60)));
       }
       var all = cells.stream().mapToLong(Cell::nodes).sum();
-      var told = Grouping.of(LEAST, 4, cells);
-      assertThat(told).allMatch(cell -> cell.nodes() >= LEAST);
-      assertThat(told.stream().mapToLong(Cell::nodes).sum()).isEqualTo(all < LEAST ? 0 : all);
+      var shown = Grouping.of(MIN_GROUP, 4, cells);
+      assertThat(shown).allMatch(cell -> cell.nodes() >= MIN_GROUP);
+      assertThat(shown.stream().mapToLong(Cell::nodes).sum()).isEqualTo(all < MIN_GROUP ? 0 : all);
     }
   }
 
   @Test
   void mergesRareSizesWithTheNextStep() {
-    assertThat(cells(Steps.of(LEAST, Map.of(0L, 5L, 1L, 30L, 2L, 25L, 100L, 4L), "")))
+    assertThat(cells(Steps.of(MIN_GROUP, Map.of(0L, 5L, 1L, 30L, 2L, 25L, 100L, 4L), "")))
         .containsExactly(new Cell("0 to 1", 35), new Cell("2 to 199", 29));
   }
 
@@ -84,9 +87,9 @@ class GroupingTest {
         }
       }
       var all = counts.values().stream().mapToLong(Long::longValue).sum();
-      var told = cells(Steps.of(LEAST, counts, ""));
-      assertThat(told).allMatch(cell -> cell.nodes() >= LEAST);
-      assertThat(told.stream().mapToLong(Cell::nodes).sum()).isEqualTo(all < LEAST ? 0 : all);
+      var shown = cells(Steps.of(MIN_GROUP, counts, ""));
+      assertThat(shown).allMatch(cell -> cell.nodes() >= MIN_GROUP);
+      assertThat(shown.stream().mapToLong(Cell::nodes).sum()).isEqualTo(all < MIN_GROUP ? 0 : all);
     }
   }
 

@@ -17,7 +17,11 @@ class IndependenceTest {
       Pattern.compile("import dev\\.usagetelemetry\\.collector\\.(\\w+)");
 
   @ParameterizedTest
-  @CsvSource({"suppression, schema store", "identity, schema store", "estimate, identity store"})
+  @CsvSource({
+    "suppression, identity schema store",
+    "identity, schema store",
+    "estimate, identity store"
+  })
   void a_package_uses_only_those_below_it(String name, String below) throws IOException {
     var used = new TreeSet<String>();
     try (var files = Files.list(Path.of("src/main/java/dev/usagetelemetry/collector", name))) {

@@ -3,11 +3,10 @@ package dev.usagetelemetry.collector.suppression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
@@ -42,28 +41,25 @@ class SubtractionGuardTest {
   /** Whether the second of two charts about a hundred nodes is shown. */
   private boolean isSecondShown(String first, String second) throws SQLException {
     try (var connection = DuckDb.inMemory(spill)) {
-      try (var statement = connection.createStatement()) {
-        statement.execute("CREATE VIEW day AS SELECT i FROM range(100) t(i)");
-      }
-      var divisions = List.of(division(connection, first), division(connection, second));
-      var overlaps = Overlaps.of(connection, "day", divisions, "1");
+      var nodes = Relation.of(connection, "FROM range(100) t(i)");
+      var divisions = List.of(division(nodes, first), division(nodes, second));
+      var overlaps = Overlaps.of(nodes, divisions, "1");
       var withdrawn =
-          new SubtractionGuard(divisions, overlaps, 20, Measure.NODES).withdrawn(new BitSet());
+          new SubtractionGuard(divisions, overlaps, new Threshold(20), Measure.NODES)
+              .withdrawn(new BitSet());
       assertThat(withdrawn.get(0)).isFalse();
       return !withdrawn.get(1);
     }
   }
 
-  private static Division division(Connection connection, String condition) throws SQLException {
-    var count =
-        Rows.number(
-            Rows.of(connection, "SELECT count(*) FROM day WHERE " + condition).get(0).get(0));
+  private static Division division(Relation nodes, String condition) throws SQLException {
+    var count = nodes.where(condition).count();
     return new Division(
         "id",
         "title",
         "about",
         List.of(
-            new Group(new Cell("yes", count), condition),
-            new Group(new Cell("no", 100 - count), "NOT (" + condition + ")")));
+            new Group("yes", new Figure(count), condition),
+            new Group("no", new Figure(100 - count), "NOT (" + condition + ")")));
   }
 }

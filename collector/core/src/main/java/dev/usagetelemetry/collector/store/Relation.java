@@ -1,0 +1,85 @@
+package dev.usagetelemetry.collector.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows that SQL can read, such as the messages of a day. A relation carries its own definition, so
+ * no query depends on a view that another step must have created.
+ */
+public final class Relation {
+
+  private final Connection connection;
+  private final String sql;
+
+  private Relation(Connection connection, String sql) {
+    this.connection = connection;
+    this.sql = sql;
+  }
+
+  /** The result of a query, which runs whenever the relation is read. */
+  public static Relation of(Connection connection, String query) {
+    return new Relation(connection, "(" + query + ")");
+  }
+
+  /** The result of another query on the same connection. */
+  public Relation derive(String query) {
+    return of(connection, query);
+  }
+
+  /** The rows that meet a condition. */
+  public Relation where(String condition) {
+    return derive("FROM " + sql + " WHERE " + condition);
+  }
+
+  /** The same rows, computed once and kept until the connection is closed. */
+  public Relation materialized() throws SQLException {
+    var table = DuckDb.quoteIdentifier(UUID.randomUUID().toString());
+    try (var statement = connection.createStatement()) {
+      statement.execute("CREATE TEMP TABLE " + table + " AS FROM " + sql);
+    }
+    return new Relation(connection, table);
+  }
+
+  /** The one row of some aggregates. */
+  public List<@Nullable Object> aggregate(String aggregates) throws SQLException {
+    return select(aggregates, "").get(0);
+  }
+
+  /**
+   * Reads some columns.
+   *
+   * @param clauses what follows the FROM clause, such as {@code GROUP BY 1}
+   */
+  public List<List<@Nullable Object>> select(String columns, String clauses) throws SQLException {
+    return Rows.of(connection, "SELECT " + columns + " FROM " + sql + " " + clauses);
+  }
+
+  public long count() throws SQLException {
+    return Rows.number(aggregate("count(*)").get(0));
+  }
+
+  public boolean isEmpty() throws SQLException {
+    return select("1", "LIMIT 1").isEmpty();
+  }
+
+  /** The names of its columns. */
+  public Set<String> columns() throws SQLException {
+    return DuckDb.columns(connection, sql).keySet();
+  }
+
+  /** For a result that is too large to hold in memory. */
+  public Connection connection() {
+    return connection;
+  }
+
+  /** As it stands in a FROM clause. */
+  @Override
+  public String toString() {
+    return sql;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.usagetelemetry.collector.suppression;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.usagetelemetry.collector.schema.Unit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A number that may be published. Only this package makes one, by a rule of {@link Threshold}, and
+ * every output takes its numbers in this type. Where a rule hides a number, it returns null.
+ */
+public final class Figure implements Comparable<Figure> {
+
+  private final Number number;
+
+  Figure(long number) {
+    this.number = number;
+  }
+
+  private Figure(double percent) {
+    this.number = percent;
+  }
+
+  /** With one decimal. It tells nothing that the two figures do not. */
+  public Figure percentOf(Figure total) {
+    return percentOf(total.number.longValue());
+  }
+
+  Figure percentOf(long total) {
+    return new Figure(Math.round(1000.0 * number.longValue() / total) / 10.0);
+  }
+
+  /** For the outputs: a {@code Long}, or a {@code Double} for a percentage with a decimal. */
+  @JsonValue
+  public Number number() {
+    return number;
+  }
+
+  public boolean isZero() {
+    return number.doubleValue() == 0;
+  }
+
+  /** Whether a noun after it is singular. */
+  public boolean isOne() {
+    return number.doubleValue() == 1;
+  }
+
+  /** With a unit, and shortened: "3.4 million", "50 GB". */
+  public String toString(Unit unit) {
+    return Quantity.of(number.longValue(), unit);
+  }
+
+  /** As people read it: "1,200", "12.5". */
+  @Override
+  public String toString() {
+    return number instanceof Long whole ? "%,d".formatted(whole) : number.toString();
+  }
+
+  @Override
+  public int compareTo(Figure other) {
+    return Double.compare(number.doubleValue(), other.number.doubleValue());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Figure figure && number.equals(figure.number);
+  }
+
+  @Override
+  public int hashCode() {
+    return number.hashCode();
+  }
+}
