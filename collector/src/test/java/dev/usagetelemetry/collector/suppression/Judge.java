@@ -1,0 +1,269 @@
+package dev.usagetelemetry.collector.suppression;
+
+import static dev.usagetelemetry.collector.suppression.RandomFleet.LAST;
+import static dev.usagetelemetry.collector.suppression.RandomFleet.STATE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.usagetelemetry.collector.suppression.RandomFleet.Report;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/**
+ * Counts the nodes of a {@link RandomFleet} that a published figure stands for, and fails if they
+ * are too few. It uses no code of the collector. A figure that it does not know fails too.
+ */
+final class Judge {
+
+  private static final Pattern RANGE = Pattern.compile("(\\d+)(?: to (\\d+))?(?: days)?");
+  private static final Pattern VANISHED =
+      Pattern.compile(
+          "About (\\d+) nodes were never seen again after version (\\S+), (?:(where \\d+ would be)|far more than) usual");
+  private static final Pattern SHARE =
+      Pattern.compile(".*: (\\d+)% of the nodes, \\w+ from (\\d+)%");
+  private static final Pattern AVERAGE =
+      Pattern.compile("(\\d+) installations on an average day, \\w+ from (\\d+)");
+
+  private final RandomFleet fleet;
+  private final int minGroup;
+
+  /** Who counts in headlines, uses and changes. */
+  private final Predicate<Report> isInUse;
+
+  /** Who may count in the charts of the last day, which keep some tests. */
+  private final Predicate<Report> isCharted;
+
+  /**
+   * A judge of the figures of one run.
+   *
+   * @param testsLeftOut as the figures state it
+   */
+  Judge(RandomFleet fleet, int minGroup, boolean withTests, long testsLeftOut) {
+    this.fleet = fleet;
+    this.minGroup = minGroup;
+    var tests = count(on(LAST).and(Report::isTest));
+    var keepsTests = withTests || fleet.days().size() == 1 || tests == count(on(LAST));
+    this.isInUse = report -> keepsTests || !report.isTest();
+    this.isCharted = on(LAST).and(report -> testsLeftOut < tests || !report.isTest());
+    assertThat(testsLeftOut).isLessThanOrEqualTo(tests);
+    noneOrEnough("tests that are left out", testsLeftOut);
+  }
+
+  void product(long nodes) {
+    trend("nodes", "nodes", LAST, nodes);
+  }
+
+  void headline(String id, long number) {
+    switch (id) {
+      case "installations", "installations.at_most" -> {
+        enough(id, count(since(LAST.minusDays(29))));
+        // The lower end of "1 to 40" says nothing.
+        enough(id, number == 1 && id.equals("installations") ? minGroup : number);
+      }
+      case "tests" -> enough(id, Math.min(number, count(Report::isTest)));
+      case "versions.latest", "versions.unsupported" -> percent(id, number, LAST);
+      case "versions.age" -> enough(id, count(on(LAST).and(isInUse)));
+      default -> fail("unknown headline " + id);
+    }
+  }
+
+  void trend(String chart, String series, LocalDate day, long number) {
+    var what = chart + " " + series + " on " + day;
+    switch (chart) {
+      case "nodes" -> exactly(what, number, count(on(day)));
+      case "versions" -> {
+        var nodes = count(on(day).and(having("version", series)));
+        exactly(what, number, series.equals("other") ? Math.min(number, nodes) : nodes);
+        noneOrEnough("all but " + what, count(on(day)) - number);
+      }
+      case "installations" -> enough(what, Math.min(number, count(on(day))));
+      case "installations.weeks" ->
+          enough(what, Math.min(number, count(during(day, day.plusWeeks(1)))));
+      case "installations.months" ->
+          enough(what, Math.min(number, count(during(day, day.plusMonths(1)))));
+      case "daily:deliveries", "daily:backups", "sum:queues.count" ->
+          sum(chart.substring(chart.indexOf(':') + 1), number, on(day).and(isInUse));
+      default -> fail("unknown chart " + chart);
+    }
+  }
+
+  /** A point on the curve of a release. */
+  void spread(String version, long days) {
+    var day = RandomFleet.released(version).plusDays(days);
+    enough(version + " on " + day, count(on(day).and(having("version", version))));
+  }
+
+  void group(String field, String value, long nodes) {
+    var what = field + " " + value;
+    var members = having(field, value);
+    enough(what, Math.min(nodes, count(isCharted.and(members))));
+    if (!field.equals("clients") && !value.equals("other")) {
+      assertThat(nodes)
+          .as(what)
+          .isBetween(count(on(LAST).and(members).and(isInUse)), count(on(LAST).and(members)));
+    }
+    if (field.equals("version") && !value.equals("other")) {
+      noneOrEnough("tests of " + what, count(on(LAST).and(members)) - nodes);
+    }
+  }
+
+  /** What a reader gets by subtracting all bars of a chart from the total. */
+  void remainder(String field, long nodes) {
+    noneOrEnough("the rest of " + field, nodes);
+  }
+
+  void installations(String field, String value, long installations) {
+    enough(
+        "installations of " + field + " " + value,
+        Math.min(installations, count(isCharted.and(having(field, value)))));
+  }
+
+  void cross(String field, String value, String by, String byValue, long nodes) {
+    var truth = count(isCharted.and(having(field, value)).and(having(by, byValue)));
+    enough(String.join(" ", field, value, by, byValue), Math.min(nodes, truth));
+  }
+
+  void users(String field, long users) {
+    var lately = since(LAST.minusDays(6)).and(isInUse);
+    enough("those that count " + field, count(lately));
+    if (users > 0) {
+      enough(
+          "users of " + field,
+          Math.min(users, count(lately.and(report -> report.number(field) > 0))));
+    }
+  }
+
+  void usesPerDay(String field, long uses, boolean isUpperEnd) {
+    sum(field, uses, on(LAST).and(isInUse).and(report -> !isUpperEnd || isCoarse(report)));
+  }
+
+  /** What a total is summed over. */
+  enum Over {
+    NODES,
+    /** The upper end differs from the lower one by the coarse nodes. */
+    COARSE_NODES,
+    INSTALLATIONS
+  }
+
+  void total(String field, String version, Over over, long total) {
+    Predicate<Report> contributes =
+        switch (over) {
+          case NODES -> report -> true;
+          case COARSE_NODES -> Judge::isCoarse;
+          case INSTALLATIONS -> report -> !report.has(STATE, "Client");
+        };
+    sum(version.isEmpty() ? field : field + "/" + version, total, isCharted.and(contributes));
+  }
+
+  void change(String sentence) {
+    var words = sentence.replaceAll("(?<=\\d),(?=\\d{3})", "");
+    var vanished = VANISHED.matcher(words);
+    var share = SHARE.matcher(words);
+    var average = AVERAGE.matcher(words);
+    if (vanished.matches()) {
+      var runsIt = having("version", vanished.group(2));
+      enough(words, Math.min(Long.parseLong(vanished.group(1)), gone(runsIt)));
+      if (vanished.group(3) != null) {
+        noneOrEnough("the nodes behind: " + words, gone(runsIt.negate()));
+      }
+    } else if (share.matches()) {
+      percent(words, Long.parseLong(share.group(1)), LAST);
+      percent(words, Long.parseLong(share.group(2)), LAST.minusDays(30));
+    } else if (average.matches()) {
+      enough(words, Math.min(Long.parseLong(average.group(1)), Long.parseLong(average.group(2))));
+    } else {
+      fail("unknown sentence: " + words);
+    }
+  }
+
+  /** The mere name of a value tells that somebody has it. */
+  void names(String output, String field, List<String> values) {
+    for (var value : values) {
+      if (output.contains(value)) {
+        var largest =
+            fleet.days().stream().mapToLong(day -> count(on(day).and(having(field, value)))).max();
+        enough("the name " + value, largest.orElse(0));
+      }
+    }
+  }
+
+  /** Servers that have been silent for a week. A client has no lasting id. */
+  private long gone(Predicate<Report> which) {
+    var servers =
+        which.and(report -> report.values().containsKey("version") && !report.has(STATE, "Client"));
+    return count(servers) - count(servers.and(since(LAST.minusDays(6))));
+  }
+
+  /** It must be the percentage of a multiple of the smallest group, whatever the true count is. */
+  private void percent(String what, long percent, LocalDate day) {
+    var all = count(on(day).and(isInUse));
+    enough(what, all);
+    var possible =
+        LongStream.rangeClosed(0, all)
+            .map(groups -> Math.min(100, Math.round(100.0 * groups * minGroup / all)));
+    assertThat(possible).as(what).contains(percent);
+  }
+
+  private void sum(String field, long sum, Predicate<Report> among) {
+    enough("the sum of " + field, count(among.and(report -> sum == 0 || report.number(field) > 0)));
+  }
+
+  private static boolean isCoarse(Report report) {
+    return !report.values().containsKey("environment.javaVersion");
+  }
+
+  /** Any node may be in "other". */
+  private static Predicate<Report> having(String field, String value) {
+    var range = RANGE.matcher(value);
+    var isRange = range.matches();
+    return report -> {
+      if (field.equals("clients")) {
+        return report.number("clients/" + value) > 0;
+      }
+      var actual = field.equals("gossip") ? report.members().size() : report.values().get(field);
+      if (value.equals("other")) {
+        return true;
+      } else if (actual instanceof Integer number && isRange) {
+        var to = range.group(range.group(2) == null ? 1 : 2);
+        return number >= Integer.parseInt(range.group(1)) && number <= Integer.parseInt(to);
+      } else if (actual instanceof Boolean flag) {
+        return value.equals(flag ? "yes" : "no");
+      }
+      return value.equals(actual == null ? "absent" : actual);
+    };
+  }
+
+  private static Predicate<Report> on(LocalDate day) {
+    return report -> report.day().equals(day);
+  }
+
+  private static Predicate<Report> since(LocalDate day) {
+    return report -> !report.day().isBefore(day);
+  }
+
+  private static Predicate<Report> during(LocalDate first, LocalDate end) {
+    return since(first).and(since(end).negate());
+  }
+
+  private long count(Predicate<Report> which) {
+    return fleet.reports().stream().filter(which).mapToInt(Report::node).distinct().count();
+  }
+
+  private void exactly(String what, long published, long truth) {
+    assertThat(published).as(what).isEqualTo(truth);
+    enough(what, truth);
+  }
+
+  private void noneOrEnough(String what, long nodes) {
+    if (nodes != 0) {
+      enough(what, nodes);
+    }
+  }
+
+  private void enough(String what, long nodes) {
+    assertThat(nodes).as("nodes of %s", what).isGreaterThanOrEqualTo(minGroup);
+  }
+}

@@ -1,0 +1,110 @@
+package dev.usagetelemetry.collector.suppression;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.page.Publication;
+import dev.usagetelemetry.collector.query.Query;
+import dev.usagetelemetry.collector.schema.Products;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * For random fleets and a random {@code --min-group}, no figure in any output stands for fewer
+ * nodes than that.
+ */
+class SmallGroupsTest {
+
+  private static final List<String> CROSSED = List.of("configuration.webSocketTls", "queues.count");
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void no_figure_stands_for_a_small_group(int seed) throws Exception {
+    // Random's first numbers hardly differ between seeds that are close.
+    var random = new Random(new SplittableRandom(seed).nextLong());
+    var groupSize = 2 + random.nextInt(24);
+    var fleet = new RandomFleet(random, groupSize);
+    var schema = RandomFleet.schema(folder);
+    var products = Products.with(List.of(schema));
+    var product = new JobMq(folder.resolve("data"), schema);
+    for (var day : fleet.days()) {
+      product.store(day, fleet.messages(day));
+    }
+    for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
+      var list = random.nextBoolean() ? releases() : null;
+      var policy =
+          PublicationPolicy.of(
+              new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0);
+      var figures = product.figures(policy, JobMq.TODAY);
+      Publication.write(figures, products, folder);
+      var query = new Query(folder, products, files -> figures, policy.threshold());
+      judge(fleet, minGroup, policy, query.answer(Outputs.QUERY, Map.of()).rows());
+    }
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void nor_with_many_more_seeds(int seed) throws Exception {
+    no_figure_stands_for_a_small_group(seed);
+  }
+
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, 60);
+  }
+
+  private void judge(
+      RandomFleet fleet, int minGroup, PublicationPolicy policy, List<List<Object>> tables)
+      throws Exception {
+    var json = Files.readString(folder.resolve("figures.json"));
+    var page = Files.readString(folder.resolve("index.html"));
+    var metrics = Files.readString(folder.resolve("figures.txt"));
+    var shown = JsonMapper.shared().readTree(json).at("/products/0");
+    var judge = new Judge(fleet, minGroup, policy.withTests(), shown.path("tests").asLong(0));
+    var outputs = new Outputs(judge, shown);
+
+    assertThat(shown.isObject())
+        .as("the product is shown")
+        .isEqualTo(fleet.messages(RandomFleet.LAST).size() >= minGroup);
+    assertThat(tables.isEmpty()).isEqualTo(!shown.isObject());
+    if (shown.isObject()) {
+      outputs.json(shown);
+    }
+    outputs.page(page, json);
+    outputs.metrics(metrics);
+    for (var row : tables) {
+      outputs.table((String) row.get(0), JsonMapper.shared().readTree((String) row.get(1)));
+    }
+    var all = page + metrics + tables;
+    judge.names(all, "clients", RandomFleet.CLIENTS);
+    // A headline may name any version of the vendor's list, whoever runs it.
+    if (policy.versions() == null) {
+      judge.names(all, "version", RandomFleet.VERSIONS);
+    }
+  }
+
+  /** The oldest release has no support any more. */
+  private Path releases() throws Exception {
+    var lines = new ArrayList<String>();
+    for (var version : RandomFleet.VERSIONS) {
+      var day = RandomFleet.released(version);
+      lines.add("job-mq %s %s %s".formatted(version, day, day.plusWeeks(4)));
+    }
+    return Files.write(folder.resolve("versions.txt"), lines);
+  }
+}
