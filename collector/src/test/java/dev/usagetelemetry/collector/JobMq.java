@@ -49,7 +49,7 @@ public final class JobMq {
     try (var store = DayFiles.withoutExpiry(data, products)) {
       new PastDays(reader, store).store(fleet, first, today);
     }
-    return fleet.truth(product);
+    return new Truth(fleet, product);
   }
 
   /** Stores messages as if they had arrived over HTTP. */

@@ -133,7 +133,7 @@ final class FleetCommand implements Callable<Integer> {
       throws IOException {
     var lines = new ArrayList<String>();
     for (var product : products) {
-      fleet.truth(product).releases().forEach(release -> lines.add(release.line(product.id())));
+      fleet.releases(product).forEach(release -> lines.add(release.line(product.id())));
     }
     Files.write(to, lines);
   }

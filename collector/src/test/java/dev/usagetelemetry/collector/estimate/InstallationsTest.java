@@ -5,6 +5,7 @@ import static org.assertj.core.data.Percentage.withPercentage;
 
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
+import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -85,7 +86,7 @@ class InstallationsTest {
       var messages = ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());
       var identity = NodeIdentity.of(product, messages);
       var installations = new Installations(messages, identity, DAYS, SPANS);
-      var truth = fleet.truth(product);
+      var truth = new Truth(fleet, product);
       var counted = new ArrayList<Counted>();
       for (var span : Stream.concat(DAYS.eachDay().stream(), SPANS.stream()).toList()) {
         var all = installations.in(span, Population.EVERYBODY);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
+import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -81,7 +82,7 @@ class ChangesTest {
     var days = new DaySpan(LocalDate.of(2026, 10, 24), LocalDate.of(2026, 12, 22));
     var kafka = Products.with(List.of()).find("kafka").orElseThrow();
     var fleet = Fleet.of(List.of(kafka), 1000, 7, days.from(), days.to());
-    var bad = fleet.truth(kafka).badRelease().version();
+    var bad = new Truth(fleet, kafka).badRelease().version();
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
       var identity = NodeIdentity.of(kafka, messages);

@@ -130,7 +130,7 @@ class FleetTest {
 
   @Test
   void a_release_spreads_from_its_first_day() {
-    var truth = fleet(product("kafka"), 1000).truth(product("kafka"));
+    var truth = new Truth(fleet(product("kafka"), 1000), product("kafka"));
     var newest = truth.releases().get(0);
     var shares = new ArrayList<Long>();
     for (var day = newest.date().minusDays(1); !day.isAfter(LAST); day = day.plusDays(4)) {
@@ -142,7 +142,7 @@ class FleetTest {
 
   @Test
   void installations_leave_after_a_bad_release() {
-    var truth = fleet(product("kafka"), 2000).truth(product("kafka"));
+    var truth = new Truth(fleet(product("kafka"), 2000), product("kafka"));
     var bad = truth.badRelease().date();
     assertThat(lost(truth, bad, bad.plusDays(14)))
         .isGreaterThan(3 * lost(truth, bad.minusDays(15), bad.minusDays(1)));
@@ -173,7 +173,7 @@ class FleetTest {
 
   @Test
   void the_truth_counts_each_installation_once() {
-    var truth = fleet(product("kafka"), 300).truth(product("kafka"));
+    var truth = new Truth(fleet(product("kafka"), 300), product("kafka"));
     var day = truth.inUse(CHANGE, CHANGE);
     var week = truth.inUse(CHANGE.minusDays(3), CHANGE.plusDays(3));
     assertThat(day.nodes()).isBetween(250L, 320L).isGreaterThan(day.installations());

@@ -53,7 +53,7 @@ class QueryTest {
     data = DataFolder.in(folder);
     var kafka = products.named("kafka");
     var fleet = Fleet.of(List.of(kafka, products.named("solr")), 300, 7, FIRST, TODAY);
-    truth = fleet.truth(kafka);
+    truth = new Truth(fleet, kafka);
     var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
     try (var store = DayFiles.withoutExpiry(data, products)) {
       new PastDays(reader, store).store(fleet, FIRST, TODAY);

@@ -56,8 +56,8 @@ public final class Fleet {
         .mapToObj(number -> new SyntheticNode(installation, number));
   }
 
-  /** What is true of a product's nodes, to compare figures with. */
-  public Truth truth(Product product) {
-    return new Truth(this, product, SyntheticRelease.of(product.id(), last));
+  /** The releases of a product, newest first. */
+  public List<SyntheticRelease> releases(Product product) {
+    return SyntheticRelease.of(product.id(), last);
   }
 }

@@ -18,10 +18,10 @@ public final class Truth {
   private final Product product;
   private final List<SyntheticRelease> releases;
 
-  Truth(Fleet fleet, Product product, List<SyntheticRelease> releases) {
+  public Truth(Fleet fleet, Product product) {
     this.fleet = fleet;
     this.product = product;
-    this.releases = releases;
+    this.releases = fleet.releases(product);
   }
 
   /** The releases of the product, newest first. */
