@@ -142,6 +142,12 @@
       <arg file="${to-lower}"/>
       <arg file="${layout}/agent/java8"/>
     </java>
+    <!-- The same bytes as a class path, for the runtime's tests (pom.xml). -->
+    <delete dir="${project.build.directory}/lowered-classes" quiet="true"/>
+    <copy todir="${project.build.directory}/lowered-classes">
+      <fileset dir="${layout}/agent/java8"/>
+      <globmapper from="*.classdata" to="*.class"/>
+    </copy>
 
     <java classname="dev.usagetelemetry.lowering.Java7" classpath="${lowering}" failonerror="true">
       <arg file="${layout}/dev/usagetelemetry/entry/Premain.class"/>

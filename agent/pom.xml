@@ -59,6 +59,18 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the runtime's tests, which run here once more. -->
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -141,6 +153,43 @@
             <addMavenDescriptor>false</addMavenDescriptor>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of readings, gate and consent, with the jar's copy for Java 8 at the front
+                 of the class path. Its backports run on any JDK. -->
+            <id>lowered-classes</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <classesDirectory>${project.build.directory}/lowered-classes</classesDirectory>
+              <testClassesDirectory>${project.basedir}/runtime/target/test-classes</testClassesDirectory>
+              <workingDirectory>${project.basedir}/runtime</workingDirectory>
+              <reportsDirectory>${project.build.directory}/lowered-reports</reportsDirectory>
+              <includes>
+                <include>**/ClassVersionTest.java</include>
+                <include>**/capture/*Test.java</include>
+                <include>**/report/*Test.java</include>
+                <include>**/settings/*Test.java</include>
+                <include>**/consent/*Test.java</include>
+                <include>**/wiring/*Test.java</include>
+              </includes>
+              <excludes>
+                <!-- Slow, and about OSHI and a simulated fleet. -->
+                <exclude>**/OshiTest.java</exclude>
+                <exclude>**/FleetPrivacyTest.java</exclude>
+              </excludes>
+              <systemPropertyVariables>
+                <classes.release>8</classes.release>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -27,8 +27,6 @@
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <protobuf.version>4.37.1</protobuf.version>
     <cloudevents.version>4.0.1</cloudevents.version>
-    <!-- 1.10 and newer print a message of their own into the output of every test. -->
-    <jqwik.version>1.9.3</jqwik.version>
   </properties>
 
   <dependencies>
