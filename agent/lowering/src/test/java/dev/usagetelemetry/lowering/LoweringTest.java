@@ -1,5 +1,7 @@
 package dev.usagetelemetry.lowering;
 
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,9 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.Opcodes;
 
 /** The JVM holds a class file of Java 8 to the rules of Java 8. {@code OldJavaIT} has real ones. */
+@TestInstance(Lifecycle.PER_CLASS)
 class LoweringTest {
 
-  private static Map<String, byte[]> lowered;
+  private Map<String, byte[]> lowered;
 
   static final class TooNew {
     Object address() {
@@ -35,7 +38,7 @@ class LoweringTest {
   }
 
   @BeforeAll
-  static void lower() throws Exception {
+  void lower() throws Exception {
     lowered = Lowering.lower(withBackports(Samples.class));
   }
 

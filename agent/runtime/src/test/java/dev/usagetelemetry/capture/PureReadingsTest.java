@@ -87,28 +87,30 @@ class PureReadingsTest {
 
   /** Methods that act, and return something as a reader does. */
   static final class Acting {
+    int acted;
+
     int exec(String command) {
-      return ++Server.acted;
+      return ++acted;
     }
 
     int setProperty(String name, String value) {
-      return ++Server.acted;
+      return ++acted;
     }
 
     Object getConnectionFromPool() {
-      return ++Server.acted;
+      return ++acted;
     }
 
     boolean isClosedAndClose() {
-      return ++Server.acted > 0;
+      return ++acted > 0;
     }
 
     Object getResource(String url) {
-      return ++Server.acted;
+      return ++acted;
     }
 
     int stop() {
-      return ++Server.acted;
+      return ++acted;
     }
   }
 
@@ -116,7 +118,7 @@ class PureReadingsTest {
   record Options(boolean open, int keep, String stop, long resetTime) {}
 
   static final class Server {
-    static int acted;
+    int acted;
 
     final Acting acting = new Acting();
     final Options options = new Options(true, 5, "never", 9);
@@ -152,7 +154,7 @@ class PureReadingsTest {
     }
 
     /** Comparing these would look up both hosts, which this handler notices. */
-    private static URL url(String host) {
+    private URL url(String host) {
       var handler =
           new URLStreamHandler() {
             @Override
@@ -273,14 +275,13 @@ class PureReadingsTest {
         "resource('/etc/passwd', 'root')"
       })
   void what_is_no_reader_is_not_called(String expression) {
-    Server.acted = 0;
     try {
       assertThat(read(expression)).isNull();
     } catch (ReadingFailed refused) {
       assertThat(refused.getMessage())
           .matches("is (?:not called: a profile calls only methods that read|refused: .*)");
     }
-    assertThat(Server.acted).isZero();
+    assertThat(server.acted + server.acting.acted).isZero();
     assertThat(server.map.touched).isZero();
     assertThat(server.list).containsExactly("x");
   }
@@ -394,14 +395,13 @@ class PureReadingsTest {
 
   @Test
   void urls_are_compared_without_looking_up_their_hosts() {
-    Server.acted = 0;
     assertThat(read("server.url = server.same")).isEqualTo(true);
     assertThat(read("server.url = server.other")).isEqualTo(false);
     assertThat(read("server.other in server.urls")).isEqualTo(false);
     for (var lookUp : List.of("urls.contains(server.same)", "byUrl.get(server.same)")) {
       assertThatThrownBy(() -> read("server." + lookUp)).isInstanceOf(ReadingFailed.class);
     }
-    assertThat(Server.acted).isZero();
+    assertThat(server.acted).isZero();
   }
 
   @Test

@@ -1,5 +1,9 @@
 package dev.usagetelemetry.logging;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.FileOutputStream;
@@ -52,30 +56,7 @@ class LogInspectorTest {
           logback  | <appender-ref ref="CUT_AT_20"/>                               | UNKNOWN
           logback  | <appender-ref ref="CUT_AT_200"/>                              | LOG
 
-          log4j2   | <AppenderRef ref="FILE"/>                                     | LOG
-          log4j2   | ''                                                            | NOBODY
-          log4j2   | <AppenderRef ref="WARNINGS"/>                                 | NOBODY
-          log4j2   | <AppenderRef ref="MARKED_WARNINGS"/>                          | NOBODY
-          log4j2   | <AppenderRef ref="FILE" level="WARN"/>                        | NOBODY
-          log4j2   | <AppenderRef ref="FILE"><ThresholdFilter level="WARN"/></AppenderRef> | NOBODY
-          log4j2   | <ThresholdFilter level="WARN"/><AppenderRef ref="FILE"/>      | NOBODY
-          log4j2   | <AppenderRef ref="NOTHING"/>                                  | NOBODY
-          log4j2   | <AppenderRef ref="DEVICE"/>                                   | NOBODY
-          log4j2   | <AppenderRef ref="CUT_AT_20"/>                                | UNKNOWN
-          log4j2   | <AppenderRef ref="CUT_AT_200"/>                               | LOG
 
-          # an appender that forwards a text counts like those behind it
-          log4j2   | <AppenderRef ref="ASYNC"/>                                    | LOG
-          log4j2   | <AppenderRef ref="ASYNC_WARNINGS"/>                           | NOBODY
-          log4j2   | <AppenderRef ref="FAILOVER"/>                                 | LOG
-          log4j2   | <AppenderRef ref="FAILOVER_FROM_NOTHING"/>                    | NOBODY
-          log4j2   | <AppenderRef ref="FAILOVER_TO_NOTHING"/>                      | NOBODY
-          log4j2   | <AppenderRef ref="REWRITE"/>                                  | LOG
-          log4j2   | <AppenderRef ref="REWRITE_NOTHING"/>                          | NOBODY
-          log4j2   | <AppenderRef ref="ROUTING"/>                                  | LOG
-          log4j2   | <AppenderRef ref="ROUTING_TO_ITS_OWN"/>                       | UNKNOWN
-          log4j2   | <AppenderRef ref="ROUTING_OF_ANOTHER_KEY"/>                   | NOBODY
-          log4j2   | <AppenderRef ref="ROUTING_TO_NOTHING"/>                       | NOBODY
 
           reload4j | FILE                                                          | LOG
           reload4j | WARNINGS                                                      | NOBODY
@@ -89,6 +70,62 @@ class LogInspectorTest {
     try (var framework = new LoggingFramework(name, folder, "INFO", root)) {
       assertThat(reach(logger(framework, LogRoute.LOGGER))).isEqualTo(reach);
       assertThat(reach(logger(framework, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  /** Log4j 2 takes half a second to start, so one copy reads all configurations. */
+  @Nested
+  @TestInstance(Lifecycle.PER_CLASS)
+  class OfLog4j2 {
+    private LoggingFramework log4j;
+
+    @BeforeAll
+    void start(@TempDir Path shared) throws IOException {
+      log4j = new LoggingFramework("log4j2", shared);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+      log4j.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+        delimiter = '|',
+        textBlock =
+            """
+            <AppenderRef ref="FILE"/>                                     | LOG
+            ''                                                            | NOBODY
+            <AppenderRef ref="WARNINGS"/>                                 | NOBODY
+            <AppenderRef ref="MARKED_WARNINGS"/>                          | NOBODY
+            <AppenderRef ref="FILE" level="WARN"/>                        | NOBODY
+            <AppenderRef ref="FILE"><ThresholdFilter level="WARN"/></AppenderRef> | NOBODY
+            <ThresholdFilter level="WARN"/><AppenderRef ref="FILE"/>      | NOBODY
+            <AppenderRef ref="NOTHING"/>                                  | NOBODY
+            <AppenderRef ref="DEVICE"/>                                   | NOBODY
+            <AppenderRef ref="CUT_AT_20"/>                                | UNKNOWN
+            <AppenderRef ref="CUT_AT_200"/>                               | LOG
+            # an appender that forwards a text counts like those behind it
+            <AppenderRef ref="ASYNC"/>                                    | LOG
+            <AppenderRef ref="ASYNC_WARNINGS"/>                           | NOBODY
+            <AppenderRef ref="FAILOVER"/>                                 | LOG
+            <AppenderRef ref="FAILOVER_FROM_NOTHING"/>                    | NOBODY
+            <AppenderRef ref="FAILOVER_TO_NOTHING"/>                      | NOBODY
+            <AppenderRef ref="REWRITE"/>                                  | LOG
+            <AppenderRef ref="REWRITE_NOTHING"/>                          | NOBODY
+            <AppenderRef ref="ROUTING"/>                                  | LOG
+            <AppenderRef ref="ROUTING_TO_ITS_OWN"/>                       | UNKNOWN
+            <AppenderRef ref="ROUTING_OF_ANOTHER_KEY"/>                   | NOBODY
+            <AppenderRef ref="ROUTING_TO_NOTHING"/>                       | NOBODY
+            """)
+    void a_text_gets_as_far_as_the_appenders_write_it(String root, Reach reach) throws Exception {
+      var logger = logger(log4j, LogRoute.LOGGER);
+      var context = Reflected.call(Reflected.field(logger, "logger"), "getContext");
+      log4j.writeConfigurations("INFO", root);
+      Reflected.call(context, "setConfigLocation", log4j.file().resolveSibling("log4j2.xml").toUri());
+
+      assertThat(reach(logger)).isEqualTo(reach);
+      assertThat(reach(logger(log4j, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);
     }
   }
 

@@ -68,6 +68,12 @@ final class LoggingFramework implements AutoCloseable {
     for (var jar : jarsOf(name)) {
       urls.add(jar.toUri().toURL());
     }
+    writeConfigurations(level, root);
+    loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  /** Writes the files that a framework reads when it starts, or is told to read again. */
+  void writeConfigurations(String level, String root) throws IOException {
     try (var files = Files.newDirectoryStream(Path.of("src/test/resources/logging"))) {
       for (var file : files) {
         var text = Files.readString(file).replace("@folder@", folder.toString());
@@ -76,7 +82,6 @@ final class LoggingFramework implements AutoCloseable {
             text.replace("@level@", level).replace("@root@", root));
       }
     }
-    loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
   /** As the agent does for every server. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.report;
 
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * No six letters of a canary may appear in a message, in the text about omitted sections, or in the
  * reason why a value is absent.
  */
+@RestoreSystemProperties
 class CanaryTest {
 
   private static final int PART = 6;
@@ -90,11 +92,6 @@ class CanaryTest {
   @Tag("full")
   void none_comes_out_of_ten_thousand_servers() throws Exception {
     read(10_000);
-  }
-
-  @AfterEach
-  void clearTheProperty() {
-    System.clearProperty(PROPERTY);
   }
 
   private void read(int servers) throws Exception {

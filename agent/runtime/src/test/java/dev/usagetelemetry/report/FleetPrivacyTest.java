@@ -1,5 +1,7 @@
 package dev.usagetelemetry.report;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.model.Ids;
@@ -120,10 +122,8 @@ class FleetPrivacyTest {
   }
 
   private static double shareThatStandsOut(List<Message> fleet, UnaryOperator<Message> as) {
-    Map<String, Integer> crowds = new HashMap<>();
-    var texts = fleet.stream().map(as).map(MessageJson::indented).toList();
-    texts.forEach(text -> crowds.merge(text, 1, Integer::sum));
-    var alone = texts.stream().filter(text -> crowds.getOrDefault(text, 0) <= CROWD).count();
+    var crowds = fleet.stream().map(as).collect(groupingBy(Message::parts, counting()));
+    var alone = crowds.values().stream().filter(size -> size <= CROWD).mapToLong(size -> size).sum();
     return (double) alone / fleet.size();
   }
 

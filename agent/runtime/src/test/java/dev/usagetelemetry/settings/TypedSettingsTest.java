@@ -1,5 +1,6 @@
 package dev.usagetelemetry.settings;
 
+import org.junit.jupiter.api.util.SetSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -173,18 +174,14 @@ class TypedSettingsTest {
   }
 
   @Test
+  @SetSystemProperty(key = "usage.telemetry.policy", value = "x")
   void a_system_property_for_the_policy_is_refused_although_premain_does_not_note_it() {
-    System.setProperty("usage.telemetry.policy", "x");
-    try {
       var now = new ProcessValues.OfThisProcess(Map.of());
       assertThatExceptionOfType(BadSetting.class)
           .isThrownBy(() -> Settings.read(null, now, Map.of()))
           .withMessage(
               "setting policy in the system properties works only as the variable"
                   + " USAGE_TELEMETRY_POLICY");
-    } finally {
-      System.clearProperty("usage.telemetry.policy");
-    }
   }
 
   @ParameterizedTest

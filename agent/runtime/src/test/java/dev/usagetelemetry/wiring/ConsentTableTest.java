@@ -1,5 +1,7 @@
 package dev.usagetelemetry.wiring;
 
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
@@ -21,18 +23,19 @@ import org.junit.jupiter.api.io.TempDir;
  * to say yes and no, each policy, with and without an endpoint. Settings are read as the agent
  * reads them. The expected result follows from the five rules in {@link #expected}.
  */
+@TestInstance(Lifecycle.PER_CLASS)
 class ConsentTableTest {
 
   private static final String PROFILE = "kafka";
 
   /** The fields of an earlier version, as the jar's history would list them. */
-  private static FieldSet earlier;
+  private FieldSet earlier;
 
-  private static FieldSet today;
+  private FieldSet today;
 
-  private static Path history;
+  private Path history;
 
-  @TempDir static Path folder;
+  @TempDir Path folder;
 
   /** Who requires an opt-in. */
   private enum Asks {
@@ -106,7 +109,7 @@ class ConsentTableTest {
   private record Row(Asks asks, Yes yes, No no, Rule rule, boolean endpoint) {}
 
   @BeforeAll
-  static void write_the_history_of_fields() throws Exception {
+  void write_the_history_of_fields() throws Exception {
     today = new Jvm().fields(PROFILE);
     var fields = new TreeMap<>(today.fields());
     fields.remove("topics.count");
@@ -117,7 +120,7 @@ class ConsentTableTest {
   }
 
   @AfterAll
-  static void delete_the_history_of_fields() throws Exception {
+  void delete_the_history_of_fields() throws Exception {
     Files.deleteIfExists(history);
   }
 
@@ -189,7 +192,7 @@ class ConsentTableTest {
     return all;
   }
 
-  private static Jvm jvm(Row row) throws Exception {
+  private Jvm jvm(Row row) throws Exception {
     var jvm = new Jvm();
     var arguments = new ArrayList<String>();
     if (row.endpoint()) {
