@@ -38,27 +38,20 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Limits the agent's cost, compared with an empty agent in the same run. The limits for counts are
  * tight. Processor time is noisy, so it is measured on an idle machine ({@code mvn verify
- * -Pprocessor-time}). Its limits apply to the median of pairs, with more pairs if the first ones
- * exceed the limit, and to the share of the agent's thread, since both figures of that come from
+ * -Pprocessor-time}). Its limits apply to the median of a fixed number of pairs, and to the share of the agent's thread, since both figures of that come from
  * one JVM. See docs/decisions/0012 for the measurements.
  */
 @Tag("full")
 class FootprintIT {
 
   /**
-   * Odd, for the median. One pair says little: on an idle machine, Tomcat took 1,300 to 2,060 ms of
-   * processor time in seven runs on JDK 25, and single pairs gave 0.84 to 1.65 times.
+   * Odd, for the median. One pair says little: on an idle machine, the ratios of Tomcat's starts have
+   * a standard deviation of 0.07, and so the median of this many has one of 0.02.
    */
-  private static final int PAIRS = 11;
+  private static final int PAIRS = 21;
 
-  /**
-   * Enough to tell a busy machine from an expensive agent. On a quiet one, 66 pairs of Tomcat's
-   * starts differed by 0.07 (standard deviation).
-   */
-  private static final int MOST_PAIRS = 61;
-
-  private static final double MOST_WHERE_NO_SERVER_IS = 1.15;
-  private static final double MOST_FOR_TOMCAT = 1.10;
+  /** Three such deviations above Tomcat's usual 1.09. */
+  private static final double MAX_CPU_RATIO = 1.15;
 
   private static final long MIB = 1024 * 1024;
 
@@ -104,11 +97,11 @@ class FootprintIT {
   @Tag("processor-time")
   void uses_little_processor_time_in_a_jvm_that_is_not_a_server() throws Exception {
     var ratios = new ArrayList<Double>();
-    while (ratios.size() < PAIRS
-        || (ratios.size() < MOST_PAIRS
-            && median(ratios, ratio -> ratio) > MOST_WHERE_NO_SERVER_IS)) {
-      var empty = helloMillis(Footprint.emptyAgent());
-      ratios.add(helloMillis(Built.agent()) / empty);
+    for (var pair = 0; pair < PAIRS; pair++) {
+      var isOursFirst = pair % 2 == 0;
+      var first = helloMillis(isOursFirst ? Built.agent() : Footprint.emptyAgent());
+      var second = helloMillis(isOursFirst ? Footprint.emptyAgent() : Built.agent());
+      ratios.add(isOursFirst ? first / second : second / first);
     }
     System.out.printf(
         Locale.ROOT,
@@ -117,7 +110,7 @@ class FootprintIT {
         median(ratios, ratio -> ratio),
         ratios.size(),
         ratios);
-    assertThat(median(ratios, ratio -> ratio)).isLessThanOrEqualTo(MOST_WHERE_NO_SERVER_IS);
+    assertThat(median(ratios, ratio -> ratio)).isLessThanOrEqualTo(MAX_CPU_RATIO);
   }
 
   private double helloMillis(Path agent) throws IOException {
@@ -215,9 +208,8 @@ class FootprintIT {
   void uses_little_processor_time_while_tomcat_starts() throws Exception {
     var tomcat = new Tomcat(Run.newest("tomcat"), directory);
     var pairs = new ArrayList<Pair>();
-    while (pairs.size() < PAIRS
-        || (pairs.size() < MOST_PAIRS && median(pairs, Pair::cpuRatio) > MOST_FOR_TOMCAT)) {
-      pairs.add(pair(tomcat, pairs.size() % 2 == 0));
+    for (var pair = 0; pair < PAIRS; pair++) {
+      pairs.add(pair(tomcat, pair % 2 == 0));
     }
     var cpu = median(pairs, Pair::cpuRatio);
     var ownThread = median(pairs, pair -> pair.ours().ownMillis() / pair.ours().cpuMillis());
@@ -231,7 +223,7 @@ class FootprintIT {
         100 * ownThread,
         pairs);
     assertThat(ownThread).isPositive().isLessThanOrEqualTo(0.04);
-    assertThat(cpu).isLessThanOrEqualTo(MOST_FOR_TOMCAT);
+    assertThat(cpu).isLessThanOrEqualTo(MAX_CPU_RATIO);
   }
 
   private Path classesLoadedWith(Path agent) {
