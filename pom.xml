@@ -463,22 +463,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- The agent's cost for each real server. -->
-      <id>footprints</id>
-      <properties>
-        <skipCollectorTests>true</skipCollectorTests>
-        <skipUnitTests>true</skipUnitTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The processor time of a start, with nothing else running. -->
-      <id>processor-time</id>
-      <properties>
-        <skipCollectorTests>true</skipCollectorTests>
-        <skipUnitTests>true</skipUnitTests>
-      </properties>
-    </profile>
-    <profile>
       <!-- Only the fault campaign. -->
       <id>faults</id>
       <properties>
@@ -487,31 +471,18 @@
       </properties>
     </profile>
     <profile>
-      <!-- A measurement, so nothing else runs. -->
-      <id>benchmark</id>
+      <!-- mvn verify -Dmeasure=NAME: only the tests with that tag run; see agent-it/measure.xml. -->
+      <id>measure</id>
+      <activation>
+        <property>
+          <name>measure</name>
+        </property>
+      </activation>
       <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Another measurement. -->
-      <id>readings</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- And a third. -->
-      <id>counters</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- A report for writers. -->
-      <id>prose</id>
-      <properties>
-        <skipTests>true</skipTests>
+        <tests.groups>${measure}</tests.groups>
+        <tests.excluded/>
+        <skipCollectorTests>true</skipCollectorTests>
+        <skipUnitTests>true</skipUnitTests>
       </properties>
     </profile>
     <profile>

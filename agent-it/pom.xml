@@ -249,58 +249,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pprocessor-time: the processor time of a start with the agent, against one
-           that does nothing. -->
-      <id>processor-time</id>
-      <properties>
-        <it.tests>dev/usagetelemetry/it/FootprintIT.java</it.tests>
-        <tests.groups>processor-time</tests.groups>
-        <tests.excluded/>
-        <it.forks>1</it.forks>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pfootprints: the agent's cost for each server; see docs/servers. -->
-      <id>footprints</id>
-      <properties>
-        <it.tests>dev/usagetelemetry/it/server/*IT.java</it.tests>
-        <tests.groups>footprint</tests.groups>
-        <tests.excluded/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>table-of-servers</id>
-                <!-- Comes before failsafe's verify, which ends the build if a test has failed. -->
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>dev.usagetelemetry.it.cost.ServerTable</mainClass>
-                  <classpathScope>test</classpathScope>
-                  <systemProperties>
-                    <systemProperty>
-                      <key>it.target</key>
-                      <value>${project.build.directory}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.module</key>
-                      <value>${project.basedir}</value>
-                    </systemProperty>
-                  </systemProperties>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- mvn verify -Pserver-pages: writes the manual's pages from the folders of the servers. -->
       <id>server-pages</id>
       <properties>
@@ -363,124 +311,15 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pbenchmark verify: compares the cost of agents; see docs/performance.md. -->
-      <id>benchmark</id>
+      <!-- mvn verify -Dmeasure=NAME: the tests with that tag, then that target of measure.xml. -->
+      <id>measure</id>
+      <activation>
+        <property>
+          <name>measure</name>
+        </property>
+      </activation>
       <properties>
-        <benchmark.minutes>12</benchmark.minutes>
-        <!-- Limits the comparison, see Selection: tomcat,ours,17. -->
-        <benchmark.only/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>benchmark</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>dev.usagetelemetry.it.benchmark.Benchmark</mainClass>
-                  <classpathScope>test</classpathScope>
-                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
-                  <systemProperties>
-                    <systemProperty>
-                      <key>benchmark.minutes</key>
-                      <value>${benchmark.minutes}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>benchmark.only</key>
-                      <value>${benchmark.only}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.agent</key>
-                      <value>${project.basedir}/../agent/target/usage-telemetry-agent.jar</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.target</key>
-                      <value>${project.build.directory}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.module</key>
-                      <value>${project.basedir}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.jdk</key>
-                      <value>${it.jdk}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.maven.home</key>
-                      <value>${maven.home}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.maven.repository</key>
-                      <value>${settings.localRepository}</value>
-                    </systemProperty>
-                  </systemProperties>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -Preadings verify: how the time of a reading grows with what is read. The only place
-           in this module that uses the agent's classes instead of its jar. -->
-      <id>readings</id>
-      <dependencies>
-        <dependency>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-core</artifactId>
-          <version>${jmh.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-generator-annprocess</artifactId>
-          <version>${jmh.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>readings</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <property name="classes" value="${project.build.directory}/jmh-classes"/>
-                    <path id="readings">
-                      <pathelement location="${classes}"/>
-                      <pathelement location="${project.basedir}/../agent/runtime/target/classes"/>
-                      <path refid="maven.test.classpath"/>
-                    </path>
-                    <mkdir dir="${classes}"/>
-                    <javac srcdir="src/jmh/java" includes="**/ReadingBenchmark.java" destdir="${classes}" classpathref="readings" release="17" includeantruntime="false"/>
-                    <java classname="dev.usagetelemetry.it.jmh.ReadingBenchmark" classpathref="readings" fork="true" failonerror="true"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -Pcounters verify: what a counter costs, alone and in real servers. -->
-      <id>counters</id>
-      <properties>
-        <counters.starts>4</counters.starts>
+        <it.tests>**/*IT.java</it.tests>
       </properties>
       <dependencies>
         <dependency>
@@ -509,65 +348,18 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>counters</id>
-                <phase>verify</phase>
+                <id>measure</id>
+                <!-- Comes before failsafe's verify, which ends the build if a test has failed. -->
+                <phase>post-integration-test</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
                   <target>
-                    <property name="classes" value="${project.build.directory}/counter-classes"/>
-                    <property name="agent" location="../agent/target/usage-telemetry-agent.jar"/>
-                    <path id="counters">
-                      <pathelement location="${classes}"/>
-                      <path refid="maven.test.classpath"/>
-                    </path>
-                    <mkdir dir="${classes}"/>
-                    <javac srcdir="src/jmh/java" includes="**/CounterBenchmark.java" destdir="${classes}" classpathref="counters" release="17" includeantruntime="false"/>
-                    <java classname="dev.usagetelemetry.it.jmh.CounterBenchmark" classpathref="counters" fork="true" failonerror="true">
-                      <arg value="${agent}"/>
-                    </java>
-                    <java classname="dev.usagetelemetry.it.benchmark.CounterThroughput" classpathref="counters" fork="true" failonerror="true">
-                      <sysproperty key="counters.starts" value="${counters.starts}"/>
-                      <sysproperty key="it.agent" value="${agent}"/>
-                      <sysproperty key="it.target" value="${project.build.directory}"/>
-                      <sysproperty key="it.module" value="${project.basedir}"/>
-                      <sysproperty key="it.jdk" value="${it.jdk}"/>
-                      <sysproperty key="it.maven.home" value="${maven.home}"/>
-                      <sysproperty key="it.maven.repository" value="${settings.localRepository}"/>
-                    </java>
+                    <property name="it.maven.home" value="${maven.home}"/>
+                    <property name="it.maven.repository" value="${settings.localRepository}"/>
+                    <ant antfile="${project.basedir}/measure.xml" target="${measure}" inheritRefs="true"/>
                   </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -Pprose verify: lists sentences to read again; a report, not a gate. -->
-      <id>prose</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>prose</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>dev.usagetelemetry.it.document.Prose</mainClass>
-                  <classpathScope>test</classpathScope>
-                  <systemProperties>
-                    <systemProperty>
-                      <key>it.module</key>
-                      <value>${project.basedir}</value>
-                    </systemProperty>
-                  </systemProperties>
                 </configuration>
               </execution>
             </executions>

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Limits the agent's cost, compared with an empty agent in the same run. The limits for counts are
  * tight. Processor time is noisy, so it is measured on an idle machine ({@code mvn verify
- * -Pprocessor-time}). Its limits apply to the median of a fixed number of pairs, and to the share of the agent's thread, since both figures of that come from
+ * -Dmeasure=processor-time}). Its limits apply to the median of a fixed number of pairs, and to the share of the agent's thread, since both figures of that come from
  * one JVM. See docs/decisions/0012 for the measurements.
  */
 @Tag("full")

@@ -29,7 +29,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
  * Measures a counter as a server has it, woven by the built agent, beside other counters: {@code
- * mvn -Pcounters verify}. All threads share one counter.
+ * mvn verify -Dmeasure=counters}. All threads share one counter.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

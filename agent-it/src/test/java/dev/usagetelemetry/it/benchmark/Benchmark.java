@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the cost of agents in one run: {@code mvn -Pbenchmark verify}.
+ * Compares the cost of agents in one run: {@code mvn verify -Dmeasure=benchmark}.
  *
  * <p>First, all of them take turns as long as there is time. Each start is compared with one
  * without an agent in the same round, since the machine is about equally busy then. After that come

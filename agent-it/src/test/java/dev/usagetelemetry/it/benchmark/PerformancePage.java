@@ -12,7 +12,7 @@ import java.util.List;
 /** Prints the results, and puts those of a complete run into the documents. */
 record PerformancePage(Selection selection) {
 
-  private static final String WRITTEN = "written by mvn -Pbenchmark verify: ";
+  private static final String WRITTEN = "written by mvn verify -Dmeasure=benchmark: ";
 
   void showComparison(List<Results> all) throws IOException {
     show("starts", Table.ofStarts(all, selection.agents()) + machine());

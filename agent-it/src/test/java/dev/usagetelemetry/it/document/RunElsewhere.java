@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.document;
 import static java.util.Map.entry;
 
 import dev.usagetelemetry.it.DocumentedCommandsIT;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,9 +24,7 @@ public final class RunElsewhere {
           entry("java -jar usage-telemetry-agent.jar version\ngit checkout", CI),
           entry(".ci/dry-release", CI),
           entry("mvn -Prelease", ".ci/dry-release, without the upload"),
-          entry("mvn -Pbenchmark verify", BY_HAND),
-          entry("mvn -Preadings verify", BY_HAND),
-          entry("mvn -Pcounters verify", BY_HAND),
+          entry("mvn verify -Dmeasure=", BY_HAND),
           entry("mvn -pl collector -am verify", BY_HAND),
           entry("java -jar usage-telemetry-collector.jar intake", SCALE_OUT),
           entry("java -jar usage-telemetry-collector.jar store", SCALE_OUT),
@@ -35,8 +34,8 @@ public final class RunElsewhere {
 
   private RunElsewhere() {}
 
-  /** The entry for a block. */
+  /** The longest entry that begins a block. */
   public static Optional<String> entryFor(FencedBlock block) {
-    return PLACES.keySet().stream().filter(block.text()::startsWith).findFirst();
+    return PLACES.keySet().stream().filter(block.text()::startsWith).max(Comparator.comparing(String::length));
   }
 }
