@@ -38,15 +38,16 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Limits the agent's cost, compared with an empty agent in the same run. The limits for counts are
  * tight. Processor time is noisy, so it is measured on an idle machine ({@code mvn verify
- * -Dmeasure=processor-time}). Its limits apply to the median of a fixed number of pairs, and to the share of the agent's thread, since both figures of that come from
- * one JVM. See docs/decisions/0012 for the measurements.
+ * -Dmeasure=processor-time}). Its limits apply to the median of a fixed number of pairs, and to the
+ * share of the agent's thread, since both figures of that come from one JVM. See
+ * docs/decisions/0012 for the measurements.
  */
 @Tag("full")
 class FootprintIT {
 
   /**
-   * Odd, for the median. One pair says little: on an idle machine, the ratios of Tomcat's starts have
-   * a standard deviation of 0.07, and so the median of this many has one of 0.02.
+   * Odd, for the median. One pair says little: on an idle machine, the ratios of Tomcat's starts
+   * have a standard deviation of 0.07, and so the median of this many has one of 0.02.
    */
   private static final int PAIRS = 21;
 

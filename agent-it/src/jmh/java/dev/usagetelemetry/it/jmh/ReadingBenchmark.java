@@ -32,7 +32,8 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * Measures how long a field takes to read many objects of a server: {@code mvn verify -Dmeasure=readings}.
+ * Measures how long a field takes to read many objects of a server: {@code mvn verify
+ * -Dmeasure=readings}.
  *
  * <p>The first reading in a JVM counts: the agent reports once a day, and the JVM interprets that
  * code. A warm JVM shows the cost once the code is compiled.

@@ -22,8 +22,9 @@ import java.util.function.Supplier;
 
 /**
  * Compares the throughput of a real server with a counter on each request, and of the same server
- * without it: {@code mvn verify -Dmeasure=counters}. Both run at once and get the load in turns, so that
- * the machine's moods hit both. Two JVMs never compile alike, so several pairs of them are started.
+ * without it: {@code mvn verify -Dmeasure=counters}. Both run at once and get the load in turns, so
+ * that the machine's moods hit both. Two JVMs never compile alike, so several pairs of them are
+ * started.
  */
 public final class CounterThroughput {
 

@@ -36,6 +36,8 @@ public final class RunElsewhere {
 
   /** The longest entry that begins a block. */
   public static Optional<String> entryFor(FencedBlock block) {
-    return PLACES.keySet().stream().filter(block.text()::startsWith).max(Comparator.comparing(String::length));
+    return PLACES.keySet().stream()
+        .filter(block.text()::startsWith)
+        .max(Comparator.comparing(String::length));
   }
 }

@@ -1,9 +1,5 @@
 package dev.usagetelemetry.logging;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.FileOutputStream;
@@ -20,8 +16,12 @@ import java.util.logging.Logger;
 import java.util.logging.MemoryHandler;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,7 +122,8 @@ class LogInspectorTest {
       var logger = logger(log4j, LogRoute.LOGGER);
       var context = Reflected.call(Reflected.field(logger, "logger"), "getContext");
       log4j.writeConfigurations("INFO", root);
-      Reflected.call(context, "setConfigLocation", log4j.file().resolveSibling("log4j2.xml").toUri());
+      Reflected.call(
+          context, "setConfigLocation", log4j.file().resolveSibling("log4j2.xml").toUri());
 
       assertThat(reach(logger)).isEqualTo(reach);
       assertThat(reach(logger(log4j, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.report;
 
-import org.junit.jupiter.api.util.RestoreSystemProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
@@ -20,9 +19,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.RestoreSystemProperties;
 
 /**
  * Reads servers with random profiles. Every name, address, path and secret of a server is a canary.

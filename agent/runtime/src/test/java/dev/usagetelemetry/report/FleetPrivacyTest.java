@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +122,8 @@ class FleetPrivacyTest {
 
   private static double shareThatStandsOut(List<Message> fleet, UnaryOperator<Message> as) {
     var crowds = fleet.stream().map(as).collect(groupingBy(Message::parts, counting()));
-    var alone = crowds.values().stream().filter(size -> size <= CROWD).mapToLong(size -> size).sum();
+    var alone =
+        crowds.values().stream().filter(size -> size <= CROWD).mapToLong(size -> size).sum();
     return (double) alone / fleet.size();
   }
 

@@ -138,7 +138,7 @@ class OshiTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-"-XX:+UseSerialGC",
+                "-XX:+UseSerialGC",
                 "-XX:ActiveProcessorCount=8",
                 "-cp",
                 System.getProperty("java.class.path"),

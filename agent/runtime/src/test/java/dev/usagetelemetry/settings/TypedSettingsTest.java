@@ -1,6 +1,5 @@
 package dev.usagetelemetry.settings;
 
-import org.junit.jupiter.api.util.SetSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.SetSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -176,12 +176,12 @@ class TypedSettingsTest {
   @Test
   @SetSystemProperty(key = "usage.telemetry.policy", value = "x")
   void a_system_property_for_the_policy_is_refused_although_premain_does_not_note_it() {
-      var now = new ProcessValues.OfThisProcess(Map.of());
-      assertThatExceptionOfType(BadSetting.class)
-          .isThrownBy(() -> Settings.read(null, now, Map.of()))
-          .withMessage(
-              "setting policy in the system properties works only as the variable"
-                  + " USAGE_TELEMETRY_POLICY");
+    var now = new ProcessValues.OfThisProcess(Map.of());
+    assertThatExceptionOfType(BadSetting.class)
+        .isThrownBy(() -> Settings.read(null, now, Map.of()))
+        .withMessage(
+            "setting policy in the system properties works only as the variable"
+                + " USAGE_TELEMETRY_POLICY");
   }
 
   @ParameterizedTest
