@@ -183,6 +183,8 @@
                 <!-- Slow, and about OSHI and a simulated fleet. -->
                 <exclude>**/OshiTest.java</exclude>
                 <exclude>**/FleetPrivacyTest.java</exclude>
+                <!-- Counts loaded classes, and the backports are some more. -->
+                <exclude>**/SettingsCostTest.java</exclude>
               </excludes>
               <systemPropertyVariables>
                 <classes.release>8</classes.release>

@@ -8,7 +8,7 @@ class ProfileHeaderLineTest {
 
   /** Neo4j hands out its logger, and its profile finds it with an expression. */
   @Test
-  void finds_each_head_in_the_index_unless_its_log_is_an_expression() throws Exception {
+  void finds_each_header_in_the_index_unless_its_log_is_an_expression() throws Exception {
     var index = new StringBuilder();
     for (var id : BuiltInProfiles.ids()) {
       index.append(ProfileHeaderLine.write(BuiltInProfiles.read(id).header())).append('\n');

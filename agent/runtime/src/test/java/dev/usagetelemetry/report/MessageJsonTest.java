@@ -77,7 +77,7 @@ class MessageJsonTest {
             new Value.Uptime(new TimeSpan(1)));
     assertThat(values.stream().<Class<?>>map(Value::getClass))
         .as("all kinds that there are")
-        .containsExactlyInAnyOrder(Value.class.getPermittedSubclasses());
+        .containsExactlyInAnyOrder(Value.class.getDeclaredClasses());
 
     assertThat(values.stream().map(value -> MessageJson.compact(new Message(Map.of("key", value)))))
         .containsExactly(
