@@ -56,7 +56,10 @@ class QueryTest {
     truth = new Truth(fleet, kafka);
     var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
     try (var store = DayFiles.withoutExpiry(data, products)) {
-      new PastDays(reader, store).store(fleet, FIRST, TODAY);
+      // Each day takes time. The queries need one before the newest release, and a whole week.
+      var days = new PastDays(reader, store);
+      days.store(fleet, FIRST, FIRST.plusDays(1));
+      days.store(fleet, TODAY.minusDays(9), TODAY);
     }
     figures = Map.of(1, figures(1), 20, figures(20));
   }
