@@ -32,8 +32,9 @@ class SmallGroupsTest {
 
   @TempDir Path folder;
 
+  /** In 3, few nodes vanish after other versions. In 15, few servers are behind a sum. */
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @ValueSource(ints = {3, 15})
   void no_figure_stands_for_a_small_group(int seed) throws Exception {
     // Random's first numbers hardly differ between seeds that are close.
     var random = new Random(new SplittableRandom(seed).nextLong());
