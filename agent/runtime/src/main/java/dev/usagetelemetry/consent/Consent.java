@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
@@ -77,6 +78,13 @@ public sealed interface Consent {
     /** Whether the endpoint comes from the organization's policy. */
     public boolean hasPolicyEndpoint() {
       return policy != null && policy.endpoint().isPresent();
+    }
+
+    /** The format that the policy's endpoint takes; empty if the endpoint is not the policy's. */
+    public Optional<Format> policyFormat() {
+      return policy != null && hasPolicyEndpoint()
+          ? Optional.of(policy.format())
+          : Optional.empty();
     }
 
     /** Who has opted in, and how; empty if silence is consent. */

@@ -21,11 +21,12 @@ public enum Format {
 
   /**
    * Whether the same request may get another answer later. OpenTelemetry allows a retry only after
-   * four statuses.
+   * four statuses. A backend that honors {@code Idempotency-Key} answers 409 while it is still at
+   * work on an earlier attempt, which may yet fail.
    */
   public boolean isRetryable(int status) {
     return this == OTLP
         ? status == 429 || status == 502 || status == 503 || status == 504
-        : status >= 500 || status == 408 || status == 425 || status == 429;
+        : status >= 500 || status == 408 || status == 409 || status == 425 || status == 429;
   }
 }

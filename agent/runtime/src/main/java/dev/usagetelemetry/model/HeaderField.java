@@ -13,11 +13,15 @@ import java.util.Locale;
  */
 public record HeaderField(String name, String value) {
 
+  /** The field in which each request names its product, by the id of its profile. */
+  public static final String PRODUCT = "Usage-Telemetry-Product";
+
   /** Fields that only the agent may set, since they control the request. */
   private static final List<String> OURS =
       List.of(
           "host",
           "user-agent",
+          "usage-telemetry-product",
           "content-type",
           "content-length",
           "content-encoding",

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mode what the agent may do at all
  * @param endpointOrNull the organization's own collector, with {@link Mode#REDIRECT}
+ * @param format in which that collector gets the messages
  * @param products with {@link Mode#ALLOW}, ids of the profiles that may send; empty: all
  * @param endpoints with {@link Mode#ALLOW}, where they may send; empty: anywhere
  * @param sections with {@link Mode#ALLOW}, the sections of a message that may be sent; empty: all
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Policy(
     Mode mode,
     @Nullable Endpoint endpointOrNull,
+    Format format,
     Set<String> products,
     Set<Endpoint> endpoints,
     Set<String> sections,
@@ -45,7 +47,12 @@ public record Policy(
 
   /** Creates a policy without lists. */
   public Policy(Mode mode, @Nullable Endpoint endpointOrNull) {
-    this(mode, endpointOrNull, Set.of(), Set.of(), Set.of(), false);
+    this(mode, endpointOrNull, Format.JSON, Set.of(), Set.of(), Set.of(), false);
+  }
+
+  /** Creates a policy that redirects. */
+  public static Policy redirect(Endpoint endpoint, Format format) {
+    return new Policy(Mode.REDIRECT, endpoint, format, Set.of(), Set.of(), Set.of(), false);
   }
 
   /** Whether the agent is to do nothing. */
@@ -62,7 +69,7 @@ public record Policy(
   public Policy restrictions() {
     return mode == Mode.REDIRECT
         ? new Policy(Mode.LOG_ONLY, null)
-        : new Policy(mode, null, products, endpoints, sections, false);
+        : new Policy(mode, null, format, products, endpoints, sections, false);
   }
 
   /** Whether every product needs explicit consent, even if its vendor does not require it. */

@@ -2,6 +2,7 @@ package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Policy.Mode;
@@ -30,7 +31,7 @@ final class PolicyReader {
   private static final String ENDPOINTS = "endpoints";
   private static final String SECTIONS = "sections";
   private static final String[] KEYS = {
-    MODE, Key.ENDPOINT, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN
+    MODE, Key.ENDPOINT, Key.FORMAT, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN
   };
 
   private final Map<String, Statement> statements;
@@ -69,7 +70,7 @@ final class PolicyReader {
     var valid =
         switch (mode) {
           case OFF, LOG_ONLY, OPT_IN -> List.of(MODE);
-          case REDIRECT -> List.of(MODE, Key.ENDPOINT);
+          case REDIRECT -> List.of(MODE, Key.ENDPOINT, Key.FORMAT);
           case ALLOW -> List.of(MODE, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN);
         };
     for (var each : statements.values()) {
@@ -81,7 +82,8 @@ final class PolicyReader {
       return allowed(given);
     } else if (mode == Mode.REDIRECT) {
       var own = given(Key.ENDPOINT);
-      return new Policy(mode, own.endpoint(own.value()));
+      var format = SettingsReader.format(statements.get(Key.FORMAT)).orElse(Format.JSON);
+      return Policy.redirect(own.endpoint(own.value()), format);
     }
     return new Policy(mode, null);
   }
@@ -104,7 +106,7 @@ final class PolicyReader {
       // A no could mean that nobody may send, or that everybody decides for themselves.
       throw optIn.bad("can only be true; to send nothing, set mode=log-only");
     }
-    return new Policy(Mode.ALLOW, null, products, endpoints, sections, optIn != null);
+    return new Policy(Mode.ALLOW, null, Format.JSON, products, endpoints, sections, optIn != null);
   }
 
   /** The items of a list. Notes each that cannot match anything. */

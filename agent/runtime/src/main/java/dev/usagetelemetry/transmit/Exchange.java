@@ -108,8 +108,17 @@ final class Exchange implements Runnable {
             ? OptionalLong.of(RetryAfter.addJitter(asked.getAsLong(), new SplittableRandom()))
             : asked;
     boolean isFinal = !payload.format().isRetryable(answer.status());
-    Kind kind = answer.isRedirect() ? Kind.REDIRECT : Kind.STATUS;
+    Kind kind = answer.isRedirect() ? Kind.REDIRECT : isFinal ? refusal(answer) : Kind.STATUS;
     return new Outcome.Failed(Failure.of(kind, answer.status()), wait, isFinal);
+  }
+
+  /** A collector gives its reason as a code, since no text from the network may reach a log. */
+  private static Kind refusal(ResponseHead answer) {
+    return switch (answer.field("usage-telemetry-refusal").orElse("")) {
+      case "unknown-product" -> Kind.UNKNOWN_PRODUCT;
+      case "other-product" -> Kind.OTHER_PRODUCT;
+      default -> Kind.STATUS;
+    };
   }
 
   /** Tells the peer that we close the connection on purpose. Does not wait for its reply. */

@@ -13,6 +13,8 @@ public record Failure(Kind kind, int status, String exception) {
   public enum Kind {
     STATUS("status "),
     REDIRECT("status "),
+    UNKNOWN_PRODUCT("the collector does not know this product"),
+    OTHER_PRODUCT("this URL is for another product; the collector's root URL takes all products"),
     RECORD_REJECTED("the endpoint rejected the record"),
     RESPONSE_CUT_OFF("the response was cut off"),
     RESPONSE_NOT_HTTP("the response is not HTTP"),
@@ -58,7 +60,13 @@ public record Failure(Kind kind, int status, String exception) {
   public boolean mayBeDueToTheMessage() {
     return switch (kind) {
       case STATUS -> !isThrottling();
-      case REDIRECT, RECORD_REJECTED, RESPONSE_CUT_OFF, RESPONSE_NOT_HTTP, CONNECTION_BROKEN ->
+      case REDIRECT,
+          UNKNOWN_PRODUCT,
+          OTHER_PRODUCT,
+          RECORD_REJECTED,
+          RESPONSE_CUT_OFF,
+          RESPONSE_NOT_HTTP,
+          CONNECTION_BROKEN ->
           true;
       default -> false;
     };
@@ -70,6 +78,7 @@ public record Failure(Kind kind, int status, String exception) {
     return switch (kind) {
       case STATUS, PROXY_STATUS -> kind.words + status;
       case REDIRECT -> kind.words + status + ", redirects are not followed";
+      case UNKNOWN_PRODUCT, OTHER_PRODUCT -> Kind.STATUS.words + status + ", " + kind.words;
       case CONNECTION_BROKEN -> kind.words + " (" + exception + ")";
       default -> kind.words;
     };

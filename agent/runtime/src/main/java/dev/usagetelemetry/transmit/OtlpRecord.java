@@ -1,6 +1,7 @@
 package dev.usagetelemetry.transmit;
 
 import java.time.Instant;
+import java.util.UUID;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -20,26 +21,35 @@ final class OtlpRecord {
 
   /**
    * Writes a request with one record, of the service that has the id of the profile as its name.
+   *
+   * @param key a relay drops the header fields, so the record itself tells a repetition
    */
-  static void write(String event, String profile, Instant time, String message, JsonGenerator out) {
+  static void write(
+      String event, String profile, UUID key, Instant time, String message, JsonGenerator out) {
     out.writeStartObject().writeArrayPropertyStart("resourceLogs").writeStartObject();
-    out.writeObjectPropertyStart("resource").writeArrayPropertyStart("attributes");
-    out.writeStartObject().writeStringProperty("key", "service.name");
-    out.writeObjectPropertyStart("value")
-        .writeStringProperty("stringValue", profile)
-        .writeEndObject();
-    out.writeEndObject().writeEndArray().writeEndObject();
+    out.writeObjectPropertyStart("resource");
+    writeOnlyAttribute("service.name", profile, out);
+    out.writeEndObject();
     out.writeArrayPropertyStart("scopeLogs").writeStartObject();
     out.writeObjectPropertyStart("scope")
         .writeStringProperty("name", "dev.usagetelemetry")
         .writeEndObject();
     out.writeArrayPropertyStart("logRecords");
-    writeRecord(event, time, message, out);
+    writeRecord(event, key, time, message, out);
     out.writeEndArray().writeEndObject().writeEndArray();
     out.writeEndObject().writeEndArray().writeEndObject();
   }
 
-  private static void writeRecord(String event, Instant time, String message, JsonGenerator out) {
+  private static void writeOnlyAttribute(String name, String value, JsonGenerator out) {
+    out.writeArrayPropertyStart("attributes").writeStartObject().writeStringProperty("key", name);
+    out.writeObjectPropertyStart("value")
+        .writeStringProperty("stringValue", value)
+        .writeEndObject();
+    out.writeEndObject().writeEndArray();
+  }
+
+  private static void writeRecord(
+      String event, UUID key, Instant time, String message, JsonGenerator out) {
     // Log engines store a record under its time, and a record without a time under 1970.
     var nanos = time.getEpochSecond() + "000000000";
     out.writeStartObject();
@@ -48,6 +58,7 @@ final class OtlpRecord {
     out.writeNumberProperty("severityNumber", SEVERITY_INFO);
     out.writeStringProperty("severityText", "INFO");
     out.writeStringProperty("eventName", event);
+    writeOnlyAttribute("log.record.uid", key.toString(), out);
     out.writeName("body");
     try (var in = new JsonFactory().createParser(ObjectReadContext.empty(), message)) {
       in.nextToken();

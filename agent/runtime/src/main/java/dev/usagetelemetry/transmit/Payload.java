@@ -19,13 +19,16 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * What is posted for a message: the message in the format that the endpoint expects, with the
- * header fields that it asks for. For OpenTelemetry and CloudEvents, this adds the id of the
- * profile and what the format requires: a time to the second, or a random id for each message.
+ * header fields that it asks for. Every request names its product, so that one URL can take all
+ * products. OpenTelemetry and CloudEvents add what they require: a random id for each message, and
+ * the former a time to the second.
  *
+ * @param product the id of the profile; empty in a message that is only logged
  * @param json without white space
  * @param key random for each message, so that a receiver counts a repeated attempt once
  */
-public record Payload(Format format, String json, List<HeaderField> headers, UUID key) {
+public record Payload(
+    Format format, String product, String json, List<HeaderField> headers, UUID key) {
 
   private static final String EVENT = "dev.usagetelemetry.message";
   private static final String KEY = "Idempotency-Key";
@@ -35,9 +38,9 @@ public record Payload(Format format, String json, List<HeaderField> headers, UUI
     headers = List.copyOf(headers);
   }
 
-  /** With a new key. */
+  /** With a new key, and of no product. */
   public Payload(Format format, String json, List<HeaderField> headers) {
-    this(format, json, headers, UUID.randomUUID());
+    this(format, "", json, headers, UUID.randomUUID());
   }
 
   /** A message as it is. */
@@ -47,8 +50,8 @@ public record Payload(Format format, String json, List<HeaderField> headers, UUI
 
   /**
    * Wraps a message as the settings say. If a policy has replaced the endpoint, the message is sent
-   * unchanged and without additional header fields: these are for the original endpoint and may
-   * include a vendor's key.
+   * in the policy's format and without additional header fields: these are for the original
+   * endpoint and may include a vendor's key.
    *
    * @param profile the id of its profile
    * @param time when the message was made
@@ -59,17 +62,16 @@ public record Payload(Format format, String json, List<HeaderField> headers, UUI
     if (!profile.matches("[a-z][a-z0-9-]*")) {
       throw new IllegalArgumentException("not the id of a profile");
     }
-    if (consent.hasPolicyEndpoint()) {
-      return new Payload(message);
-    }
-    var format = settings.format();
+    var format = consent.policyFormat().orElse(settings.format());
+    var headers = consent.hasPolicyEndpoint() ? List.<HeaderField>of() : settings.headers();
+    var key = UUID.randomUUID();
     var json =
         switch (format) {
           case JSON -> MessageJson.compact(message);
-          case OTLP -> written(out -> OtlpRecord.write(EVENT, profile, time, message, out));
+          case OTLP -> written(out -> OtlpRecord.write(EVENT, profile, key, time, message, out));
           case CLOUDEVENTS -> written(out -> writeCloudEvent(profile, message, out));
         };
-    return new Payload(format, json, settings.headers());
+    return new Payload(format, profile, json, headers, key);
   }
 
   private static String written(Consumer<JsonGenerator> content) {
@@ -101,6 +103,9 @@ public record Payload(Format format, String json, List<HeaderField> headers, UUI
     head.append("POST ").append(endpoint.pathAndQuery()).append(" HTTP/1.1\r\n");
     head.append("Host: ").append(endpoint.authority()).append("\r\n");
     head.append("User-Agent: usage-telemetry-agent\r\n");
+    if (!product.isEmpty()) {
+      head.append(HeaderField.PRODUCT).append(": ").append(product).append("\r\n");
+    }
     head.append("Content-Type: ").append(format.contentType()).append("\r\n");
     head.append("Content-Length: ").append(body.length).append("\r\n");
     if (headers.stream().noneMatch(field -> field.name().equalsIgnoreCase(KEY))) {

@@ -18,9 +18,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,6 +54,13 @@ class PayloadTest {
     var record = resource.getScopeLogs(0).getLogRecords(0);
     assertThat(record.getEventName()).isEqualTo("dev.usagetelemetry.message");
     assertThat(record.getTimeUnixNano()).isEqualTo(TIME.getEpochSecond() * 1_000_000_000L);
+    assertThat(record.getAttributesList())
+        .singleElement()
+        .satisfies(
+            uid -> {
+              assertThat(uid.getKey()).isEqualTo("log.record.uid");
+              assertThat(uid.getValue().getStringValue()).isEqualTo(payload.key().toString());
+            });
     var json = JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
     assertThat(value(record.getBody())).isEqualTo(json.readValue(MESSAGE, Object.class));
   }
@@ -112,9 +122,10 @@ class PayloadTest {
   }
 
   @Test
-  void a_request_has_only_the_expected_headers() {
-    var payload = new Payload("{\"a\":1}");
-    assertThat(payload.key()).isNotEqualTo(new Payload("{\"a\":1}").key());
+  void a_request_has_only_the_expected_headers() throws Exception {
+    var settings = Settings.read(null, new FakeProcess(), Map.of());
+    var payload = Payload.of(settings, CONSENT, "kafka", TIME, "{\"a\":1}");
+    assertThat(payload.key()).isNotEqualTo(wrap(Format.JSON).key());
     var request = request(payload, "https://telemetry.example.org:8443/v1/zażółć?a=b");
 
     assertThat(request.lines())
@@ -122,6 +133,7 @@ class PayloadTest {
             "POST /v1/za%C5%BC%C3%B3%C5%82%C4%87?a=b HTTP/1.1",
             "Host: telemetry.example.org:8443",
             "User-Agent: usage-telemetry-agent",
+            "Usage-Telemetry-Product: kafka",
             "Content-Type: application/json; charset=utf-8",
             "Content-Length: 7",
             "Idempotency-Key: \"" + payload.key() + "\"",
@@ -156,7 +168,21 @@ class PayloadTest {
     assertThat(wrap(Format.OTLP, (Consent.Granted) redirected))
         .usingRecursiveComparison()
         .ignoringFields("key")
-        .isEqualTo(new Payload(MESSAGE));
+        .isEqualTo(new Payload(Format.JSON, "kafka", MESSAGE, List.of(), UUID.randomUUID()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Format.class)
+  void every_request_names_its_product_also_in_the_format_that_a_policy_chooses(Format format)
+      throws Exception {
+    var policy = "mode=redirect\nendpoint=https://own.example/\nformat=" + format;
+    var redirected = wrap(Format.OTLP, (Consent.Granted) Decisions.under(policy, Map.of()));
+
+    assertThat(redirected.format()).isEqualTo(format);
+    assertThat(redirected.headers()).isEmpty();
+    assertThat(List.of(wrap(format), redirected))
+        .map(payload -> request(payload, "https://example.com/"))
+        .allMatch(request -> request.contains("\r\nUsage-Telemetry-Product: kafka\r\n"));
   }
 
   private static Payload wrap(Format format) throws Exception {

@@ -54,7 +54,7 @@ class TransmissionTest {
       textBlock =
           """
           JSON | 200 201 202 204 299                              | delivered
-          JSON | 408 425 429 500 503                              | may succeed later
+          JSON | 408 409 425 429 500 503                          | may succeed later
           JSON | 101 400 401 403 404 407 410 413 426 451 499      | final
           OTLP | 429 502 503 504                                  | may succeed later
           OTLP | 400 408 425 500 501                              | final
@@ -72,6 +72,24 @@ class TransmissionTest {
                 default -> Sending.failed(Failure.of(Kind.STATUS, Integer.parseInt(status)));
               });
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          404 | unknown-product | status 404, the collector does not know this product
+          422 | other-product   | status 422, this URL is for another product; the collector's root URL takes all products
+          422 | call 555-0100   | status 422
+          503 | other-product   | status 503
+          """)
+  void a_collectors_reason_is_told_in_the_agents_own_words(int status, String code, String words)
+      throws Exception {
+    var answer = "HTTP/1.1 %d No\r\nUsage-Telemetry-Refusal: %s\r\n\r\nno".formatted(status, code);
+    var failed = (Outcome.Failed) Sending.MESSAGE.answeredBy(answer);
+    assertThat(failed.reason()).isEqualTo(words);
+    assertThat(failed.concernsAllMessages()).isFalse();
   }
 
   @ParameterizedTest

@@ -48,6 +48,8 @@ final class MessageSchema {
       // A node has a new id after each start, which matters to everybody who counts nodes.
       note(document, "ids=process");
     }
+    // A collector may know the schema under another name than the one in the requests.
+    note(document, "profile=" + profile.id());
     closed(document, schema.properties);
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
   }

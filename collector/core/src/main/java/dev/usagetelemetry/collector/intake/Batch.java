@@ -31,7 +31,7 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     var refused = new ArrayList<RefusedRequest>();
     for (var delivery : deliveries) {
       try {
-        messages.add(reader.read(post.product(), delivery));
+        messages.add(reader.read(post.product(), post.named(), delivery));
       } catch (RefusedRequest bad) {
         refused.add(bad);
       }

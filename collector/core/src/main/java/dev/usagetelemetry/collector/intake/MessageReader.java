@@ -17,10 +17,12 @@ public final class MessageReader {
   private static final int BAD_REQUEST = 400;
 
   private final Products products;
+  private final ProductFinder finder;
   private final UnknownFields unknown;
 
   public MessageReader(Products products, UnknownFields unknown) {
     this.products = products;
+    this.finder = new ProductFinder(products);
     this.unknown = unknown;
   }
 
@@ -41,7 +43,7 @@ public final class MessageReader {
    * @throws RefusedRequest if the bytes are not a message
    */
   public StoredMessage read(String productId, byte[] body) throws RefusedRequest {
-    return read(productId, new Delivery("", null, JsonBody.parse(body)));
+    return read(productId, productId, new Delivery("", null, JsonBody.parse(body)));
   }
 
   /** Whether it takes messages of a product. */
@@ -52,14 +54,11 @@ public final class MessageReader {
   /**
    * Reads a message.
    *
-   * @param inPath the product that the URL names; it counts unless the envelope names a known one
+   * @param inPath the product that the URL names; empty if none
+   * @param inHeader the product that the header names; empty if none
    */
-  StoredMessage read(String inPath, Delivery delivery) throws RefusedRequest {
-    var product =
-        products
-            .find(delivery.product())
-            .or(() -> products.find(inPath))
-            .orElseThrow(RefusedRequest::unknownProduct);
+  StoredMessage read(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
+    var product = finder.find(inPath, inHeader, delivery);
     JsonBody.requireShallow(delivery.message());
     if (!(delivery.message() instanceof ObjectNode message)) {
       throw new RefusedRequest(BAD_REQUEST, "not a JSON object");

@@ -1,19 +1,51 @@
 package dev.usagetelemetry.collector.intake;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** A request that is not served. Gives the sender one reason, but repeats no value. */
 public final class RefusedRequest extends Exception {
 
+  /** A reason that an agent puts into its own words: it logs no text from the network. */
+  enum Code {
+    UNKNOWN_PRODUCT("unknown-product"),
+    OTHER_PRODUCT("other-product");
+
+    private final String token;
+
+    Code(String token) {
+      this.token = token;
+    }
+
+    String token() {
+      return token;
+    }
+  }
+
   private final int status;
   private final String reason;
+  private final @Nullable Code code;
 
   RefusedRequest(int status, String reason) {
+    this(status, reason, null);
+  }
+
+  private RefusedRequest(int status, String reason, @Nullable Code code) {
     super(reason, null, false, false);
     this.status = status;
     this.reason = reason;
+    this.code = code;
   }
 
   static RefusedRequest unknownProduct() {
-    return new RefusedRequest(404, "unknown product");
+    return new RefusedRequest(404, "unknown product", Code.UNKNOWN_PRODUCT);
+  }
+
+  static RefusedRequest otherProduct() {
+    return new RefusedRequest(
+        422,
+        "this URL is for another product; the root URL takes all products",
+        Code.OTHER_PRODUCT);
   }
 
   static RefusedRequest tooBusy() {
@@ -23,6 +55,10 @@ public final class RefusedRequest extends Exception {
   /** The answer's HTTP status. */
   public int status() {
     return status;
+  }
+
+  Optional<Code> code() {
+    return Optional.ofNullable(code);
   }
 
   /** In one line. */

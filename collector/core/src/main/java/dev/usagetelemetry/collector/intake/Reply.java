@@ -21,6 +21,7 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
   static final Reply ACCEPTED = new Reply(204, Map.of(), Buffer.buffer());
 
   private static final String TYPE = "Content-Type";
+  private static final String REFUSAL = "Usage-Telemetry-Refusal";
   private static final String TEXT = "text/plain; charset=utf-8";
 
   /** The sender may try again. */
@@ -57,9 +58,11 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
 
   /** Any failure but a refusal may pass. */
   static Reply failed(Throwable failure) {
-    return failure instanceof RefusedRequest refused
-        ? text(refused.status(), refused.reason())
-        : text(503, "not possible now, try again later");
+    if (!(failure instanceof RefusedRequest refused)) {
+      return text(503, "not possible now, try again later");
+    }
+    var reply = text(refused.status(), refused.reason());
+    return refused.code().map(code -> reply.with(REFUSAL, code.token())).orElse(reply);
   }
 
   Reply with(String header, String value) {

@@ -38,6 +38,10 @@ record Annotations(Map<String, String> values) {
     return value.equals(values.get(key));
   }
 
+  Optional<String> text(String key) {
+    return Optional.ofNullable(values.get(key));
+  }
+
   /** The constant whose name, in lower case, is the value of the key. */
   <T extends Enum<T>> Optional<T> value(String key, T[] constants) {
     return Stream.of(constants)

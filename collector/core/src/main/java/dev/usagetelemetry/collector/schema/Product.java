@@ -17,6 +17,14 @@ import tools.jackson.databind.JsonNode;
 public record Product(
     String id, String name, JsonNode document, Schema schema, List<SchemaField> fields) {
 
+  /**
+   * The id of the profile whose messages the schema describes. A vendor may have given the product
+   * another one. Schemas up to 1.0.0-rc.2 do not say.
+   */
+  public Optional<String> profile() {
+    return Annotations.of(document).text("profile");
+  }
+
   /** Whether its messages tell one node from another. */
   public boolean hasNodes() {
     return fields.stream().anyMatch(SchemaField::isNode);

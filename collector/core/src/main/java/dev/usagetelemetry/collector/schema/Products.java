@@ -20,9 +20,11 @@ import java.util.TreeMap;
 public final class Products {
 
   private final Map<String, Product> byId;
+  private final Map<String, Product> known;
 
-  private Products(Map<String, Product> byId) {
+  private Products(Map<String, Product> byId, Map<String, Product> known) {
     this.byId = byId;
+    this.known = known;
   }
 
   /**
@@ -40,7 +42,7 @@ public final class Products {
       var named = NamedSchema.of(file);
       products.put(named.id(), read(named));
     }
-    return new Products(new LinkedHashMap<>(products));
+    return new Products(new LinkedHashMap<>(products), products);
   }
 
   /** The product that a schema's file names. */
@@ -93,7 +95,12 @@ public final class Products {
   public Products only(List<String> typed) {
     var chosen = new TreeMap<String, Product>();
     typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
-    return new Products(chosen);
+    return new Products(chosen, known);
+  }
+
+  /** These, and those that {@link #only} has left out. */
+  public Products withUnchosen() {
+    return new Products(known, known);
   }
 
   /** All of them, by id. */

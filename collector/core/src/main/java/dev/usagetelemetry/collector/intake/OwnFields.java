@@ -1,0 +1,54 @@
+package dev.usagetelemetry.collector.intake;
+
+import dev.usagetelemetry.collector.schema.Product;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** The fields of a message that tell its product from others: those in its profile's sections. */
+final class OwnFields {
+
+  /** The agent adds them to the message of every product. */
+  private static final Set<String> COMMON = Set.of("environment", "components");
+
+  private record Field(String section, String key) {
+
+    boolean isIn(Product product) {
+      var schema = product.document().path("properties").path(section);
+      // A section without properties is a map, whose keys are not in the schema.
+      return schema.has("properties") ? schema.path("properties").has(key) : schema.isObject();
+    }
+  }
+
+  private final List<Field> fields;
+
+  private OwnFields(List<Field> fields) {
+    this.fields = fields;
+  }
+
+  static OwnFields of(JsonNode message) {
+    var fields = new ArrayList<Field>();
+    for (var section : message.properties()) {
+      if (!COMMON.contains(section.getKey())) {
+        section
+            .getValue()
+            .propertyNames()
+            .forEach(key -> fields.add(new Field(section.getKey(), key)));
+      }
+    }
+    return new OwnFields(fields);
+  }
+
+  int count() {
+    return fields.size();
+  }
+
+  long missingIn(Product product) {
+    return fields.stream().filter(field -> !field.isIn(product)).count();
+  }
+
+  boolean areAllIn(Product product) {
+    return fields.stream().allMatch(field -> field.isIn(product));
+  }
+}
