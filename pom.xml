@@ -39,6 +39,8 @@
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- Error Prone 2.43 and newer need JDK 21; we build with 17. -->
@@ -272,6 +274,20 @@
                 <version>${nullaway.version}</version>
               </path>
             </annotationProcessorPaths>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <outputFormat>json</outputFormat>
+            <!-- A serial number would make each build different. -->
+            <includeBomSerialNumber>false</includeBomSerialNumber>
+            <includeProvidedScope>false</includeProvidedScope>
+            <includeTestScope>false</includeTestScope>
+            <skipNotDeployed>false</skipNotDeployed>
+            <skipAttach>true</skipAttach>
           </configuration>
         </plugin>
       </plugins>

@@ -102,7 +102,6 @@
              the layout, which puts it into the jar. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
         <executions>
           <execution>
             <id>bill-of-materials</id>
@@ -113,14 +112,7 @@
           </execution>
         </executions>
         <configuration>
-          <outputFormat>json</outputFormat>
           <outputName>usage-telemetry-agent.cdx</outputName>
-          <!-- A serial number would make each build different. -->
-          <includeBomSerialNumber>false</includeBomSerialNumber>
-          <includeProvidedScope>false</includeProvidedScope>
-          <includeTestScope>false</includeTestScope>
-          <skipNotDeployed>false</skipNotDeployed>
-          <skipAttach>true</skipAttach>
         </configuration>
       </plugin>
       <plugin>

@@ -64,6 +64,31 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- A sender of OTLP that we did not write, and the class that reads its errors. -->
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-otlp</artifactId>
+      <version>${opentelemetry.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
+      <version>${opentelemetry.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.api.grpc</groupId>
+      <artifactId>proto-google-common-protos</artifactId>
+      <version>${common-protos.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -108,6 +133,25 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The bill of materials, for scanners that look for known vulnerabilities. -->
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>bill-of-materials</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <projectType>application</projectType>
+          <outputDirectory>${project.build.outputDirectory}/META-INF/sbom</outputDirectory>
+          <outputName>usage-telemetry-collector.cdx</outputName>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -138,6 +182,9 @@
             </goals>
             <configuration>
               <mainClass>dev.usagetelemetry.collector.cli.Main</mainClass>
+              <!-- The core has the one script of its 12 MB that the page needs. -->
+              <excludeGroupIds>org.mvnpm</excludeGroupIds>
+              <includeTools>false</includeTools>
             </configuration>
           </execution>
         </executions>

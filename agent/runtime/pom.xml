@@ -23,9 +23,7 @@
     <reload4j.version>1.2.26</reload4j.version>
     <disruptor.version>4.0.0</disruptor.version>
     <scala.version>2.13.18</scala.version>
-    <!-- The reference libraries for reading our formats. -->
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <protobuf.version>4.37.1</protobuf.version>
+    <!-- The reference library for reading CloudEvents. -->
     <cloudevents.version>4.0.1</cloudevents.version>
   </properties>
 

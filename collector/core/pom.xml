@@ -40,11 +40,16 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- The newest version that is a Maven artifact; its script is copied into the page. -->
-      <groupId>org.webjars.npm</groupId>
+      <groupId>io.opentelemetry.proto</groupId>
+      <artifactId>opentelemetry-proto</artifactId>
+      <version>${opentelemetry-proto.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Its script is copied into the page. This scope puts it into the bill of materials. -->
+      <groupId>org.mvnpm</groupId>
       <artifactId>echarts</artifactId>
       <version>${echarts.version}</version>
-      <scope>provided</scope>
+      <scope>runtime</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -88,10 +93,10 @@
             <configuration>
               <artifactItems>
                 <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
+                  <groupId>org.mvnpm</groupId>
                   <artifactId>echarts</artifactId>
                   <version>${echarts.version}</version>
-                  <includes>**/dist/echarts.common.min.js,**/echarts/*/LICENSE,**/echarts/*/NOTICE</includes>
+                  <includes>**/dist/echarts.common.min.js,**/LICENSE,**/NOTICE</includes>
                   <outputDirectory>${project.build.outputDirectory}/page</outputDirectory>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

@@ -18,7 +18,10 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
     <duckdb.platform/>
-    <echarts.version>5.3.1</echarts.version>
+    <echarts.version>6.0.0</echarts.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <common-protos.version>2.64.1</common-protos.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <kafka-clients.version>4.4.0</kafka-clients.version>
     <jackson2.version>2.23.1</jackson2.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -37,6 +40,17 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Kafka's client brings a version with a known vulnerability. -->
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

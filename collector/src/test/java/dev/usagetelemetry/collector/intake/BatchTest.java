@@ -10,13 +10,16 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.MultiMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the formats of the agent, as it sends them and as relays pass them on. */
@@ -61,7 +64,8 @@ class BatchTest {
     for (var at = 0; at < headers.length; at += 2) {
       all.add(headers[at], headers[at + 1]);
     }
-    return Batch.read(Post.of(path, all), body, reader);
+    var post = Post.of(path.replace("v1/logs", ""), path.equals("v1/logs"), all);
+    return Batch.read(post, body, reader, new HeldBytes(new AtomicLong()));
   }
 
   private static UUID node(String body, String... headers) throws RefusedRequest {
@@ -127,14 +131,83 @@ class BatchTest {
   }
 
   @Test
+  void what_a_relay_mixes_in_is_neither_stored_nor_a_reason_to_refuse_the_batch() throws Exception {
+    var line = "{\"body\":{\"stringValue\":\"%s\"}}";
+    var foreign =
+        String.join(
+            ",",
+            line.formatted("\u00e9".repeat(1_100)),
+            line.formatted("x".repeat(2 << 20)),
+            "{\"body\":%s1%s}".formatted("{\"a\":".repeat(200), "}".repeat(200)),
+            RECORD.replaceFirst("\\{", "{\"eventName\":\"tomcat.started\","),
+            RECORD.replace("uptime", "level"));
+
+    var mixed = read("v1/logs", ("\ufeff" + logs(foreign, RECORD, foreign)).getBytes(UTF_8));
+    assertThat(mixed.messages()).map(StoredMessage::body).containsExactly(STRICT);
+    assertThat(mixed.reply().body().toString()).contains("\"rejectedLogRecords\":\"10\"");
+    assertThat(read("v1/logs", logs(foreign).getBytes(UTF_8)).reply().status()).isEqualTo(200);
+  }
+
+  @Test
+  void the_order_of_fields_does_not_matter() throws Exception {
+    var body =
+        """
+        {"later": [{}], "resourceLogs": [{"scopeLogs": [{"logRecords": [%s], "scope": null}],
+          "resource": {"attributes": [{"key": "process.command_line", "value": {"stringValue": "%s"}},
+            {"value": {"stringValue": "tomcat"}, "key": "service.name"}]}}]}
+        """
+            .formatted(RECORD, "x".repeat(5_000));
+    assertThat(read("", body.getBytes(UTF_8)).messages())
+        .map(StoredMessage::body)
+        .containsExactly(STRICT);
+  }
+
+  @Test
+  void an_event_may_have_its_message_in_base64() throws Exception {
+    var encoded = Base64.getEncoder().encodeToString((" ".repeat(2_000) + STRICT).getBytes(UTF_8));
+    var body = event("1").replace("\"data\":" + STRICT, "\"data_base64\":\"" + encoded + "\"");
+
+    assertThat(read("", body.getBytes(UTF_8)).messages())
+        .map(StoredMessage::body)
+        .containsExactly(STRICT);
+    assertRefused(400, "not Base64", "", body.replace(encoded, "?").getBytes(UTF_8));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', [], application/json, 204",
+    "tomcat, [], application/cloudevents-batch+json, 204",
+    "v1/logs, {}, application/json, 200",
+    "'', '{\"resourceLogs\":[]}', application/json, 200",
+    "v1/logs, '', application/x-protobuf, 200"
+  })
+  void an_empty_batch_succeeds(String path, String body, String type, int status) throws Exception {
+    var batch = read(path, body.getBytes(UTF_8), "Content-Type", type);
+    assertThat(batch.messages()).isEmpty();
+    assertThat(batch.reply().status()).isEqualTo(status);
+  }
+
+  @Test
   void what_cannot_be_read_is_refused_with_its_cause() throws Exception {
     var plain = STRICT.getBytes(UTF_8);
     assertRefused(415, "gzip", "tomcat", plain, "Content-Encoding", "br");
     assertRefused(400, "not compressed", "tomcat", plain, "Content-Encoding", "gzip");
     assertRefused(
         413, "unpacked", "tomcat", packed("gzip", " ".repeat(5 << 20)), "Content-Encoding", "gzip");
-    assertRefused(415, "as JSON", "", new byte[] {10, 2}, "Content-Type", "application/x-protobuf");
-    assertRefused(413, "1,000 messages", "", logs("{},".repeat(1000) + "{}").getBytes(UTF_8));
+    assertRefused(400, "Protobuf", "", new byte[] {10, 2}, "Content-Type", OtlpProtobuf.TYPE);
+    assertRefused(
+        415,
+        "only OTLP",
+        "",
+        new byte[] {10, 2},
+        "Content-Type",
+        "application/cloudevents+protobuf");
+    var empty = "{\"eventName\":\"dev.usagetelemetry.message\"}";
+    assertRefused(
+        413, "10,000 messages", "", logs((empty + ",").repeat(10_000) + empty).getBytes(UTF_8));
+    assertRefused(400, "not JSON", "", logs(RECORD).replace("]}]}]}\n", "").getBytes(UTF_8));
+    assertRefused(
+        400, "1,024 letters", "", logs(RECORD.replace("11.0.2", "1.".repeat(600))).getBytes(UTF_8));
     assertRefused(400, "schema", "", logs(RECORD.replace("\"200\"", "\"many\"")).getBytes(UTF_8));
   }
 

@@ -3,53 +3,84 @@ package dev.usagetelemetry.collector.intake;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The messages in a request, in any format that the agent sends. The body tells the format, since
- * an agent may be given any URL.
+ * The messages in a request, in any format that the agent or a relay sends. The body tells the
+ * format, since an agent may be given any URL.
  *
  * @param reply for when all of them are stored
  */
 record Batch(List<StoredMessage> messages, Reply reply) {
 
-  /** Half of what the store lets wait. */
-  private static final int MOST = 1_000;
+  /** OpenTelemetry's Collector passes a batch on when it has reached 8,192 records. */
+  private static final int MOST = 10_000;
+
+  private static final String FOREIGN = "not a message of usage telemetry";
 
   /**
    * Reads a request. A bad message among good ones is left out, since no retry would mend it.
    *
-   * @throws RefusedRequest if it has no good message
+   * @param held counts the unpacked body, which is about as long as the messages in it
+   * @throws RefusedRequest if it has bad messages only
    */
-  static Batch read(Post post, byte[] bytes, MessageReader reader) throws RefusedRequest {
-    var body = parse(post, bytes, reader);
-    var deliveries = open(post, body);
-    if (deliveries.size() > MOST) {
-      throw new RefusedRequest(413, "more than %,d messages in one request".formatted(MOST));
+  static Batch read(Post post, byte[] bytes, MessageReader reader, HeldBytes held)
+      throws RefusedRequest {
+    var unpacked = Compression.unpack(post, bytes, held);
+    var json = JsonBody.withoutMark(unpacked);
+    if (post.isProtobuf() && !JsonBody.beginsAsObject(json)) {
+      return ofLogs(OtlpProtobuf.INSTANCE, new Slice(unpacked, 0, unpacked.length), post, reader);
+    } else if (OtlpJson.matches(json)) {
+      return ofLogs(OtlpJson.INSTANCE, json, post, reader);
     }
-    var messages = new ArrayList<StoredMessage>();
+    var body = parse(post, unpacked, reader);
+    if (post.isAtLogsPath() && body.isEmpty()) {
+      return new Batch(List.of(), OtlpJson.INSTANCE.success(0, ""));
+    }
+    return new Batch(messages(open(post, body), post, reader, new ArrayList<>()), Reply.ACCEPTED);
+  }
+
+  private static Batch ofLogs(OtlpEncoding encoding, Slice body, Post post, MessageReader reader)
+      throws RefusedRequest {
+    var records = OtlpLogs.open(encoding, body, post.key());
     var refused = new ArrayList<RefusedRequest>();
-    for (var delivery : deliveries) {
+    var messages = messages(records, post, reader, refused);
+    var reason = refused.isEmpty() ? FOREIGN : refused.get(0).reason();
+    return new Batch(messages, encoding.success(records.size() - messages.size(), reason));
+  }
+
+  /** The good messages; adds the reason for each bad one to a list. */
+  private static List<StoredMessage> messages(
+      List<Envelope> envelopes, Post post, MessageReader reader, List<RefusedRequest> refused)
+      throws RefusedRequest {
+    var messages = new ArrayList<StoredMessage>();
+    for (var envelope : envelopes) {
       try {
-        messages.add(reader.read(post.product(), post.named(), delivery));
+        var delivery = envelope.open();
+        if (delivery.isPresent()) {
+          messages.add(reader.read(post.product(), post.named(), delivery.get()));
+        }
       } catch (RefusedRequest bad) {
         refused.add(bad);
+      }
+      if (messages.size() + refused.size() > MOST) {
+        throw new RefusedRequest(413, "more than %,d messages in one request".formatted(MOST));
       }
     }
     if (messages.isEmpty() && !refused.isEmpty()) {
       throw refused.get(0);
     }
-    return new Batch(messages, OtlpLogs.matches(body) ? OtlpLogs.reply(refused) : Reply.ACCEPTED);
+    return messages;
   }
 
-  private static JsonNode parse(Post post, byte[] bytes, MessageReader reader)
+  private static JsonNode parse(Post post, byte[] unpacked, MessageReader reader)
       throws RefusedRequest {
-    var unpacked = Compression.unpack(post.encoding(), bytes);
     try {
       return JsonBody.parse(unpacked);
     } catch (RefusedRequest unreadable) {
       if (post.type().contains("protobuf")) {
-        throw new RefusedRequest(415, "send OTLP as JSON, not as Protobuf");
+        throw new RefusedRequest(415, "of Protobuf, only OTLP is taken, as " + OtlpProtobuf.TYPE);
       }
       throw post.product().isEmpty() || reader.knows(post.product())
           ? unreadable
@@ -57,12 +88,12 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     }
   }
 
-  private static List<Delivery> open(Post post, JsonNode body) {
-    if (OtlpLogs.matches(body)) {
-      return OtlpLogs.open(body, post.key());
-    } else if (CloudEvents.matches(body)) {
+  private static List<Envelope> open(Post post, JsonNode body) {
+    var mayBeEvents = post.product().isEmpty() || post.type().contains("cloudevents");
+    if (CloudEvents.matches(body) || (mayBeEvents && body.isArray() && body.isEmpty())) {
       return CloudEvents.open(body);
     }
-    return List.of(new Delivery(CloudEvents.product(post.source()), post.key(), body));
+    var delivery = new Delivery(CloudEvents.product(post.source()), post.key(), body);
+    return List.of(() -> Optional.of(delivery));
   }
 }

@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.intake;
 
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -16,16 +18,29 @@ final class CloudEvents {
     return (body.isArray() ? body.path(0) : body).has("specversion");
   }
 
-  static List<Delivery> open(JsonNode body) {
-    return (body.isArray() ? body.valueStream() : Stream.of(body)).map(CloudEvents::event).toList();
+  static List<Envelope> open(JsonNode body) {
+    return (body.isArray() ? body.valueStream() : Stream.of(body))
+        .<Envelope>map(event -> () -> Optional.of(delivery(event)))
+        .toList();
   }
 
-  private static Delivery event(JsonNode event) {
+  private static Delivery delivery(JsonNode event) throws RefusedRequest {
     var id = event.path("id").stringValue("");
     return new Delivery(
-        product(event.path("source").stringValue("")),
-        id.isEmpty() ? null : id,
-        event.path("data"));
+        product(event.path("source").stringValue("")), id.isEmpty() ? null : id, data(event));
+  }
+
+  /** A relay that has kept the message as bytes passes it on in Base64. */
+  private static JsonNode data(JsonNode event) throws RefusedRequest {
+    var encoded = event.path("data_base64");
+    if (!encoded.isString()) {
+      return event.path("data");
+    }
+    try {
+      return JsonBody.parse(Base64.getDecoder().decode(encoded.stringValue()));
+    } catch (IllegalArgumentException malformed) {
+      throw new RefusedRequest(400, "\"data_base64\" is not Base64");
+    }
   }
 
   /** The product that the source of an event names; empty if it names none. */

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.intake;
 
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
@@ -12,28 +13,46 @@ final class Compression {
   /** For the header {@code Accept-Encoding}. */
   static final String KNOWN = "gzip, deflate";
 
-  /** In bytes. A relay puts the messages of many servers into one request. */
-  private static final int LONGEST = 4 * 1024 * 1024;
+  private static final int PIECE = 64 * 1024;
 
   private Compression() {}
 
   /**
    * The body as its sender wrote it.
    *
-   * @param encoding the value of {@code Content-Encoding}, in lower case
+   * @param held counts it while it grows
    */
-  static byte[] unpack(String encoding, byte[] body) throws RefusedRequest {
+  static byte[] unpack(Post post, byte[] body, HeldBytes held) throws RefusedRequest {
+    var encoding = post.encoding();
     if (encoding.isEmpty() || encoding.equals("identity")) {
       return body;
     }
-    try (var in = open(encoding, new ByteArrayInputStream(body))) {
-      var unpacked = in.readNBytes(LONGEST);
-      if (in.read() >= 0) {
-        throw new RefusedRequest(413, "longer than %,d bytes when unpacked".formatted(LONGEST));
+    try {
+      // Measured first, so that a small body that unpacks to gigabytes takes no memory.
+      var length = length(encoding, body, post.longestUnpacked());
+      held.add(length);
+      var unpacked = new byte[length];
+      try (var in = open(encoding, new ByteArrayInputStream(body))) {
+        new DataInputStream(in).readFully(unpacked);
       }
       return unpacked;
     } catch (IOException damaged) {
       throw new RefusedRequest(400, "not compressed as Content-Encoding says");
+    }
+  }
+
+  private static int length(String encoding, byte[] body, int longest)
+      throws IOException, RefusedRequest {
+    try (var in = open(encoding, new ByteArrayInputStream(body))) {
+      var piece = new byte[PIECE];
+      var length = 0;
+      for (var read = in.read(piece); read >= 0; read = in.read(piece)) {
+        length += read;
+        if (length > longest) {
+          throw new RefusedRequest(413, "longer than %,d bytes when unpacked".formatted(longest));
+        }
+      }
+      return length;
     }
   }
 

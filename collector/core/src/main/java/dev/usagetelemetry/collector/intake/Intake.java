@@ -22,6 +22,9 @@ final class Intake {
   /** At the pace of 1,000 messages a second, they wait for two seconds. */
   private static final int MOST_AT_A_TIME = 2_000;
 
+  /** Of a batch, which may have more messages than the store lets wait. */
+  private static final int PORTION = 500;
+
   /** Four, since a Kafka that is down holds each for some seconds. */
   private static final int WORKERS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
@@ -54,12 +57,17 @@ final class Intake {
     this.counts = counts;
   }
 
-  /**
-   * Receives a message.
-   *
-   * @param product as the request's path names it; empty if it does not
-   */
-  Future<Reply> receive(HttpServerRequest request, String product) {
+  /** Receives messages. A refusal is an answer in the sender's protocol. */
+  Future<Reply> receive(HttpServerRequest request, Post post) {
+    return admit(request, post)
+        .otherwise(
+            failure ->
+                post.otlp()
+                    .map(encoding -> Reply.failed(failure, encoding))
+                    .orElseGet(() -> Reply.failed(failure)));
+  }
+
+  private Future<Reply> admit(HttpServerRequest request, Post post) {
     var sender = senders.address(request.remoteAddress().hostAddress(), request.headers());
     if (!budget.allows(sender)) {
       return Future.failedFuture(new RefusedRequest(429, "too many messages per minute"));
@@ -67,8 +75,9 @@ final class Intake {
       return Future.failedFuture(RefusedRequest.tooBusy());
     }
     atWork.incrementAndGet();
-    return MessageBody.of(request, engine, bytesAtWork)
-        .compose(body -> store(Post.of(product, request.headers()), body))
+    var held = new HeldBytes(bytesAtWork);
+    return MessageBody.of(request, engine, post.longest(), held)
+        .compose(body -> store(post, body, held))
         .eventually(
             () -> {
               atWork.decrementAndGet();
@@ -76,23 +85,33 @@ final class Intake {
             });
   }
 
-  private Future<Reply> store(Post post, Buffer body) {
+  private Future<Reply> store(Post post, Buffer body, HeldBytes held) {
     return workers
-        .executeBlocking(() -> store(Batch.read(post, body.getBytes(), reader)), false)
-        .compose(Future::fromCompletionStage)
-        .onComplete(done -> bytesAtWork.addAndGet(-body.length()))
+        .executeBlocking(() -> store(Batch.read(post, body.getBytes(), reader, held), 0), false)
+        .compose(stored -> stored)
+        .onComplete(done -> held.release())
         .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
   }
 
-  private CompletableFuture<Reply> store(Batch batch) throws NotStored {
+  /** Stores a portion, and the next one when that is on disk. Runs on a worker. */
+  private Future<Reply> store(Batch batch, int from) throws NotStored {
+    var messages = batch.messages();
+    var end = Math.min(from + PORTION, messages.size());
     var stored = new ArrayList<CompletableFuture<?>>();
-    for (var message : batch.messages()) {
+    for (var message : messages.subList(from, end)) {
       var product = message.product();
       stored.add(store.store(message).thenRun(() -> counts.count(product)).toCompletableFuture());
     }
-    var reply = batch.reply();
-    return CompletableFuture.allOf(stored.toArray(CompletableFuture<?>[]::new))
-        .thenApply(done -> reply);
+    var portion =
+        Future.fromCompletionStage(
+            CompletableFuture.allOf(stored.toArray(CompletableFuture<?>[]::new)),
+            engine.getOrCreateContext());
+    if (end == messages.size()) {
+      return portion.map(batch.reply());
+    }
+    return portion
+        .compose(done -> workers.executeBlocking(() -> store(batch, end), false))
+        .compose(rest -> rest);
   }
 
   /** Whether it takes messages of a product. */

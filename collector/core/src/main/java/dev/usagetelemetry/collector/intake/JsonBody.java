@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
@@ -27,10 +28,22 @@ final class JsonBody {
   private static final int LONGEST_TEXT = 1024;
   private static final int LONGEST_NAME = 256;
 
-  /** Notepad and other editors put it before the text. */
-  private static final String BYTE_ORDER_MARK = "\ufeff";
+  private static final String TOO_LONG_NAME =
+      "a field's name has more than %,d letters".formatted(LONGEST_NAME);
 
-  /** A message has three levels, its longest number 19 digits and its longest text 64. */
+  /** In bytes. Only OTLP may be longer, and that is parsed a record at a time. */
+  static final int LONGEST = 4 * 1024 * 1024;
+
+  /** Bounds the memory of a tree. A thousand events with ordinary messages have 150,000. */
+  private static final int MOST_TOKENS = 500_000;
+
+  /** Notepad and other editors put it before the text. */
+  private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(UTF_8);
+
+  /**
+   * A message has three levels, its longest number 19 digits and its longest text 64. An envelope
+   * may have long texts.
+   */
   private static final JsonMapper STRICT =
       JsonMapper.builder(
               JsonFactory.builder()
@@ -38,7 +51,7 @@ final class JsonBody {
                       StreamReadConstraints.builder()
                           .maxNestingDepth(DEEPEST_ENVELOPE)
                           .maxNumberLength(LONGEST_NUMBER)
-                          .maxStringLength(LONGEST_TEXT)
+                          .maxTokenCount(MOST_TOKENS)
                           .maxNameLength(LONGEST_NAME)
                           .build())
                   .build())
@@ -49,23 +62,42 @@ final class JsonBody {
   private JsonBody() {}
 
   static JsonNode parse(byte[] body) throws RefusedRequest {
+    if (body.length > LONGEST) {
+      throw RefusedRequest.tooLong(LONGEST);
+    }
+    var json = withoutMark(body);
     try {
       // Only UTF-8: Jackson would guess UTF-16 from the first bytes.
-      var text = UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-      return STRICT.readTree(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+      var bytes = ByteBuffer.wrap(body, json.offset(), json.length());
+      return STRICT.readTree(UTF_8.newDecoder().decode(bytes).toString());
     } catch (CharacterCodingException notUtf8) {
       throw new RefusedRequest(BAD_REQUEST, "not UTF-8");
     } catch (StreamConstraintsException tooMuch) {
       throw new RefusedRequest(BAD_REQUEST, limit(String.valueOf(tooMuch.getMessage())));
     } catch (JacksonException malformed) {
-      var where = malformed.getLocation();
-      // Not the parser's own words, which quote the text.
-      throw new RefusedRequest(
-          BAD_REQUEST,
-          where == null
-              ? "not JSON"
-              : "not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr());
+      throw notJson(malformed);
     }
+  }
+
+  static Slice withoutMark(byte[] body) {
+    var mark = BYTE_ORDER_MARK.length;
+    var hasMark = body.length >= mark && Arrays.equals(body, 0, mark, BYTE_ORDER_MARK, 0, mark);
+    return hasMark ? new Slice(body, mark, body.length - mark) : new Slice(body, 0, body.length);
+  }
+
+  /** No request in Protobuf begins with that byte. */
+  static boolean beginsAsObject(Slice body) {
+    return body.length() > 0 && body.bytes()[body.offset()] == '{';
+  }
+
+  /** Not in the parser's own words, which quote the text. */
+  static RefusedRequest notJson(JacksonException malformed) {
+    var where = malformed.getLocation();
+    return new RefusedRequest(
+        BAD_REQUEST,
+        where == null
+            ? "not JSON"
+            : "not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr());
   }
 
   /** The parser's words name the limit, and then its own methods. */
@@ -74,16 +106,32 @@ final class JsonBody {
       return TOO_DEEP;
     } else if (words.contains("Number")) {
       return "a number has more than %d digits".formatted(LONGEST_NUMBER);
-    } else if (words.contains("Name") || words.contains("name")) {
-      return "a field's name has more than %,d letters".formatted(LONGEST_NAME);
+    } else if (words.contains("Token")) {
+      return "more than %,d names, values and brackets".formatted(MOST_TOKENS);
     }
-    return "a text has more than %,d letters".formatted(LONGEST_TEXT);
+    return TOO_LONG_NAME;
   }
 
-  /** Holds a message to its own limit, which is less than that of an envelope. */
-  static void requireShallow(JsonNode message) throws RefusedRequest {
+  /** Holds a message to its own limits, which are less than those of an envelope. */
+  static void requireSmall(JsonNode message) throws RefusedRequest {
     if (depth(message) > DEEPEST) {
       throw new RefusedRequest(BAD_REQUEST, TOO_DEEP);
+    }
+    requireShortTexts(message);
+  }
+
+  private static void requireShortTexts(JsonNode value) throws RefusedRequest {
+    if (value.isString() && value.stringValue().length() > LONGEST_TEXT) {
+      throw new RefusedRequest(
+          BAD_REQUEST, "a text has more than %,d letters".formatted(LONGEST_TEXT));
+    }
+    for (var name : value.propertyNames()) {
+      if (name.length() > LONGEST_NAME) {
+        throw new RefusedRequest(BAD_REQUEST, TOO_LONG_NAME);
+      }
+    }
+    for (var below : value) {
+      requireShortTexts(below);
     }
   }
 

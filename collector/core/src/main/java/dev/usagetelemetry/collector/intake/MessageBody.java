@@ -7,7 +7,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Receives the body of a request, which has a limited size and time. The rest of a refused one is
@@ -18,29 +17,29 @@ final class MessageBody {
   /** In bytes: a cluster of 10,000 nodes. An ordinary message has about one thousand. */
   static final int LONGEST = 512 * 1024;
 
-  /** In bytes, of all messages that arrive or wait. */
-  private static final long LONGEST_TOGETHER = 64L * 1024 * 1024;
-
   /** An agent gives up after ten seconds. */
   private static final long PATIENCE_MILLIS = 10_000;
 
   private final HttpServerRequest request;
-  private final AtomicLong together;
+  private final int longest;
+  private final HeldBytes held;
   private final Promise<Buffer> whole = Promise.promise();
   private Buffer received = Buffer.buffer();
 
-  private MessageBody(HttpServerRequest request, AtomicLong together) {
+  private MessageBody(HttpServerRequest request, int longest, HeldBytes held) {
     this.request = request;
-    this.together = together;
+    this.longest = longest;
+    this.held = held;
   }
 
   /**
    * The body, or a {@link RefusedRequest}.
    *
-   * @param together the bytes of all bodies in memory. Whoever gets this one subtracts its length
+   * @param longest in bytes
+   * @param held counts it; whoever gets the body releases that
    */
-  static Future<Buffer> of(HttpServerRequest request, Vertx engine, AtomicLong together) {
-    var body = new MessageBody(request, together);
+  static Future<Buffer> of(HttpServerRequest request, Vertx engine, int longest, HeldBytes held) {
+    var body = new MessageBody(request, longest, held);
     var timer =
         engine.setTimer(
             PATIENCE_MILLIS,
@@ -60,8 +59,8 @@ final class MessageBody {
           engine.cancelTimer(timer);
           body.whole.tryComplete(body.received);
         });
-    if (length(request) > LONGEST) {
-      body.refuse(tooLong());
+    if (length(request) > longest) {
+      body.refuse(RefusedRequest.tooLong(longest));
     } else if (request.headers().contains(HttpHeaders.EXPECT, HttpHeaders.CONTINUE, true)) {
       request.response().writeContinue();
     }
@@ -71,19 +70,21 @@ final class MessageBody {
   private void add(Buffer part) {
     if (whole.future().isComplete()) {
       return;
-    } else if (received.length() + part.length() > LONGEST) {
-      refuse(tooLong());
+    } else if (received.length() + part.length() > longest) {
+      refuse(RefusedRequest.tooLong(longest));
       return;
     }
-    received.appendBuffer(part);
-    if (together.addAndGet(part.length()) > LONGEST_TOGETHER) {
-      refuse(RefusedRequest.tooBusy());
+    try {
+      held.add(part.length());
+      received.appendBuffer(part);
+    } catch (RefusedRequest tooBusy) {
+      refuse(tooBusy);
     }
   }
 
   private void refuse(Throwable reason) {
     if (whole.tryFail(reason)) {
-      together.addAndGet(-received.length());
+      held.release();
       received = Buffer.buffer();
     }
   }
@@ -102,9 +103,5 @@ final class MessageBody {
   private static long length(HttpServerRequest request) {
     var length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return length != null && length.matches("\\d{1,18}") ? Long.parseLong(length) : 0;
-  }
-
-  static RefusedRequest tooLong() {
-    return new RefusedRequest(413, "longer than %,d bytes".formatted(LONGEST));
   }
 }

@@ -59,7 +59,7 @@ public final class MessageReader {
    */
   StoredMessage read(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
     var product = finder.find(inPath, inHeader, delivery);
-    JsonBody.requireShallow(delivery.message());
+    JsonBody.requireSmall(delivery.message());
     if (!(delivery.message() instanceof ObjectNode message)) {
       throw new RefusedRequest(BAD_REQUEST, "not a JSON object");
     }
@@ -70,7 +70,7 @@ public final class MessageReader {
     validate(message, product);
     var text = message.toString();
     if (text.length() > MessageBody.LONGEST) {
-      throw MessageBody.tooLong();
+      throw RefusedRequest.tooLong(MessageBody.LONGEST);
     }
     return new StoredMessage(
         product.id(), NodeKey.of(product, message, text, delivery.key()), text);

@@ -1,28 +1,32 @@
 package dev.usagetelemetry.collector.intake;
 
-import java.math.BigInteger;
+import dev.usagetelemetry.collector.intake.OtlpEncoding.Field;
+import dev.usagetelemetry.collector.intake.OtlpEncoding.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
-/**
- * Takes messages out of OpenTelemetry's log records: <a
- * href="https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding">OTLP/HTTP in JSON</a>.
- */
+/** Finds the agents' messages among the log records of OpenTelemetry, in either encoding. */
 final class OtlpLogs {
 
-  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,19}");
+  private static final String SCOPE = "dev.usagetelemetry";
+  private static final String EVENT = "dev.usagetelemetry.message";
 
-  private OtlpLogs() {}
+  /** Resources, scopes and records together. A relay's batch has about 8,192 records. */
+  private static final int MOST_PARTS = 100_000;
 
-  static boolean matches(JsonNode body) {
-    return body.has("resourceLogs");
+  /** In bytes, of what is parsed at once. The longest message has less, even in OTLP's JSON. */
+  private static final int LONGEST_PART = 1024 * 1024;
+
+  private final OtlpEncoding encoding;
+  private final @Nullable String key;
+  private final List<Envelope> records = new ArrayList<>();
+  private int parts;
+
+  private OtlpLogs(OtlpEncoding encoding, @Nullable String key) {
+    this.encoding = encoding;
+    this.key = key;
   }
 
   /**
@@ -30,60 +34,90 @@ final class OtlpLogs {
    *
    * @param key of the request, null if it has none
    */
-  static List<Delivery> open(JsonNode body, @Nullable String key) {
-    var deliveries = new ArrayList<Delivery>();
-    for (var resource : body.path("resourceLogs")) {
-      var product = attribute(resource.path("resource"), "service.name").orElse("");
-      for (var scope : resource.path("scopeLogs")) {
-        for (var entry : scope.path("logRecords")) {
-          // A relay drops the agent's headers, but keeps the attributes of its record.
-          var inRequest = key == null ? null : key + "/" + deliveries.size();
-          var own = attribute(entry, "log.record.uid").orElse(inRequest);
-          deliveries.add(new Delivery(product, own, value(entry.path("body"))));
-        }
+  static List<Envelope> open(OtlpEncoding encoding, Slice body, @Nullable String key)
+      throws RefusedRequest {
+    var logs = new OtlpLogs(encoding, key);
+    for (var resource : logs.all(body, Field.RESOURCE_LOGS)) {
+      logs.addResource(resource);
+    }
+    return logs.records;
+  }
+
+  private void addResource(Slice resourceLogs) throws RefusedRequest {
+    var product =
+        name(
+            all(resourceLogs, Field.RESOURCE),
+            resource -> encoding.attributeOfResource(resource, "service.name").orElse(""));
+    for (var scopeLogs : all(resourceLogs, Field.SCOPE_LOGS)) {
+      var scope = name(all(scopeLogs, Field.SCOPE), encoding::nameOfScope);
+      for (var logRecord : all(scopeLogs, Field.LOG_RECORDS)) {
+        var place = records.size();
+        records.add(() -> delivery(product, scope, logRecord, place));
       }
     }
-    return deliveries;
   }
 
-  private static Optional<String> attribute(JsonNode owner, String name) {
-    return owner
-        .path("attributes")
-        .valueStream()
-        .filter(each -> each.path("key").stringValue("").equals(name))
-        .findFirst()
-        .flatMap(each -> each.at("/value/stringValue").stringValueOpt());
+  private List<Slice> all(Slice owner, Field field) throws RefusedRequest {
+    var values = new ArrayList<Slice>();
+    encoding.forEach(
+        owner,
+        field,
+        value -> {
+          if (++parts > MOST_PARTS) {
+            throw new RefusedRequest(
+                413, "more than %,d resources, scopes and records".formatted(MOST_PARTS));
+          }
+          values.add(value);
+        });
+    return values;
   }
 
-  /** An {@code AnyValue} as plain JSON; null for a kind that no message has. */
-  private static JsonNode value(JsonNode any) {
-    if (any.has("kvlistValue")) {
-      var object = NODES.objectNode();
-      for (var pair : any.at("/kvlistValue/values")) {
-        object.set(pair.path("key").stringValue(""), value(pair.path("value")));
+  private interface NameReader {
+    String read(Slice part) throws RefusedRequest;
+  }
+
+  /** Empty if it cannot be read, since it may be a foreign service's. */
+  private static String name(List<Slice> given, NameReader reader) {
+    try {
+      return given.isEmpty() ? "" : reader.read(small(given.get(0)));
+    } catch (RefusedRequest unreadable) {
+      return "";
+    }
+  }
+
+  private static Slice small(Slice part) throws RefusedRequest {
+    if (part.length() > LONGEST_PART) {
+      throw new RefusedRequest(413, "a record is longer than %,d bytes".formatted(LONGEST_PART));
+    }
+    return part;
+  }
+
+  private Optional<Delivery> delivery(String product, String scope, Slice logRecord, int place)
+      throws RefusedRequest {
+    LogEntry entry;
+    try {
+      entry = encoding.entry(small(logRecord), "log.record.uid");
+    } catch (RefusedRequest unreadable) {
+      if (scope.equals(SCOPE)) {
+        throw unreadable;
       }
-      return object;
+      return Optional.empty();
     }
-    var digits = any.path("intValue").stringValue("");
-    if (WHOLE_NUMBER.matcher(digits).matches()) {
-      return NODES.numberNode(new BigInteger(digits));
-    }
-    return Stream.of("stringValue", "boolValue", "intValue")
-        .filter(any::has)
-        .map(any::path)
-        .findFirst()
-        .orElse(NODES.nullNode());
+    // A relay drops the agent's headers, but keeps the attributes of its record.
+    var own = entry.uid().orElse(key == null ? null : key + "/" + place);
+    return isMessage(scope, entry)
+        ? Optional.of(new Delivery(product, own, entry.body()))
+        : Optional.empty();
   }
 
-  /** The answer of the protocol, which has a body, and names how many records are not stored. */
-  static Reply reply(List<RefusedRequest> refused) {
-    var answer = NODES.objectNode();
-    if (!refused.isEmpty()) {
-      answer
-          .putObject("partialSuccess")
-          .put("rejectedLogRecords", String.valueOf(refused.size()))
-          .put("errorMessage", refused.get(0).reason());
+  /**
+   * The name of a service does not tell: a server's own log has it too. Some relays drop the name
+   * of the event, and some the scope as well.
+   */
+  private static boolean isMessage(String scope, LogEntry entry) {
+    if (!entry.event().isEmpty()) {
+      return entry.event().equals(EVENT);
     }
-    return Reply.document(200, "application/json", answer.toString());
+    return scope.isEmpty() ? entry.body().has("uptime") : scope.equals(SCOPE);
   }
 }

@@ -48,6 +48,10 @@ public final class RefusedRequest extends Exception {
         Code.OTHER_PRODUCT);
   }
 
+  static RefusedRequest tooLong(int longest) {
+    return new RefusedRequest(413, "longer than %,d bytes".formatted(longest));
+  }
+
   static RefusedRequest tooBusy() {
     return new RefusedRequest(503, "too busy, try again later");
   }

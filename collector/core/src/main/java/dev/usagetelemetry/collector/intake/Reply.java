@@ -29,18 +29,16 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
 
   /** A reason in one line. */
   static Reply text(int status, String line) {
+    return new Reply(status, Map.of(TYPE, TEXT), Buffer.buffer(line + "\n"))
+        .withAdvice(RetryDelay.AGENT);
+  }
+
+  /** Adds the header that tells a sender what to do after this status. */
+  private Reply withAdvice(RetryDelay delay) {
     if (status == 415) {
-      return new Reply(
-          status,
-          Map.of(TYPE, TEXT, "Accept-Encoding", Compression.KNOWN),
-          Buffer.buffer(line + "\n"));
+      return with("Accept-Encoding", Compression.KNOWN);
     }
-    return new Reply(
-        status,
-        LATER.contains(status)
-            ? Map.of(TYPE, TEXT, "Retry-After", RetryDelay.seconds())
-            : Map.of(TYPE, TEXT),
-        Buffer.buffer(line + "\n"));
+    return LATER.contains(status) ? with("Retry-After", delay.seconds()) : this;
   }
 
   static Reply notAllowed(String methods) {
@@ -50,19 +48,39 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
 
   /** Something to read. */
   static Reply document(int status, String type, String text) {
+    return document(status, type, text.getBytes(UTF_8));
+  }
+
+  static Reply document(int status, String type, byte[] body) {
     return new Reply(
         status,
         Map.of(TYPE, type, "X-Content-Type-Options", "nosniff", "Cache-Control", "no-cache"),
-        Buffer.buffer(text.getBytes(UTF_8)));
+        Buffer.buffer(body));
   }
 
   /** Any failure but a refusal may pass. */
   static Reply failed(Throwable failure) {
-    if (!(failure instanceof RefusedRequest refused)) {
-      return text(503, "not possible now, try again later");
-    }
-    var reply = text(refused.status(), refused.reason());
-    return refused.code().map(code -> reply.with(REFUSAL, code.token())).orElse(reply);
+    var refused = refusal(failure);
+    return text(refused.status(), refused.reason()).withCodeOf(refused);
+  }
+
+  /** The same for a sender that speaks OTLP. */
+  static Reply failed(Throwable failure, OtlpEncoding encoding) {
+    var refused = refusal(failure);
+    return encoding
+        .failure(refused.status(), refused.reason())
+        .withAdvice(RetryDelay.RELAY)
+        .withCodeOf(refused);
+  }
+
+  private static RefusedRequest refusal(Throwable failure) {
+    return failure instanceof RefusedRequest refused
+        ? refused
+        : new RefusedRequest(503, "not possible now, try again later");
+  }
+
+  private Reply withCodeOf(RefusedRequest refused) {
+    return refused.code().map(code -> with(REFUSAL, code.token())).orElse(this);
   }
 
   Reply with(String header, String value) {

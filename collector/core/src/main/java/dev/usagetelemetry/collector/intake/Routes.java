@@ -45,7 +45,8 @@ final class Routes implements Handler<HttpServerRequest> {
     if (document.isPresent() && READS.contains(request.method())) {
       return document.get().apply(request.headers());
     } else if (isEndpoint && request.method().equals(HttpMethod.POST)) {
-      return intake.receive(request, product);
+      return intake.receive(
+          request, Post.of(product, endpoint.group(2) != null, request.headers()));
     } else if (document.isPresent()) {
       return Future.succeededFuture(Reply.notAllowed("GET, HEAD"));
     } else if (isEndpoint

@@ -1,0 +1,172 @@
+package dev.usagetelemetry.collector.intake;
+
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * OTLP in <a href="https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding">JSON</a>,
+ * which differs from the JSON that Protobuf's library reads.
+ */
+final class OtlpJson implements OtlpEncoding {
+
+  static final OtlpJson INSTANCE = new OtlpJson();
+
+  private static final String TYPE = "application/json";
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,19}");
+
+  /** Of what is only skipped. Each level takes a little memory. */
+  private static final int DEEPEST = 1_000;
+
+  /** Reads UTF-8 only, for which it knows the offsets in bytes. */
+  private static final JsonFactory SKIPPING =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CHARSET_DETECTION)
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+          .build();
+
+  private OtlpJson() {}
+
+  /** Whether a body is a request with log records. */
+  static boolean matches(Slice body) {
+    try (var in = parser(body)) {
+      return in.nextToken() == JsonToken.START_OBJECT && findValue(in, Field.RESOURCE_LOGS);
+    } catch (JacksonException malformed) {
+      return false;
+    }
+  }
+
+  @Override
+  public void forEach(Slice owner, Field field, Visitor visitor) throws RefusedRequest {
+    try (var in = parser(owner)) {
+      in.nextToken();
+      while (findValue(in, field)) {
+        if (in.currentToken() != JsonToken.START_ARRAY) {
+          visit(owner, in, visitor);
+        } else {
+          while (in.nextToken() != JsonToken.END_ARRAY) {
+            visit(owner, in, visitor);
+          }
+        }
+      }
+      if (in.nextToken() != null) {
+        throw new RefusedRequest(400, "not JSON: there is more after its end");
+      }
+    } catch (StreamConstraintsException tooMuch) {
+      throw new RefusedRequest(
+          400, "more than %,d levels deep, or a huge name or number".formatted(DEEPEST));
+    } catch (JacksonException malformed) {
+      throw JsonBody.notJson(malformed);
+    }
+  }
+
+  private static JsonParser parser(Slice slice) {
+    return SKIPPING.createParser(
+        ObjectReadContext.empty(), slice.bytes(), slice.offset(), slice.length());
+  }
+
+  /** Moves to the value of a field, or to the end of the object. */
+  private static boolean findValue(JsonParser in, Field field) {
+    var wanted =
+        switch (field) {
+          case RESOURCE_LOGS -> "resourceLogs";
+          case RESOURCE -> "resource";
+          case SCOPE_LOGS -> "scopeLogs";
+          case SCOPE -> "scope";
+          case LOG_RECORDS -> "logRecords";
+        };
+    for (var name = in.nextName(); name != null; name = in.nextName()) {
+      in.nextToken();
+      if (name.equals(wanted)) {
+        return true;
+      }
+      in.skipChildren();
+    }
+    return false;
+  }
+
+  private static void visit(Slice owner, JsonParser in, Visitor visitor) throws RefusedRequest {
+    if (in.currentToken() == JsonToken.START_OBJECT) {
+      var from = (int) in.currentTokenLocation().getByteOffset();
+      in.skipChildren();
+      visitor.visit(owner.part(from, (int) in.currentTokenLocation().getByteOffset() + 1 - from));
+    } else if (in.currentToken() != JsonToken.VALUE_NULL) {
+      throw new RefusedRequest(400, "not OTLP: a resource, a scope or a record is no object");
+    }
+  }
+
+  @Override
+  public Optional<String> attributeOfResource(Slice resource, String key) throws RefusedRequest {
+    return attribute(JsonBody.parse(resource.copy()), key);
+  }
+
+  @Override
+  public String nameOfScope(Slice scope) throws RefusedRequest {
+    return JsonBody.parse(scope.copy()).path("name").stringValue("");
+  }
+
+  @Override
+  public LogEntry entry(Slice logRecord, String uidKey) throws RefusedRequest {
+    var entry = JsonBody.parse(logRecord.copy());
+    return new LogEntry(
+        entry.path("eventName").stringValue(""),
+        attribute(entry, uidKey),
+        value(entry.path("body")));
+  }
+
+  private static Optional<String> attribute(JsonNode owner, String key) {
+    return owner
+        .path("attributes")
+        .valueStream()
+        .filter(each -> each.path("key").stringValue("").equals(key))
+        .findFirst()
+        .flatMap(each -> each.at("/value/stringValue").stringValueOpt());
+  }
+
+  private static JsonNode value(JsonNode any) {
+    if (any.has("kvlistValue")) {
+      var object = NODES.objectNode();
+      for (var pair : any.at("/kvlistValue/values")) {
+        object.set(pair.path("key").stringValue(""), value(pair.path("value")));
+      }
+      return object;
+    }
+    var digits = any.path("intValue").stringValue("");
+    if (WHOLE_NUMBER.matcher(digits).matches()) {
+      return NODES.numberNode(new BigInteger(digits));
+    }
+    return Stream.of("stringValue", "boolValue", "intValue")
+        .filter(any::has)
+        .map(any::path)
+        .findFirst()
+        .orElse(NODES.nullNode());
+  }
+
+  @Override
+  public Reply success(int rejected, String reason) {
+    var answer = NODES.objectNode();
+    if (rejected > 0) {
+      answer
+          .putObject("partialSuccess")
+          .put("rejectedLogRecords", String.valueOf(rejected))
+          .put("errorMessage", reason);
+    }
+    return Reply.document(200, TYPE, answer.toString());
+  }
+
+  @Override
+  public Reply failure(int status, String reason) {
+    return Reply.document(status, TYPE, NODES.objectNode().put("message", reason).toString());
+  }
+}
