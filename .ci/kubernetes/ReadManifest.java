@@ -1,9 +1,16 @@
+import static java.lang.Boolean.FALSE;
+import static java.lang.Boolean.TRUE;
+import static java.util.Objects.requireNonNullElse;
+
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.kubernetes.client.openapi.models.V1Capabilities;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1PodSecurityContext;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1SecurityContext;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import java.nio.file.Files;
@@ -16,7 +23,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /**
  * Reads Deployments, StatefulSets and Services with the fields and types of the Kubernetes API, and
- * fails on any other.
+ * fails on any other, and on a pod that a namespace with the "restricted" standard would refuse.
  *
  * <p>Prints a line for each container of a pod, in start order: volumes and environment as options
  * of {@code buildah run}, the image, the command and its arguments. A line follows for each probe,
@@ -58,7 +65,44 @@ class ReadManifest {
     }
   }
 
+  /** The rules of https://kubernetes.io/docs/concepts/security/pod-security-standards/. */
+  private static void requireRestricted(V1PodSpec pod) {
+    var ofPod = requireNonNullElse(pod.getSecurityContext(), new V1PodSecurityContext());
+    require(
+        Stream.of(pod.getHostNetwork(), pod.getHostPID(), pod.getHostIPC()).noneMatch(TRUE::equals),
+        "the pod shares a namespace of its host");
+    for (var volume : pod.getVolumes()) {
+      require(volume.getEmptyDir() != null, volume.getName() + " is no emptyDir");
+    }
+    for (var container :
+        Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()).toList()) {
+      var name = container.getName();
+      var own = requireNonNullElse(container.getSecurityContext(), new V1SecurityContext());
+      var nonRoot = own.getRunAsNonRoot() == null ? ofPod.getRunAsNonRoot() : own.getRunAsNonRoot();
+      var seccomp =
+          own.getSeccompProfile() == null ? ofPod.getSeccompProfile() : own.getSeccompProfile();
+      var capabilities = requireNonNullElse(own.getCapabilities(), new V1Capabilities());
+      require(TRUE.equals(nonRoot), name + " may run as root");
+      require(
+          FALSE.equals(own.getAllowPrivilegeEscalation()) && !TRUE.equals(own.getPrivileged()),
+          name + " may gain privileges");
+      require(
+          capabilities.getDrop().contains("ALL") && capabilities.getAdd().isEmpty(),
+          name + " keeps capabilities");
+      require(
+          seccomp != null && seccomp.getType().equals("RuntimeDefault"),
+          name + " has no seccomp profile");
+    }
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new IllegalArgumentException("Not \"restricted\": " + otherwise);
+    }
+  }
+
   private static void print(V1PodSpec pod) {
+    requireRestricted(pod);
     pod.getInitContainers().forEach(ReadManifest::print);
     pod.getContainers().forEach(ReadManifest::print);
   }

@@ -2,7 +2,7 @@
 FROM eclipse-temurin:17-jre
 
 COPY --chmod=644 usage-telemetry-collector.jar /opt/usage-telemetry-collector.jar
-RUN install -d -o 10001 -g 10001 /data
+RUN mkdir /data && chown 10001:10001 /data
 USER 10001:10001
 VOLUME /data
 EXPOSE 8321

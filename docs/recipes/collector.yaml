@@ -18,6 +18,7 @@ spec:
       securityContext:
         runAsNonRoot: true
         fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: collector
           image: my-registry.example/usage-telemetry-collector:1.0.0
@@ -31,6 +32,7 @@ spec:
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           resources:
             requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 2Gi}

@@ -4,7 +4,8 @@
 #   sh debian-package.sh usage-telemetry-agent.jar 1.0.0 [policy.properties]
 set -eu
 jar=$1
-version=$2
+# For Debian, 1.0.0-rc.2 comes after 1.0.0, and 1.0.0~rc.2 before it.
+version=$(printf %s "$2" | sed -E 's/-(alpha|beta|rc|SNAPSHOT)/~\1/g')
 policy=${3:-}
 
 # dpkg-deb refuses folders that are root's alone.

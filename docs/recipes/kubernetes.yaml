@@ -22,9 +22,25 @@ spec:
           volumeMounts:
             - name: usage-telemetry
               mountPath: /usage-telemetry
+          securityContext:
+            runAsNonRoot: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+            seccompProfile: {type: RuntimeDefault}
+            readOnlyRootFilesystem: true
+          # A namespace with a quota refuses a container without them.
+          resources:
+            requests: {cpu: 10m, memory: 32Mi}
+            limits: {cpu: 500m, memory: 32Mi}
       containers:
         - name: my-server
           image: my-registry.example/my-server:2.4.1
+          # Your server's own. The agent needs nothing more than the "restricted" standard allows.
+          securityContext:
+            runAsNonRoot: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+            seccompProfile: {type: RuntimeDefault}
           volumeMounts:
             - name: usage-telemetry
               mountPath: /usage-telemetry
