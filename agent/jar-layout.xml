@@ -64,7 +64,7 @@
       <globmapper from="*.class" to="*.classdata"/>
     </copy>
     <module jar="${dev.usagetelemetry:usage-telemetry-tools:jar}">
-      <exclude name="dev/usagetelemetry/cli/document/SchemaWriter*"/>
+      <exclude name="dev/usagetelemetry/cli/build/**"/>
     </module>
 
     <library jar="${net.bytebuddy:byte-buddy:jar}">

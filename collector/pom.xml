@@ -123,7 +123,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>dev.usagetelemetry.cli.document.SchemaWriter</mainClass>
+              <mainClass>dev.usagetelemetry.cli.build.SchemaWriter</mainClass>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>${project.build.outputDirectory}/schemas</argument>

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.build;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.Comparator.comparing;
 
 import dev.usagetelemetry.instrument.HookLine;
@@ -33,6 +34,9 @@ public final class IndexWriter {
         /** The keys of the settings, each after a comma. */
         static final String SETTINGS = ",%s";
 
+        /** The system properties of hosts that forbid agents, with commas between them. */
+        static final String SANDBOXES = "%s";
+
         private HookedClasses() {}
       }
       """;
@@ -52,6 +56,7 @@ public final class IndexWriter {
     var headers = new ArrayList<String>();
     var released = new ArrayList<String>();
     var getters = new ArrayList<String>();
+    var sandboxes = new ArrayList<Profile.Sandbox>();
     // A server may have been removed since the last build.
     for (var old : children(Files.createDirectories(classes.resolve("profiles")))) {
       Files.delete(old);
@@ -65,6 +70,7 @@ public final class IndexWriter {
         headers.add(ProfileHeaderLine.write(profile.header()));
         lines(folder.resolve("released-fields.txt"))
             .forEach(set -> released.add(profile.id() + "\t" + set));
+        profile.sandbox().ifPresent(sandboxes::add);
         getters.addAll(lines(folder.resolve("getters.txt")));
       }
     }
@@ -73,8 +79,11 @@ public final class IndexWriter {
     write(classes.resolve("dev/usagetelemetry/report/released-fields.txt"), released);
     write(classes.resolve("documents/getters.txt"), getters);
     write(
+        classes.resolve("documents/sandboxes.txt"),
+        sandboxes.stream().map(each -> each.property() + "\t" + each.reason()).toList());
+    write(
         Path.of(arguments[2], "dev/usagetelemetry/entry/HookedClasses.java"),
-        HOOKED_CLASSES.formatted(HookLine.classNames(hooks), String.join(",", Key.all())));
+        HOOKED_CLASSES.formatted(HookLine.classNames(hooks), String.join(",", Key.all()), sandboxes.stream().map(Profile.Sandbox::property).collect(joining(","))));
   }
 
   private static Profile profile(String text, String id) throws IOException {

@@ -79,7 +79,7 @@ public final class Premain {
 
   private static boolean mayStart() {
     String disabled = System.getenv(DISABLED);
-    if (isSwitchedOff(disabled) || System.getProperty(Sandbox.PROPERTY) != null) {
+    if (isSwitchedOff(disabled) || isSandboxed()) {
       return false;
     }
     String specification = System.getProperty("java.specification.version");
@@ -92,6 +92,16 @@ public final class Premain {
       return false;
     }
     return true;
+  }
+
+  /** Such a host would log a warning for each thread, file and connection of the agent. */
+  private static boolean isSandboxed() {
+    for (String property : HookedClasses.SANDBOXES.split(",", -1)) {
+      if (System.getProperty(property) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static boolean isSwitchedOff(String value) {

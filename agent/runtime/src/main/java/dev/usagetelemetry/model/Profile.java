@@ -19,6 +19,7 @@ import java.util.Set;
  * @param facts what {@code environment} has besides the facts of every message
  * @param leaders how many nodes lead an installation; empty if its nodes are peers
  * @param optOut holds if the product's own switch says no; empty if it has none
+ * @param sandbox when the product forbids agents; mostly empty
  * @param slow the keys of the message whose reading may ask a database
  * @param purposes why fields are collected, by the key of the field or of its section
  * @param message the values to read, in the order of the profile
@@ -32,6 +33,7 @@ public record Profile(
     List<Fact> facts,
     Optional<Leaders> leaders,
     List<Expr> optOut,
+    Optional<Sandbox> sandbox,
     Set<String> slow,
     Map<String, String> purposes,
     Map<String, Entry> message) {
@@ -54,6 +56,15 @@ public record Profile(
     ONE,
     SEVERAL
   }
+
+  /**
+   * Versions of a product that deny agents their thread, files and connections. There the agent
+   * does nothing at all, and the command line does not load it to ask.
+   *
+   * @param property a system property that only those versions set
+   * @param reason why the agent stays off, for people
+   */
+  public record Sandbox(String property, String reason) {}
 
   /** The key of the time that the counts of a message cover. */
   public static final String COUNTED_FOR = "countedFor";
@@ -118,6 +129,7 @@ public record Profile(
         facts,
         leaders,
         optOut,
+        sandbox,
         slow,
         purposes,
         otherMessage);

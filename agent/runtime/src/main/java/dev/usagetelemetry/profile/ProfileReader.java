@@ -32,6 +32,7 @@ public final class ProfileReader {
           "parts",
           "ownCode",
           "ownProperties",
+          "sandbox",
           "log",
           "logReachesConsole",
           "capture",
@@ -134,6 +135,7 @@ public final class ProfileReader {
         keys.get("facts") == null ? List.of() : FactReader.read(keys.require("facts")),
         leaders(keys, message),
         OptOutReader.condition(keys.get("optOut"), fields),
+        sandbox(keys),
         slow(keys, message),
         purposes(keys, message),
         message);
@@ -165,6 +167,20 @@ public final class ProfileReader {
     }
     return Optional.of(
         Profile.Leaders.valueOf(Keys.constant(Keys.string(word), List.of("one", "several"))));
+  }
+
+  private static Optional<Profile.Sandbox> sandbox(Keys profile) throws ProfileException {
+    var json = profile.get("sandbox");
+    if (json == null) {
+      return Optional.empty();
+    }
+    var keys = new Keys(json, List.of("property", "reason"));
+    var property = Keys.string(keys.require("property"));
+    if (!PROPERTY.matcher(property.text()).matches()) {
+      throw property.error("\"property\" is the name of a system property, such as example.home");
+    }
+    var reason = Keys.displayText("reason", Keys.string(keys.require("reason")));
+    return Optional.of(new Profile.Sandbox(property.text(), reason));
   }
 
   private static Set<String> slow(Keys keys, Map<String, Profile.Entry> message)

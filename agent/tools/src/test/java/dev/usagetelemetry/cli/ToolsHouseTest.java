@@ -35,7 +35,7 @@ class ToolsHouseTest {
   @Test
   void the_tools_use_nothing_of_the_entry_but_its_cleaning_of_values_and_constants() {
     noToolShould()
-        .dependOnClassesThat(nameMatching("dev\\.usagetelemetry\\.entry\\.(?!(Typed|Sandbox)$).*"))
+        .dependOnClassesThat(nameMatching("dev\\.usagetelemetry\\.entry\\.(?!Typed$).*"))
         .check(CLASSES);
   }
 

@@ -18,14 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
  * Writes the JSON Schema of a product's messages (draft 2020-12). Every field is optional and has a
  * fixed type, and no other field can be sent.
  */
-final class MessageSchema {
+public final class MessageSchema {
 
   private final ObjectNode properties = object();
 
   private MessageSchema() {}
 
   /** The schema for a profile, with what components may add. */
-  static String of(Profile profile) {
+  public static String of(Profile profile) {
     var dictionary = Dictionary.of(profile);
     var schema = new MessageSchema();
     Dictionary.entries(profile, profile.message()).forEach(schema::add);

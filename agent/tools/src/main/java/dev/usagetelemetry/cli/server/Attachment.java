@@ -1,11 +1,12 @@
 package dev.usagetelemetry.cli.server;
 
+import java.util.Objects;
 import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.MissingModule;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
-import dev.usagetelemetry.entry.Sandbox;
+import java.util.Optional;
 import java.io.IOException;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import tools.jackson.databind.JsonNode;
@@ -37,11 +38,12 @@ final class Attachment {
    * @throws Command.Failed when the JVM cannot be reached
    */
   JsonNode ask(String question) throws IOException {
-    if (isSandboxed()) {
+    var sandbox = sandbox();
+    if (sandbox.isPresent()) {
       return JsonMapper.shared()
           .createObjectNode()
           .put("state", AgentState.OFF.token())
-          .put("why", Sandbox.REASON);
+          .put("why", sandbox.get());
     }
     try (var place = AnswerInbox.of(pid)) {
       Progress.show("Asking process " + pid);
@@ -58,18 +60,24 @@ final class Attachment {
 
   /** Makes that JVM load the agent, as {@code -javaagent} with this argument would. */
   void attach(String argument) throws IOException {
-    throwIfUnreachable(isSandboxed() ? Sandbox.REASON : "");
+    throwIfUnreachable(sandbox().orElse(""));
     load(argument);
   }
 
-  /** Also makes sure that the process is a JVM, before anything signals it. */
-  private boolean isSandboxed() throws IOException {
+  /** Why that JVM forbids agents, if it does. Also makes sure that the process is a JVM, before anything signals it. */
+  private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {
       throw new Command.Failed(MissingModule.message(ATTACHING));
     }
     throwIfUnreachable(AttachFailure.reasonBeforeAttaching(pid));
     try {
-      return RemoteJvm.hasProperty(pid, Sandbox.PROPERTY);
+      var properties = RemoteJvm.propertyNames(pid);
+      return Objects.requireNonNull(OwnJar.text("/documents/sandboxes.txt"))
+          .lines()
+          .map(line -> line.split("\t", 2))
+          .filter(propertyAndReason -> properties.contains(propertyAndReason[0]))
+          .map(propertyAndReason -> propertyAndReason[1])
+          .findFirst();
     } catch (IOException refused) {
       throw unreachable(AttachFailure.reasonAfterAttaching(pid, OwnJar.loadable()));
     }

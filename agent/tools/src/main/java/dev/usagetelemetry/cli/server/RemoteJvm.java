@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.server;
 
+import java.util.Set;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
@@ -14,15 +15,15 @@ final class RemoteJvm {
   }
 
   /**
-   * Whether it has a system property.
+   * The names of its system properties.
    *
    * @throws IOException if it cannot be attached to
    */
-  static boolean hasProperty(String pid, String name) throws IOException {
+  static Set<String> propertyNames(String pid) throws IOException {
     try {
       var jvm = VirtualMachine.attach(pid);
       try {
-        return jvm.getSystemProperties().containsKey(name);
+        return jvm.getSystemProperties().stringPropertyNames();
       } finally {
         jvm.detach();
       }

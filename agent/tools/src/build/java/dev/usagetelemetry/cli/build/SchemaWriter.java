@@ -1,5 +1,6 @@
-package dev.usagetelemetry.cli.document;
+package dev.usagetelemetry.cli.build;
 
+import dev.usagetelemetry.cli.document.MessageSchema;
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.model.Profile.Rank;
@@ -10,7 +11,7 @@ import java.util.ArrayList;
 
 /**
  * Build step of the collector that writes the JSON Schema of each built-in product, so that the
- * collector checks messages against what the agent can send. This class is not in the jar.
+ * collector checks messages against what the agent can send.
  */
 public final class SchemaWriter {
 
