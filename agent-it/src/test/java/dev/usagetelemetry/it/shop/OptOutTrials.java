@@ -36,7 +36,6 @@ import org.junit.jupiter.api.DynamicTest;
  */
 public final class OptOutTrials {
 
-  /** Its profile does not follow the first two. */
   private static final List<String> OLD_SPRING_BOOT =
       List.of("1.5.22.RELEASE", "2.3.12.RELEASE", "2.7.18", "3.5.9");
 

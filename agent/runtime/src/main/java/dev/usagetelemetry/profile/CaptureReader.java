@@ -36,7 +36,7 @@ final class CaptureReader {
     var hooks = new ArrayList<Hook>();
     var all = Keys.object(captures);
     for (var capture : all.entrySet()) {
-      read(capture.getKey(), capture.getValue(), all.keySet(), hooks);
+      readVariants(capture.getKey(), capture.getValue(), all.keySet(), hooks);
     }
     if (!anyHasMeaning(Meaning.STARTED, hooks)) {
       throw captures.error("one capture must say \"means\": \"started\"");
@@ -68,6 +68,24 @@ final class CaptureReader {
       }
     }
     return false;
+  }
+
+  /** Versions may differ in more than the place, so a name can have an array of captures. */
+  private void readVariants(String slot, Jsonc json, Set<String> names, List<Hook> hooks)
+      throws ProfileException {
+    if (!(json instanceof Jsonc.Arr variants) || variants.items().isEmpty()) {
+      read(slot, json, names, hooks);
+      return;
+    }
+    var first = hooks.size();
+    for (var variant : variants.items()) {
+      var next = hooks.size();
+      read(slot, variant, names, hooks);
+      if (hooks.get(next).effect() != hooks.get(first).effect()
+          || hooks.get(next).meaning() != hooks.get(first).meaning()) {
+        throw variant.error("the captures of one name need the same \"keep\" and \"means\"");
+      }
+    }
   }
 
   private void read(String slot, Jsonc json, Set<String> names, List<Hook> hooks)

@@ -1,0 +1,127 @@
+package dev.usagetelemetry.it.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.assertion.PrintedSchema;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
+import dev.usagetelemetry.it.shop.Setup;
+import dev.usagetelemetry.it.shop.Shape;
+import dev.usagetelemetry.it.shop.SpringBootShop;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Old releases of Spring Boot, one of each way to start, and a web server that it does not know. */
+class SpringBootOthersIT {
+
+  private static final String STARTER = "org.springframework.boot:spring-boot-starter";
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"1.5.22.RELEASE", "2.0.9.RELEASE", "2.3.12.RELEASE", "2.5.15", "3.1.12", "3.4.5"})
+  void an_old_web_application_reports_as_itself_until_it_is_closed(String version)
+      throws IOException {
+    var jars = Artifacts.classPath(name(version, Shape.WEB), STARTER + "-web:" + version);
+    try (var receiver = new Receiver();
+        var process = start(version, jars, receiver, "--server.port=0")) {
+      var message =
+          receiver.awaitNext(
+              """
+              {version: '%s', components: {tomcat: '<any>'}, beans: {count: '<positive>'},
+               configuration: {web: 'Servlet', webServer: 'Tomcat', insecure: true, enableHttp2: false}}
+              """
+                  .formatted(version));
+      assertThat(message.at("/uptime").asString()).isLessThan("00:00:50");
+      PrintedSchema.of("spring-boot").assertValid(receiver.bodies());
+      assertThat(OurLines.complaints(process.console())).isEmpty();
+      assertThat(OurLines.disclosures(process.console())).isEqualTo(1);
+
+      process.say("close");
+      process.awaitOnConsole("It is closed");
+      // A message may have been under way.
+      var sent = receiver.bodies().size() + 1;
+      Wait.pause(Duration.ofSeconds(6));
+      assertThat(receiver.bodies()).hasSizeLessThanOrEqualTo(sent);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.5.22.RELEASE", "2.3.12.RELEASE"})
+  void an_old_worker_is_no_web_application(String version) throws IOException {
+    var jars = Artifacts.classPath(name(version, Shape.WORKER), STARTER + ":" + version);
+    try (var receiver = new Receiver();
+        var process = start(version, jars, receiver, "--spring.profiles.active=a,b")) {
+      var message = receiver.awaitNext("{configuration: {web: 'None', activeProfileCount: 2}}");
+      assertThat(message.at("/configuration").has("insecure")).isFalse();
+      assertThat(OurLines.complaints(process.console())).isEmpty();
+    }
+  }
+
+  @Test
+  void an_old_application_in_somebody_elses_server_is_not_the_server() throws IOException {
+    var shop = new SpringBootShop("1.5.22.RELEASE", Shape.DEPLOYED);
+    shop.build(directory);
+    try (var receiver = new Receiver();
+        var process =
+            shop.withAgent(new Setup(), directory, QuickSettings.reportingTo(receiver)).start()) {
+      receiver.awaitAny();
+      assertThat(AgentTool.in(directory).succeed("status " + process.pidOfJvm()))
+          .contains("Apache Tomcat");
+    }
+  }
+
+  @Test
+  void on_armeria_it_does_not_claim_to_be_no_web_application() throws IOException {
+    var jars =
+        Artifacts.classPath(
+            "armeria", "com.linecorp.armeria:armeria-spring-boot3-starter:1.31.1");
+    try (var receiver = new Receiver();
+        var process =
+            start("3", jars, receiver, "--armeria.ports[0].address=127.0.0.1", "--armeria.ports[0].port=0")) {
+      var message =
+          receiver.awaitNext(
+              "{configuration: {webServer: 'Other', insecure: true}, components: {netty: '<any>'}}");
+      assertThat(message.at("/configuration").has("web")).isFalse();
+      assertThat(OurLines.complaints(process.console())).isEmpty();
+    }
+  }
+
+  /** The shops have the same libraries. */
+  private static String name(String version, Shape shape) {
+    return "shop-spring-boot-" + version + "-" + shape;
+  }
+
+  private JavaProcess start(String version, String jars, Receiver receiver, String... arguments)
+      throws IOException {
+    var jdk = version.compareTo("3") < 0 ? OldJava.jdk(8) : Built.jdk();
+    var source = "spring-boot/OldApplication.java";
+    var classes = ClientSources.compile(jdk, jars, source, directory.resolve("classes"));
+    var process =
+        new JavaCommand(directory)
+            .on(jdk)
+            .option("-Xmx200m")
+            .main(classes + File.pathSeparator + jars, "planted.OldApplication", arguments)
+            .argument("--server.address=127.0.0.1")
+            .agent(QuickSettings.reportingTo(receiver))
+            .start();
+    process.awaitOnConsole("It runs");
+    return process;
+  }
+}
