@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Old releases of Spring Boot, one of each way to start, and a web server that it does not know. */
+/**
+ * Old releases of Spring Boot, one of each way to start, and a web server that it does not know.
+ */
 class SpringBootOthersIT {
 
   private static final String STARTER = "org.springframework.boot:spring-boot-starter";
@@ -90,11 +92,15 @@ class SpringBootOthersIT {
   @Test
   void on_armeria_it_does_not_claim_to_be_no_web_application() throws IOException {
     var jars =
-        Artifacts.classPath(
-            "armeria", "com.linecorp.armeria:armeria-spring-boot3-starter:1.31.1");
+        Artifacts.classPath("armeria", "com.linecorp.armeria:armeria-spring-boot3-starter:1.31.1");
     try (var receiver = new Receiver();
         var process =
-            start("3", jars, receiver, "--armeria.ports[0].address=127.0.0.1", "--armeria.ports[0].port=0")) {
+            start(
+                "3",
+                jars,
+                receiver,
+                "--armeria.ports[0].address=127.0.0.1",
+                "--armeria.ports[0].port=0")) {
       var message =
           receiver.awaitNext(
               "{configuration: {webServer: 'Other', insecure: true}, components: {netty: '<any>'}}");

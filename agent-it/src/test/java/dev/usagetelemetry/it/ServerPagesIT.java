@@ -105,16 +105,20 @@ class ServerPagesIT {
         <!-- Made by ServerPagesIT from servers/%2$s: do not edit. -->
         # %1$s
 
-        [Profile](../../servers/%2$s/profile.json). \
-        Tested: %3$s ([expected messages](../../servers/%2$s/expected)).
+        [Profile](../../servers/%2$s/profile.json).%3$s
 
         """
-            .formatted(product, id, String.join(", ", TestedVersions.of(id)) + oldJava(id))
-        + ownSwitch(product, profile)
+            .formatted(product, id, TestedVersions.exist(id) ? tested(id) : "")
+        + (TestedVersions.exist(id) ? ownSwitch(product, profile) : "")
         + SHARED.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
         + "\n"
         + differences(id)
         + KIND.matcher(ownText(id)).replaceFirst("");
+  }
+
+  private static String tested(String id) throws IOException {
+    return " Tested: %s%s ([expected messages](../../servers/%s/expected))."
+        .formatted(String.join(", ", TestedVersions.of(id)), oldJava(id), id);
   }
 
   private static String ownText(String id) throws IOException {

@@ -16,6 +16,11 @@ public final class TestedVersions {
     return lines(server).stream().map(line -> line.split(" ", 2)[0]).toList();
   }
 
+  /** The profile for unknown servers has none. */
+  public static boolean exist(String server) {
+    return new ServerFolder(server).has("versions.txt");
+  }
+
   /** The feature release of another JDK to test a version on; usually empty. */
   static Optional<Integer> otherJdk(String server, String version) throws IOException {
     return lines(server).stream()

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProfileVersionsIT {
 
   static List<ServerFolder> profiles() throws IOException {
-    return ServerFolder.selected();
+    return ServerFolder.selected().stream()
+        .filter(each -> TestedVersions.exist(each.host()))
+        .toList();
   }
 
   @ParameterizedTest

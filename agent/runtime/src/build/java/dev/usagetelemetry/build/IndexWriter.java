@@ -1,8 +1,9 @@
 package dev.usagetelemetry.build;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.HookLine;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * Takes the folders of the servers into the runtime. It reads every profile, so that a bad one
@@ -33,6 +35,12 @@ public final class IndexWriter {
 
         /** The keys of the settings, each after a comma. */
         static final String SETTINGS = ",%s";
+
+        /** The classes that reveal a server without a profile, each after a comma. */
+        static final String LISTENERS = ",%s";
+
+        /** The packages and classes that products start from, each after a comma. */
+        static final String OWN_CODE = ",%s";
 
         /** The system properties of hosts that forbid agents, with commas between them. */
         static final String SANDBOXES = "%s";
@@ -56,6 +64,8 @@ public final class IndexWriter {
     var headers = new ArrayList<String>();
     var released = new ArrayList<String>();
     var getters = new ArrayList<String>();
+    var ownCode = new ArrayList<String>();
+    var listeners = new TreeSet<String>();
     var sandboxes = new ArrayList<Profile.Sandbox>();
     // A server may have been removed since the last build.
     for (var old : children(Files.createDirectories(classes.resolve("profiles")))) {
@@ -70,6 +80,10 @@ public final class IndexWriter {
         headers.add(ProfileHeaderLine.write(profile.header()));
         lines(folder.resolve("released-fields.txt"))
             .forEach(set -> released.add(profile.id() + "\t" + set));
+        ownCode.addAll(profile.header().ownCode());
+        if (profile.id().equals(HookIndex.UNKNOWN_SERVER)) {
+          profile.hooks().forEach(hook -> listeners.add(hook.className().replace('.', '/')));
+        }
         profile.sandbox().ifPresent(sandboxes::add);
         getters.addAll(lines(folder.resolve("getters.txt")));
       }
@@ -83,7 +97,12 @@ public final class IndexWriter {
         sandboxes.stream().map(each -> each.property() + "\t" + each.reason()).toList());
     write(
         Path.of(arguments[2], "dev/usagetelemetry/entry/HookedClasses.java"),
-        HOOKED_CLASSES.formatted(HookLine.classNames(hooks), String.join(",", Key.all()), sandboxes.stream().map(Profile.Sandbox::property).collect(joining(","))));
+        HOOKED_CLASSES.formatted(
+            HookLine.classNames(hooks),
+            String.join(",", Key.all()),
+            String.join(",", listeners),
+            String.join(",", ownCode),
+            sandboxes.stream().map(Profile.Sandbox::property).collect(joining(","))));
   }
 
   private static Profile profile(String text, String id) throws IOException {

@@ -58,6 +58,12 @@ public final class Answers {
     var status = telemetry == null ? null : telemetry.status();
     var server = status == null ? context.precedence().highestKnown() : status.server();
     answer.writeStringProperty("state", state(server, status).token());
+    var unfollowed =
+        context.unfollowed(
+            status == null ? null : context.profiles().header(status.server().profile()));
+    if (!unfollowed.isEmpty()) {
+      answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
+    }
     if (server == null) {
       return;
     }
@@ -127,8 +133,9 @@ public final class Answers {
   private void others(Server chosen, JsonGenerator answer) throws IOException {
     var others = new TreeMap<String, String>();
     for (var server : context.servers().values()) {
-      if (server != chosen) {
-        var rank = lower(context.profiles().header(server.profile()).rank());
+      var header = context.profiles().header(server.profile());
+      if (server != chosen && header.rank() != Profile.Rank.UNKNOWN) {
+        var rank = lower(header.rank());
         others.put(
             server.profile(),
             server.isRunning() ? rank + ", started" : rank + ", loaded but not started");

@@ -30,6 +30,8 @@ import java.util.Set;
  * <p>The agent wakes up on the current thread when a hooked class is loaded, or at once if one of
  * the three settings is set or this is a second copy. From then on this transformer hands hooked
  * classes to the watcher. It stays registered with the JVM, so that no class slips between the two.
+ * With {@code unknown-servers}, the JDK's classes for listening count as hooked, so that a JVM that
+ * never listens pays nothing for that setting.
  *
  * <p>docs/performance.md has what this costs, and docs/decisions/0001 why it is built this way.
  */
@@ -40,14 +42,21 @@ final class Dormant implements ClassFileTransformer {
 
   private static final String PROPERTY = "usage.telemetry.";
 
+  /** Nearly every server loads this class when it begins to listen, and hardly any tool does. */
+  private static final String SERVER_CHANNEL = "sun/nio/ch/ServerSocketChannelImpl";
+
   /** Null if the watcher has to see every class. */
   private final Set<String> names;
+
+  /** Begins with the main class. */
+  private final String command = System.getProperty("sun.java.command", "");
 
   private final String arguments;
   private final List<String> allArguments;
   private final Map<String, String> properties;
   private final Instrumentation instrumentation;
   private final IsolatedLoader loader;
+  private final boolean countsUnknownServers;
 
   private volatile ClassFileTransformer watcher;
   private boolean woken;
@@ -59,6 +68,13 @@ final class Dormant implements ClassFileTransformer {
     this.properties = properties();
     this.names =
         allArguments.size() > 1 || hasServerSetting() ? null : namesIn(HookedClasses.NAMES);
+    this.countsUnknownServers =
+        isSet(System.getenv("USAGE_TELEMETRY_UNKNOWN_SERVERS"))
+            || isSet(properties.get("usage.telemetry.unknown-servers"))
+            || (arguments != null && arguments.contains("unknown-servers"));
+    if (names != null && countsUnknownServers) {
+      names.addAll(namesIn(HookedClasses.LISTENERS));
+    }
     this.loader = new IsolatedLoader(Premain.ownJar());
   }
 
@@ -126,8 +142,9 @@ final class Dormant implements ClassFileTransformer {
 
   private boolean hasMissedHookedClass() {
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
-      // Skips the hundreds of classes of the boot loader: no built-in profile hooks them.
-      if (loaded.getClassLoader() != null && names.contains(loaded.getName().replace('.', '/'))) {
+      // Of the hundreds of classes of the boot loader, only the listeners are hooked.
+      if ((countsUnknownServers || loaded.getClassLoader() != null)
+          && names.contains(loaded.getName().replace('.', '/'))) {
         return true;
       }
     }
@@ -143,7 +160,7 @@ final class Dormant implements ClassFileTransformer {
       byte[] classFile)
       throws IllegalClassFormatException {
     if (internalName == null
-        || (names != null && !names.contains(internalName))
+        || (names != null && !names.contains(internalName) && !productListens(internalName))
         // If a profile could hook the agent, it could read the endpoint's secret in the settings.
         || loader == this.loader) {
       return null;
@@ -155,6 +172,24 @@ final class Dormant implements ClassFileTransformer {
     return asked == null
         ? null
         : asked.transform(loader, internalName, redefined, domain, classFile);
+  }
+
+  /**
+   * Whether a known product is about to listen. It may be a version whose start no hook sees, and
+   * the agent then has to say so.
+   */
+  private boolean productListens(String internalName) {
+    if (!internalName.equals(SERVER_CHANNEL)) {
+      return false;
+    } else if (watcher != null) {
+      return true;
+    }
+    for (String code : namesIn(HookedClasses.OWN_CODE)) {
+      if (command.startsWith(code)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The watcher; null while its own classes are loading, and if the agent is off. */

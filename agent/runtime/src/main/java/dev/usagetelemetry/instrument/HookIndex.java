@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HookIndex {
 
+  /** The id of the built-in profile for a JVM that listens, and that no other profile knows. */
+  public static final String UNKNOWN_SERVER = "jvm";
+
   private final Map<String, String> linesByInternalName = new HashMap<>();
+
+  /** The hooks of that profile. They are in the JDK's classes, so they are woven only on demand. */
+  private final Map<String, String> listeners = new HashMap<>(4);
 
   /**
    * Reads lines that {@link HookLine#write} has written. It uses no reader and gives the charset as
@@ -26,7 +32,8 @@ public final class HookIndex {
     var text = new String(index.readAllBytes(), "UTF-8");
     var from = 0;
     for (var to = text.indexOf('\n'); to >= 0; to = text.indexOf('\n', from)) {
-      add(text.substring(from, to));
+      var line = text.substring(from, to);
+      add(line, HookLine.isOfListener(line) ? listeners : linesByInternalName);
       from = to + 1;
     }
     return this;
@@ -34,9 +41,13 @@ public final class HookIndex {
 
   /** Adds one hook, in the format of {@link HookLine#write}. */
   public void add(String line) {
+    add(line, linesByInternalName);
+  }
+
+  private static void add(String line, Map<String, String> to) {
     var name = HookLine.internalName(line);
-    var already = linesByInternalName.get(name);
-    linesByInternalName.put(name, already == null ? line : already + '\n' + line);
+    var already = to.get(name);
+    to.put(name, already == null ? line : already + '\n' + line);
   }
 
   /** Removes a built-in profile, because the operator's profile with the same id replaces it. */
@@ -50,6 +61,9 @@ public final class HookIndex {
       }
     }
     linesByInternalName.clear();
+    if (id.equals(UNKNOWN_SERVER)) {
+      listeners.clear();
+    }
     for (var line : all) {
       add(line);
     }
@@ -57,6 +71,24 @@ public final class HookIndex {
 
   @Nullable String lines(String internalName) {
     return linesByInternalName.get(internalName);
+  }
+
+  @Nullable String linesOfListener(String internalName) {
+    return listeners.get(internalName);
+  }
+
+  /** The hooks of a profile that mean that it has started. */
+  public List<Hook> startsOf(String profile) {
+    var starts = new ArrayList<Hook>();
+    for (var lines : linesByInternalName.values()) {
+      for (var line : lines.split("\n", -1)) {
+        var hook = HookLine.isOf(profile, line) ? HookLine.parse(line) : null;
+        if (hook != null && hook.meaning() == Hook.Meaning.STARTED) {
+          starts.add(hook);
+        }
+      }
+    }
+    return starts;
   }
 
   static List<Hook> parse(String lines) {

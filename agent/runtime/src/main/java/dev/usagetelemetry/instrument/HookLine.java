@@ -56,14 +56,27 @@ public final class HookLine {
     return line.substring(0, line.indexOf(TAB));
   }
 
+  /** Whether it reveals a server without a profile. */
+  static boolean isOfListener(String line) {
+    return isOf(HookIndex.UNKNOWN_SERVER, line);
+  }
+
+  static boolean isOf(String profile, String line) {
+    var from = line.indexOf(TAB) + 1;
+    return line.startsWith(profile, from) && line.startsWith(TAB, from + profile.length());
+  }
+
   /**
-   * The internal names of the classes that lines of the index hook, each once and after a blank.
-   * The entry looks up each class of a JVM in this list. A single blank if there are none.
+   * The internal names of the classes that lines of the index hook, each once and after a blank,
+   * without the listeners. The entry looks up each class of a JVM in this list. A single blank if
+   * there are none.
    */
   public static String classNames(Collection<String> lines) {
     var names = new LinkedHashSet<String>();
     for (var line : lines) {
-      names.add(internalName(line));
+      if (!isOfListener(line)) {
+        names.add(internalName(line));
+      }
     }
     return " " + String.join(" ", names);
   }

@@ -62,6 +62,11 @@ public interface SignalReceiver {
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 
+  /** Whether to weave a class with which the JDK listens, now that it is being loaded. */
+  default boolean needsListeners() {
+    return false;
+  }
+
   /** Reports an error that the agent caught and that the host must not see. */
   default void recordError(String where, Throwable failure) {}
 }

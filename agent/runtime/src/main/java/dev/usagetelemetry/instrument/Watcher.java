@@ -62,7 +62,7 @@ public final class Watcher implements ClassFileTransformer, Runnable {
     if (internalName == null) {
       return null;
     }
-    var lines = index.lines(internalName);
+    var lines = lines(internalName);
     if (lines == null) {
       return null;
     }
@@ -70,6 +70,21 @@ public final class Watcher implements ClassFileTransformer, Runnable {
     return Privileged.isNeeded()
         ? Privileged.run((PrivilegedAction<byte @Nullable []>) () -> woven(lines, classFile))
         : woven(lines, classFile);
+  }
+
+  private @Nullable String lines(String internalName) {
+    var lines = index.lines(internalName);
+    var ofListener = index.linesOfListener(internalName);
+    if (ofListener == null || !needsListeners()) {
+      return lines;
+    }
+    return lines == null ? ofListener : lines + '\n' + ofListener;
+  }
+
+  private boolean needsListeners() {
+    return Privileged.isNeeded()
+        ? Privileged.run((PrivilegedAction<Boolean>) receiver::needsListeners)
+        : receiver.needsListeners();
   }
 
   private byte @Nullable [] woven(String lines, byte[] classFile) {
@@ -148,7 +163,7 @@ public final class Watcher implements ClassFileTransformer, Runnable {
   public void run() {
     @Nullable Throwable refusal = null;
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
-      if (index.lines(loaded.getName().replace('.', '/')) != null
+      if (lines(loaded.getName().replace('.', '/')) != null
           && instrumentation.isModifiableClass(loaded)) {
         try {
           instrumentation.retransformClasses(loaded);

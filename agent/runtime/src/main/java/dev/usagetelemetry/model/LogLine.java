@@ -50,6 +50,8 @@ public enum LogLine {
       Form.NOTE,
       "{PRODUCT} is in this JVM, but the agent did not see it start: nothing is collected "
           + "or sent."),
+  VERSION_NOT_FOLLOWED(
+      Form.NOTE, "the agent cannot follow this version of {PRODUCT}, so it does not report it."),
   EARLY_CLASS_NOT_HOOKED(Form.NOTE, "a class loaded early cannot be hooked ({KIND})."),
   ATTACHED_TWICE(
       Form.PLAIN,

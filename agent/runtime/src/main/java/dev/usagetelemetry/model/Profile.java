@@ -43,10 +43,7 @@ public record Profile(
     PRODUCT,
     FRAMEWORK,
     CONTAINER,
-    /**
-     * A server without a profile that somebody has named in the settings. No profile file has this
-     * rank.
-     */
+    /** A JVM that listens, and that no other profile knows. It reports only if a setting asks. */
     UNKNOWN,
     COMPONENT
   }

@@ -24,7 +24,10 @@ final class HookPhrase {
    * JDK classes that reveal a server without a profile: few programs listen on a port, and seldom.
    */
   private static final Set<String> LISTENERS =
-      Set.of("java.net.ServerSocket", "sun.nio.ch.ServerSocketChannelImpl");
+      Set.of(
+          "java.net.ServerSocket",
+          "sun.nio.ch.ServerSocketChannelImpl",
+          "sun.nio.ch.AsynchronousServerSocketChannelImpl");
 
   private HookPhrase() {}
 

@@ -45,7 +45,8 @@ public final class ProfileReader {
           "why",
           "message");
 
-  static final List<String> RANKS = List.of("product", "framework", "container", "component");
+  static final List<String> RANKS =
+      List.of("product", "framework", "container", "unknown", "component");
 
   /** Premain reads an operator's profiles before the host starts, so they have to be short. */
   private static final int MAX_LETS = 200;

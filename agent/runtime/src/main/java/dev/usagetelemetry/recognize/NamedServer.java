@@ -47,6 +47,12 @@ public final class NamedServer {
       }
       """;
 
+  /**
+   * Containers that a named server reports in place of. Releases without these profiles have sent
+   * the server's own version, and that must not turn into its library's.
+   */
+  private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
+
   private NamedServer() {}
 
   /** The profile of the server, if somebody has named it. */
@@ -55,7 +61,12 @@ public final class NamedServer {
       // A vendor's jar reports only for its own products, whatever it calls them.
       return Optional.empty();
     }
-    var version = settings.version().orElseGet(NamedServer::ofTheMainJar);
+    return Optional.of(
+        of(settings.product().get(), settings.version().orElseGet(NamedServer::ofTheMainJar)));
+  }
+
+  /** The profile of a server with this name, and this version unless it is null. */
+  public static Profile of(String product, @Nullable String version) throws IOException {
     var text =
         version == null
             ? ""
@@ -64,7 +75,7 @@ public final class NamedServer {
     var header =
         new ProfileHeader(
             ID,
-            settings.product().get(),
+            product,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -72,13 +83,13 @@ public final class NamedServer {
             false,
             false,
             Rank.UNKNOWN,
-            List.of(),
+            BUILT_ON,
             List.of(),
             List.of(),
             List.of(),
             false);
     try {
-      return Optional.of(ProfileReader.read(PROFILE.formatted(ID, text)).with(header));
+      return ProfileReader.read(PROFILE.formatted(ID, text)).with(header);
     } catch (ProfileException impossible) {
       throw new IOException("our own profile cannot be read", impossible);
     }

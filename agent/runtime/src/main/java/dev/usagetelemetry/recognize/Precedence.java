@@ -22,16 +22,22 @@ import org.jspecify.annotations.Nullable;
  * <p>Parts start before the products that contain them. So if a class of a higher product has been
  * woven but that product has not started yet, it gets a minute after the part's start. Nothing is
  * disclosed in that time.
+ *
+ * <p>Some servers are only a guess: a JVM that listens, and a container such as Netty that other
+ * containers are built on. They report only if they still listen after a while, never in a tool,
+ * and they wait longer for a higher server.
  */
 public final class Precedence {
 
   private static final long PATIENCE = Duration.ofSeconds(60).toNanos();
-  private static final long PATIENCE_OF_THE_UNKNOWN = Duration.ofMinutes(10).toNanos();
+  private static final long PATIENCE_OF_A_FOUNDATION = Duration.ofSeconds(10).toNanos();
+  private static final long PATIENCE_OF_A_GUESS = Duration.ofMinutes(10).toNanos();
   private static final long LOOK_AGAIN = Duration.ofSeconds(1).toNanos();
 
   private final Profiles profiles;
   private final Map<String, Server> servers;
   private final List<String> brandedFor;
+  private final boolean countsUnknownServers;
   private final ProcessValues process;
 
   /**
@@ -39,53 +45,103 @@ public final class Precedence {
    *
    * @param servers by the id of their profile; the map grows
    * @param brandedFor ids of the profiles that a vendor's jar is for; empty: for all
+   * @param countsUnknownServers whether a JVM reports that only listens
    */
   public Precedence(
       Profiles profiles,
       Map<String, Server> servers,
       List<String> brandedFor,
+      boolean countsUnknownServers,
       ProcessValues process) {
     this.profiles = profiles;
     this.servers = servers;
     this.brandedFor = brandedFor;
+    this.countsUnknownServers = countsUnknownServers;
     this.process = process;
   }
 
   /**
-   * Waits until a server has started that can report, or the product of a vendor's jar is overdue.
+   * Waits until a server has started that can report, or a start is overdue: the classes of a
+   * vendor's product are there, or something serves that cannot report.
    *
-   * @return the name of that product, if its classes are there but its start was not seen in a
-   *     minute
+   * @return false if no start has come in a minute
    */
-  public Optional<String> awaitStart(Ticker ticker) throws IOException {
+  public boolean awaitStart(Ticker ticker) throws IOException {
     var due = ticker.nanos() + PATIENCE;
     while (candidate() == null) {
-      var expected = brandedAndSeen();
-      if (expected != null && ticker.nanos() >= due) {
-        return Optional.of(expected);
+      var isExpected = brandedFor.isEmpty() ? serves() : brandedAndSeen().isPresent();
+      if (isExpected && ticker.nanos() >= due) {
+        return false;
       }
       // Every further start of a server unparks this thread.
-      ticker.parkUntil(expected == null ? Ticker.NEVER : due);
+      ticker.parkUntil(isExpected ? due : Ticker.NEVER);
     }
-    return Optional.empty();
+    return true;
   }
 
   /** Waits for the highest server that can be expected. */
   public Server choose(Ticker ticker) throws IOException {
     var begin = Ticker.NEVER;
+    @Nullable Server guess = null;
     while (true) {
       var started = candidate();
+      if (guess != null && guess != started) {
+        // The time of a guess is not taken from the wait of a server that is certain.
+        begin = Ticker.NEVER;
+      }
+      guess = started != null && isGuess(header(started)) ? started : null;
       if (started == null) {
         ticker.parkUntil(Ticker.NEVER);
         continue;
       }
       begin = Math.min(begin, ticker.nanos());
-      var end = begin + timeout(header(started));
+      var end = begin + patience(header(started));
       if (ticker.nanos() >= end) {
         return started;
       }
       ticker.parkUntil(Math.min(end, ticker.nanos() + LOOK_AGAIN));
     }
+  }
+
+  /**
+   * The products that are in this JVM, by a hooked class or by the main class, but have no hook in
+   * place that would signal their start.
+   */
+  public List<ProfileHeader> withoutStartHook() throws IOException {
+    var products = new ArrayList<ProfileHeader>(0);
+    var mainClass = mainClass();
+    for (var product : profiles.known()) {
+      var server = servers.get(product.id());
+      if (isCertain(product)
+          && (server == null || !server.awaitsStart())
+          && ((server != null && server.isAtWork()) || product.owns(mainClass))) {
+        products.add(product);
+      }
+    }
+    return products;
+  }
+
+  /** Whether a known product is in this JVM, and no hook at all would wake the agent. */
+  public boolean mayMissTheStart() throws IOException {
+    for (var server : servers.values()) {
+      if (server.awaitsStart() && isCertain(header(server))) {
+        return false;
+      }
+    }
+    return !withoutStartHook().isEmpty();
+  }
+
+  private static boolean isCertain(ProfileHeader product) {
+    return product.rank() != Rank.COMPONENT && product.rank() != Rank.UNKNOWN;
+  }
+
+  private boolean serves() throws IOException {
+    for (var server : servers.values()) {
+      if (server.stillListens() && header(server).rank() != Rank.COMPONENT) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The highest known server, started or not; null if there is none. */
@@ -140,28 +196,37 @@ public final class Precedence {
     return started == null || header(started).rank() == Rank.COMPONENT ? null : started;
   }
 
-  /** The product of a vendor's jar whose classes are there; null without such a product. */
-  private @Nullable String brandedAndSeen() throws IOException {
+  /** The product of a vendor's jar whose classes are there. */
+  public Optional<String> brandedAndSeen() throws IOException {
     for (var id : brandedFor) {
       var server = servers.get(id);
       if (server != null && mayReport(server)) {
-        return header(server).product();
+        return Optional.of(header(server).product());
       }
     }
-    return null;
+    return Optional.empty();
   }
 
-  /**
-   * How long to wait for a higher server. A server that only the settings name must always run for
-   * a minute, and waits longer if a known server may still start.
-   */
-  private long timeout(ProfileHeader started) throws IOException {
+  /** How long to wait for a higher server. A guess waits even if none is in sight. */
+  private long patience(ProfileHeader started) throws IOException {
     var seen = highest(false);
-    var isHigherExpected = seen != null && header(seen).outranks(started);
-    if (started.rank() == Rank.UNKNOWN) {
-      return isHigherExpected ? PATIENCE_OF_THE_UNKNOWN : PATIENCE;
+    var isHigherExpected = seen != null && outranks(header(seen), started);
+    if (!isGuess(started)) {
+      return isHigherExpected ? PATIENCE : 0;
+    } else if (isHigherExpected) {
+      return PATIENCE_OF_A_GUESS;
     }
-    return isHigherExpected ? PATIENCE : 0;
+    return started.rank() == Rank.UNKNOWN ? PATIENCE : PATIENCE_OF_A_FOUNDATION;
+  }
+
+  private boolean isGuess(ProfileHeader server) throws IOException {
+    return server.rank() == Rank.UNKNOWN
+        || (server.rank() == Rank.CONTAINER && profiles.isFoundation(server.id()));
+  }
+
+  /** Of two containers, the one that is only a guess gives way. */
+  private boolean outranks(ProfileHeader one, ProfileHeader other) throws IOException {
+    return one.outranks(other) || (!other.outranks(one) && isGuess(other) && !isGuess(one));
   }
 
   private @Nullable Server highest(boolean onlyStarted) throws IOException {
@@ -177,20 +242,34 @@ public final class Precedence {
   }
 
   private boolean comesBefore(Server one, Server other) throws IOException {
-    return header(one).outranks(header(other))
-        || (!header(other).outranks(header(one)) && one.startedBefore(other));
+    return outranks(header(one), header(other))
+        || (!outranks(header(other), header(one)) && one.startedBefore(other));
   }
 
   private boolean mayReport(Server server) throws IOException {
     if (!brandedFor.isEmpty() && !brandedFor.contains(server.profile())) {
       return false;
     }
+    var header = header(server);
+    if (header.rank() == Rank.UNKNOWN
+        && !countsUnknownServers
+        && !server.profile().equals(NamedServer.ID)) {
+      return false;
+    }
+    if (brandedFor.isEmpty() && isGuess(header) && !holds(server)) {
+      return false;
+    }
     for (var owner : owners(server)) {
-      if (header(server).isPlatform() || owner.parts().contains(server.profile())) {
+      if (header.isPlatform() || owner.parts().contains(server.profile())) {
         return false;
       }
     }
     return true;
+  }
+
+  private boolean holds(Server guess) {
+    var command = process.property("sun.java.command");
+    return guess.stillListens() && (command == null || !Tools.isTool(command));
   }
 
   private ProfileHeader header(Server server) throws IOException {

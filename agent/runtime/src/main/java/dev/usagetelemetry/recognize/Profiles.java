@@ -157,6 +157,16 @@ public final class Profiles {
     return all;
   }
 
+  /** Whether a built-in container lists this profile as a part, even if it has been replaced. */
+  boolean isFoundation(String id) throws IOException {
+    for (var header : operators.isEmpty() ? known() : builtInHeaders()) {
+      if (header.rank() == Profile.Rank.CONTAINER && header.parts().contains(id)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private ProfileHeader find(String id) throws IOException {
     if (operators.containsKey(id)) {
       return get(id).header();

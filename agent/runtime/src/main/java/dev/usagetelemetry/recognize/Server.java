@@ -85,6 +85,22 @@ public final class Server {
     return signalsStart(missed) && !signalsStart(placed);
   }
 
+  /** Whether a hook is in place that would signal its start. */
+  boolean awaitsStart() {
+    return signalsStart(placed);
+  }
+
+  /** False once all the ports that have made it a server are closed again. */
+  boolean stillListens() {
+    for (var hook : fired) {
+      if (hook.meaning() == Hook.Meaning.STARTED
+          && (hook.effect() != Hook.Effect.KEEP_ALL || !captured.all(hook.slot()).isEmpty())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean signalsStart(List<Hook> hooks) {
     for (var hook : hooks) {
       if (hook.meaning() == Hook.Meaning.STARTED) {
@@ -156,12 +172,12 @@ public final class Server {
   }
 
   /** Other servers may have the class of a counter, or of a hook that comes after another. */
-  private static boolean isOfThisProduct(Hook hook) {
+  static boolean isOfThisProduct(Hook hook) {
     return hook.requiredSlot().isEmpty() && !hook.counts();
   }
 
   /** Those whose class is loaded, with or without their method. */
-  private List<Hook> hooks() {
+  List<Hook> hooks() {
     var all = new ArrayList<>(placed);
     all.addAll(missed);
     return all;

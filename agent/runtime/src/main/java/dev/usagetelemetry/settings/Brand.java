@@ -73,11 +73,12 @@ public final class Brand {
   }
 
   /**
-   * Whether this brand names a product that no profile knows, and so decides what a server is. Then
+   * Whether this brand is for servers that no profile knows, and so decides what a server is. Then
    * the agent has to read it in every JVM.
    */
   public static boolean namesUnknownProduct(Map<String, String> brand) {
-    return brand.containsKey(Key.PRODUCT) && productsOf(brand).isEmpty();
+    return (brand.containsKey(Key.PRODUCT) || brand.containsKey(Key.UNKNOWN_SERVERS))
+        && productsOf(brand).isEmpty();
   }
 
   /**

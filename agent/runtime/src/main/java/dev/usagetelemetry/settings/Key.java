@@ -40,6 +40,7 @@ public final class Key {
   static final String FORMAT = declare("format");
   static final String HEADERS = declare("headers");
   static final String SPREAD = declare("spread");
+  static final String UNKNOWN_SERVERS = declare("unknown-servers");
 
   static final String PROPERTY = "usage.telemetry.";
 

@@ -44,6 +44,7 @@ public final class Settings {
   private final @Nullable LocalDate until;
   private final boolean hasReceipt;
   private final boolean isThirdParty;
+  private final boolean countsUnknownServers;
   private final List<String> brandedFor;
   private final @Nullable Format format;
   private final List<HeaderField> headers;
@@ -73,6 +74,7 @@ public final class Settings {
     until = reader.until().orElse(null);
     hasReceipt = reader.isOn(Key.RECEIPT);
     isThirdParty = reader.isOn(Key.THIRD_PARTY);
+    countsUnknownServers = reader.isOn(Key.UNKNOWN_SERVERS);
     brandedFor = Brand.productsOf(brand);
     format = SettingsReader.format(statements.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
     headers =
@@ -216,6 +218,11 @@ public final class Settings {
   /** Whether somebody other than the maker of the product collects the data. */
   public boolean isThirdParty() {
     return isThirdParty;
+  }
+
+  /** Whether a JVM that serves reports even if no profile knows it. */
+  public boolean countsUnknownServers() {
+    return countsUnknownServers;
   }
 
   /** The ids of the profiles that a vendor's jar is for; empty: for all. */

@@ -3,12 +3,13 @@ package dev.usagetelemetry.start;
 import dev.usagetelemetry.attach.AnswerFile;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.capture.HookedFields;
+import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
 import dev.usagetelemetry.model.Hook;
-import dev.usagetelemetry.recognize.ListeningThread;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.recognize.Tools;
 import dev.usagetelemetry.wiring.AgentContext;
 import dev.usagetelemetry.wiring.Telemetry;
 import java.io.IOException;
@@ -45,6 +46,20 @@ final class SignalHandler implements SignalReceiver {
         // The jar is for this product, but this version of it never signals its start.
         wake();
       }
+    }
+  }
+
+  /** A named server has hooks of its own, and a vendor's jar is for its own products. */
+  @Override
+  public boolean needsListeners() {
+    var settings = context.settings();
+    if (settings.product().isPresent() || !settings.brandedFor().isEmpty()) {
+      return false;
+    }
+    try {
+      return settings.countsUnknownServers() || context.precedence().mayMissTheStart();
+    } catch (IOException unreadableJar) {
+      return false;
     }
   }
 
@@ -89,7 +104,9 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public void fired(Hook hook, Class<?> host, @Nullable Object captured) {
-    if (hook.profile().equals(NamedServer.ID) && !ListeningThread.isOfTheProgram()) {
+    if (hook.meaning() == Hook.Meaning.STARTED
+        && isOfAnyListener(hook)
+        && !Tools.isServerListening()) {
       return;
     }
     var server = server(hook);
@@ -115,6 +132,10 @@ final class SignalHandler implements SignalReceiver {
         && !server.captured().runsAfterStopOf(taken)) {
       server.stopping();
     }
+  }
+
+  private static boolean isOfAnyListener(Hook hook) {
+    return hook.profile().equals(NamedServer.ID) || hook.profile().equals(HookIndex.UNKNOWN_SERVER);
   }
 
   private Server server(Hook hook) {

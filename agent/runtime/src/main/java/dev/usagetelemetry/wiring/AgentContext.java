@@ -8,8 +8,10 @@ import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Precedence;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.recognize.UnfollowedVersions;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +77,23 @@ public final class AgentContext {
 
   /** Decides which of the servers reports for this JVM. */
   public Precedence precedence() {
-    return new Precedence(profiles, servers, settings.brandedFor(), process);
+    return new Precedence(
+        profiles, servers, settings.brandedFor(), settings.countsUnknownServers(), process);
+  }
+
+  /**
+   * The names of the products in this JVM whose version no profile can follow.
+   *
+   * @param reporting the server that reports, if any
+   */
+  public List<String> unfollowed(@Nullable ProfileHeader reporting) throws IOException {
+    var precedence = precedence();
+    // Hardly any start needs the class that looks into class files.
+    return precedence.withoutStartHook().isEmpty()
+        ? List.of()
+        : new UnfollowedVersions(
+                precedence, profiles, servers, new InstrumentedClasses(instrumentation))
+            .beside(reporting);
   }
 
   synchronized ConsentState consent() {

@@ -5,7 +5,6 @@ import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.CountedPlaces;
-import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Reporter;
@@ -77,12 +76,13 @@ final class ServerReaders {
   private List<Embedded> embedded(Occasion occasion) {
     var embedded = new ArrayList<Embedded>();
     for (var other : new TreeMap<>(context.servers()).values()) {
-      if (other != server && other.isRunning() && !other.profile().equals(NamedServer.ID)) {
+      if (other != server && other.isRunning()) {
         try {
           var profile = context.profiles().get(other.profile());
-          if (!context
-              .consent()
-              .excludes(profile.header(), context.profiles().header(server.profile()))) {
+          if (profile.rank() != Profile.Rank.UNKNOWN
+              && !context
+                  .consent()
+                  .excludes(profile.header(), context.profiles().header(server.profile()))) {
             var readers = new ServerReaders(context, other);
             embedded.add(
                 new Embedded(profile, readers.readings(profile, occasion == Occasion.MESSAGE)));

@@ -94,11 +94,28 @@ public final class Telemetry implements Runnable {
   private Server choose() throws IOException {
     var precedence = context.precedence();
     var ticker = new Ticker();
-    var overdue = precedence.awaitStart(ticker);
-    if (overdue.isPresent()) {
-      LogLine.START_NOT_SEEN.with(overdue.get()).print();
+    var isOverdue = !precedence.awaitStart(ticker);
+    if (isOverdue) {
+      var ofTheVendor = precedence.brandedAndSeen();
+      if (ofTheVendor.isPresent()) {
+        LogLine.START_NOT_SEEN.with(ofTheVendor.get()).print();
+      }
+      printUnfollowed(null);
     }
-    return precedence.choose(ticker);
+    var chosen = precedence.choose(ticker);
+    if (!isOverdue) {
+      printUnfollowed(context.profiles().header(chosen.profile()));
+    }
+    return chosen;
+  }
+
+  /** A vendor's jar says nothing about the products of others. */
+  private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
+    if (context.settings().brandedFor().isEmpty()) {
+      for (var product : context.unfollowed(reporting)) {
+        LogLine.VERSION_NOT_FOLLOWED.with(product).print();
+      }
+    }
   }
 
   /** What an operator should correct, although the agent runs. */

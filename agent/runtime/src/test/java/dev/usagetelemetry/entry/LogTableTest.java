@@ -170,6 +170,11 @@ class LogTableTest {
           onStandardError(
               "a vendor's jar was made for this product, but does not know how this version "
                   + "starts");
+      case VERSION_NOT_FOLLOWED ->
+          onStandardError(
+              "this JVM has served for a minute, and that product is in it, but lacks the method "
+                  + "that would signal its start. A container in it may report instead, or "
+                  + "[`jvm`](servers/jvm.md)");
       case EARLY_CLASS_NOT_HOOKED -> onStandardError("the agent may not recognize that server");
       case ATTACHED_TWICE -> onStandardError("one copy works");
     };

@@ -83,7 +83,7 @@ class OwnProcessesTest {
 
   private @Nullable String reporting() throws Exception {
     var server =
-        new Precedence(Profiles.read(List.of()), servers, List.of(), process).highestKnown();
+        new Precedence(Profiles.read(List.of()), servers, List.of(), false, process).highestKnown();
     return server == null ? null : server.profile();
   }
 }

@@ -32,6 +32,7 @@ class PrecedenceTest {
   private final SimulatedTicker ticker = new SimulatedTicker();
   private final List<String> told = new ArrayList<>();
   private List<String> brandedFor = List.of();
+  private boolean countsUnknownServers;
 
   @BeforeEach
   void writeOneProfilePerRank() throws IOException {
@@ -124,14 +125,14 @@ class PrecedenceTest {
 
   @Test
   void chooses_a_named_server_only_after_a_minute() throws Exception {
-    addServer(NamedServer.ID).started();
+    listen(NamedServer.ID);
     assertThat(chosen()).isEqualTo(NamedServer.ID);
     assertThat(ticker.now()).isEqualTo(MINUTE);
   }
 
   @Test
   void a_named_server_waits_ten_minutes_for_a_known_one() throws Exception {
-    addServer(NamedServer.ID).started();
+    listen(NamedServer.ID);
     var container = addServer("a-container");
     ticker.at(Duration.ofMinutes(10).minusSeconds(1), container::started);
     assertThat(chosen()).isEqualTo("a-container");
@@ -155,6 +156,78 @@ class PrecedenceTest {
     ticker.at(MINUTE.plusSeconds(1), product::started);
     assertThat(chosen()).isEqualTo("a-product");
     assertThat(told).containsExactly("A product");
+  }
+
+  @Test
+  void a_jvm_that_only_listens_reports_after_a_minute_if_that_is_asked_for() throws Exception {
+    countsUnknownServers = true;
+    listen("jvm");
+    assertThat(chosen()).isEqualTo("jvm");
+    assertThat(ticker.now()).isEqualTo(MINUTE);
+  }
+
+  @Test
+  void without_the_setting_a_jvm_that_only_listens_never_reports() throws Exception {
+    listen("jvm");
+    ticker.at(Duration.ofDays(1), () -> addServer("a-container").started());
+    assertThat(chosen()).isEqualTo("a-container");
+    assertThat(told).containsExactly("something serves");
+  }
+
+  @Test
+  void the_wait_of_a_listener_is_not_taken_from_that_of_a_container() throws Exception {
+    countsUnknownServers = true;
+    listen("jvm");
+    var container = addServer("a-container");
+    var framework = addServer("a-framework");
+    ticker.at(Duration.ofMinutes(5), container::started);
+    ticker.at(Duration.ofMinutes(5).plusSeconds(59), framework::started);
+    assertThat(chosen()).isEqualTo("a-framework");
+  }
+
+  @Test
+  void netty_reports_after_ten_seconds_and_before_a_jvm_that_only_listens() throws Exception {
+    countsUnknownServers = true;
+    listen("jvm");
+    listen("netty");
+    assertThat(chosen()).isEqualTo("netty");
+    assertThat(ticker.now()).isEqualTo(Duration.ofSeconds(10));
+  }
+
+  @Test
+  void netty_gives_way_to_any_container_that_starts_after_it() throws Exception {
+    listen("netty");
+    ticker.at(Duration.ofSeconds(9), () -> addServer("a-container").started());
+    assertThat(chosen()).isEqualTo("a-container");
+  }
+
+  @Test
+  void a_named_server_on_netty_keeps_its_name_and_version() throws Exception {
+    listen("netty");
+    listen(NamedServer.ID);
+    assertThat(chosen()).isEqualTo(NamedServer.ID);
+  }
+
+  @Test
+  void a_guess_whose_port_is_closed_again_does_not_report() throws Exception {
+    var netty = listen("netty");
+    var closing = Profiles.read(List.of()).get("netty").hooks().get(5);
+    ticker.at(Duration.ofSeconds(9), () -> netty.captured().keep(closing, getClass(), this));
+    ticker.at(Duration.ofDays(1), () -> addServer("a-container").started());
+    assertThat(chosen()).isEqualTo("a-container");
+  }
+
+  /** Starts a server by the first hook of its profile, with this test as its listener. */
+  private Server listen(String id) throws Exception {
+    var profiles = Profiles.read(List.of(), NamedServer.of(named()), Optional.empty());
+    var hook = profiles.get(id).hooks().get(0);
+    var server = new Server(id);
+    server.recordPlaced(hook);
+    assertThat(server.acceptSignal(hook)).isTrue();
+    server.captured().keep(hook, getClass(), this);
+    server.started();
+    servers.put(id, server);
+    return server;
   }
 
   private void write(String id, String rank, String more) throws IOException {
@@ -187,8 +260,11 @@ class PrecedenceTest {
     var profiles =
         Profiles.read(
             List.of(new File(folder.toString())), NamedServer.of(named()), Optional.empty());
-    var precedence = new Precedence(profiles, servers, brandedFor, new FakeProcess());
-    precedence.awaitStart(ticker).ifPresent(told::add);
+    var precedence =
+        new Precedence(profiles, servers, brandedFor, countsUnknownServers, new FakeProcess());
+    if (!precedence.awaitStart(ticker)) {
+      told.add(precedence.brandedAndSeen().orElse("something serves"));
+    }
     return precedence.choose(ticker).profile();
   }
 

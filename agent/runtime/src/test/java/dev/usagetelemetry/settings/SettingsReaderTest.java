@@ -195,8 +195,8 @@ class SettingsReaderTest {
           """
           endpont=https://example.org/ | setting endpont in the agent's arguments is not known, did you mean "endpoint"?
           first-repot=PT1H      | setting first-repot in the agent's arguments is not known, did you mean "first-report"?
-          WARNING=1             | setting warning in the agent's arguments is not known, valid here: endpoint, product, company, more-information, opt-out-variable, profiles, first-report, interval, console, config, optout, version, precision, rotation, ledger, debug, consent, optin, ids, privacy, until, receipt, third-party, format, headers, spread
-          /home/bob=1           | setting (not a name) in the agent's arguments is not known, valid here: endpoint, product, company, more-information, opt-out-variable, profiles, first-report, interval, console, config, optout, version, precision, rotation, ledger, debug, consent, optin, ids, privacy, until, receipt, third-party, format, headers, spread
+          WARNING=1             | setting warning in the agent's arguments is not known, valid here: endpoint, product, company, more-information, opt-out-variable, profiles, first-report, interval, console, config, optout, version, precision, rotation, ledger, debug, consent, optin, ids, privacy, until, receipt, third-party, format, headers, spread, unknown-servers
+          /home/bob=1           | setting (not a name) in the agent's arguments is not known, valid here: endpoint, product, company, more-information, opt-out-variable, profiles, first-report, interval, console, config, optout, version, precision, rotation, ledger, debug, consent, optin, ids, privacy, until, receipt, third-party, format, headers, spread, unknown-servers
           optout=true,optout=false | setting optout in the agent's arguments is given twice, with different values
           console=sometimes     | setting console in the agent's arguments is not auto, always or never, but "sometimes"
           interval=24h          | setting interval in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "24h"

@@ -53,10 +53,13 @@ class EveryProfileTest {
   void a_fleet_has_its_number_of_nodes_and_installations(ExpectedCluster.Mode mode)
       throws Exception {
     var products = Products.with(List.of());
+    // A server that only the settings name has no folder.
+    var builtIn =
+        products.all().stream().filter(each -> !each.id().equals("named-in-the-settings")).toList();
     var data = DataFolder.in(folder);
     var truths = new HashMap<String, Truth>();
     try (var store = DayFiles.withoutExpiry(data, products)) {
-      for (var product : products.all()) {
+      for (var product : builtIn) {
         var messages = messages(products, product, mode);
         store.store(DAY, messages);
         truths.put(
@@ -78,7 +81,7 @@ class EveryProfileTest {
         new Archive(data, products).read(DAY, null, files -> query.answer(sql, files)).rows();
 
     assertThat(rows)
-        .hasSameSizeAs(products.all())
+        .hasSameSizeAs(builtIn)
         .allSatisfy(
             row -> {
               var id = String.valueOf(row.get(0));

@@ -1,9 +1,10 @@
 package dev.usagetelemetry.cli.build;
 
-import dev.usagetelemetry.cli.document.MessageSchema;
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.NamedProfile;
+import dev.usagetelemetry.cli.document.MessageSchema;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.recognize.NamedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,10 @@ public final class SchemaWriter {
         products.add(id);
       }
     }
+    // Its messages have no name: all servers that the setting "product" names are one row.
+    var named = NamedServer.of("Named Java server", "1.0");
+    Files.writeString(folder.resolve(named.id() + ".json"), MessageSchema.of(named));
+    products.add(named.id());
     Files.writeString(folder.resolve("index"), String.join("\n", products) + "\n");
   }
 }

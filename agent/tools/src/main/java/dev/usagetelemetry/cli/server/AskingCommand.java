@@ -62,13 +62,19 @@ abstract class AskingCommand extends Command {
     if (state.isEmpty()) {
       return "The agent in that process did not answer.";
     }
+    if (answer.has("unfollowed")) {
+      var why = "cannot follow this version of " + answer.at("/unfollowed").asString() + ".";
+      return state.get() == AgentState.STARTED
+          ? "The server has started. The agent " + why
+          : "The agent has not seen the server start, and will not: it " + why;
+    }
     return switch (state.get()) {
       case OFF -> "The agent stays off: " + answer.at("/why").asString();
       case STARTED -> "The server has started.";
       case WAITING -> "A server has started; the agent is waiting for one that ranks higher.";
       case SEEN ->
-          "The agent has not seen the server start: it is still starting, or it started before the"
-              + " agent was attached. Fields that need an object from the start are absent.";
+          "The agent has not seen the server start: it is still starting, it started before the"
+              + " agent was attached, or it runs in a way that its profile does not know. Fields that need an object from the start are absent.";
       case DORMANT -> "The agent is running, but has seen no server that matches a profile.";
       case NO_AGENT -> "That process does not have the agent. Attach it with preview --attach.";
     };

@@ -1,13 +1,13 @@
 package dev.usagetelemetry.cli.server;
 
-import java.util.Objects;
 import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.MissingModule;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
-import java.util.Optional;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -64,7 +64,10 @@ final class Attachment {
     load(argument);
   }
 
-  /** Why that JVM forbids agents, if it does. Also makes sure that the process is a JVM, before anything signals it. */
+  /**
+   * Why that JVM forbids agents, if it does. Also makes sure that the process is a JVM, before
+   * anything signals it.
+   */
   private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {
       throw new Command.Failed(MissingModule.message(ATTACHING));

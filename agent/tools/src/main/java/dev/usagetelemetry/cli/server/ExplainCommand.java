@@ -25,7 +25,7 @@ public final class ExplainCommand extends AskingCommand {
             "%nProfile    %s (%s), a %s%n",
             answer.at("/profile").asString(),
             answer.at("/product").asString(),
-            answer.at("/rank").asString());
+            answer.at("/rank").asString().replace("unknown", "server that no other profile knows"));
     table("Also seen", answer.at("/others"));
     if (answer.has("consent")) {
       line("Consent", answer.at("/consent").asString());

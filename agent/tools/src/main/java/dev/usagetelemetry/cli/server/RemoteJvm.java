@@ -1,9 +1,9 @@
 package dev.usagetelemetry.cli.server;
 
-import java.util.Set;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
+import java.util.Set;
 
 /** What the JDK tells about another JVM without loading an agent. Needs the module jdk.attach. */
 final class RemoteJvm {

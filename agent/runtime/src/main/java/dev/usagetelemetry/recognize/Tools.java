@@ -1,0 +1,100 @@
+package dev.usagetelemetry.recognize;
+
+/**
+ * Knows what listens on a port without being a server: the JVM's own services, other agents, build
+ * tools with their daemons, compilers, shells and IDEs. A setting of a base image reaches them all.
+ */
+public final class Tools {
+
+  /** The classes that are on the stack when the JVM itself, or an agent, begins to listen. */
+  private static final String[] OF_THE_JVM = {
+    "sun.rmi.",
+    "java.rmi.",
+    "javax.management.",
+    "com.sun.jmx.",
+    "sun.management.",
+    "jdk.internal.agent.",
+    "sun.instrument.",
+    "jdk.internal.vm.VMSupport",
+    "sun.nio.ch.PipeImpl",
+    // They listen on a thread of their own, after premain.
+    "io.prometheus.jmx.",
+    "org.jolokia.",
+    "org.jacoco.",
+    "io.opentelemetry.javaagent.",
+    "io.opentelemetry.exporter.prometheus."
+  };
+
+  /** How the main classes of tools begin, and the names of the jars that they are started from. */
+  private static final String[] TOOLS = {
+    "org.gradle.",
+    "worker.org.gradle.",
+    "gradle-",
+    "org.apache.maven.",
+    "org.codehaus.plexus.classworlds.",
+    "org.mvndaemon.",
+    "surefirebooter",
+    "org.apache.tools.ant.",
+    "com.google.devtools.build.",
+    "A-server.jar", // Bazel
+    "xsbt.boot.",
+    "sbt.",
+    "sbt-launch",
+    "bloop.",
+    "mill.",
+    "scala.tools.",
+    "scala.meta.",
+    "dotty.tools.",
+    "com.facebook.nailgun.",
+    "com.martiansoftware.nailgun.",
+    "org.jetbrains.kotlin.",
+    "org.jetbrains.jps.",
+    "com.intellij.",
+    "org.eclipse.jdt.",
+    "org.junit.",
+    "org.testng.",
+    "jdk.jshell.",
+    "jdk.internal.jshell.",
+    "jdk.javadoc.",
+    "com.sun.tools.javac.Main",
+    "com.sun.tools.example.",
+    "sun.tools."
+  };
+
+  private Tools() {}
+
+  /** Call this on the thread that begins to listen. */
+  public static boolean isServerListening() {
+    for (var frame : new Throwable().getStackTrace()) {
+      if (beginsWithAny(OF_THE_JVM, frame.getClassName())) {
+        return false;
+      }
+    }
+    return !isTool(System.getProperty("sun.java.command", ""));
+  }
+
+  /**
+   * Whether a JVM runs a tool.
+   *
+   * @param command of the launcher: a class, {@code MODULE/CLASS} or a jar, then the arguments
+   */
+  static boolean isTool(String command) {
+    var jar = command.indexOf(".jar");
+    var blank = command.indexOf(' ');
+    // The path of a jar may have blanks, and the name of a class never has a separator before them.
+    var first = blank < 0 ? command : command.substring(0, blank);
+    var isPath = jar >= 0 && (first.indexOf('\\') >= 0 || first.startsWith("/"));
+    var program = isPath ? command.substring(0, jar + ".jar".length()) : first;
+    var name = Math.max(program.lastIndexOf('/'), program.lastIndexOf('\\')) + 1;
+    return beginsWithAny(TOOLS, program.substring(name));
+  }
+
+  private static boolean beginsWithAny(String[] beginnings, String name) {
+    for (var beginning : beginnings) {
+      if (name.startsWith(beginning)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

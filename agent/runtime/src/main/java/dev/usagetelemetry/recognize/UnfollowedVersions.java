@@ -1,0 +1,84 @@
+package dev.usagetelemetry.recognize;
+
+import dev.usagetelemetry.instrument.HookSite;
+import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.ProfileHeader;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds known products in this JVM whose start the agent can never see, since their version has
+ * none of the methods that would signal it. A product that could still start is none of them, and
+ * neither is another process of a version that has such a method.
+ */
+public final class UnfollowedVersions {
+
+  private final Precedence precedence;
+  private final Profiles profiles;
+  private final Map<String, Server> servers;
+  private final JvmClasses jvm;
+
+  public UnfollowedVersions(
+      Precedence precedence, Profiles profiles, Map<String, Server> servers, JvmClasses jvm) {
+    this.precedence = precedence;
+    this.profiles = profiles;
+    this.servers = servers;
+    this.jvm = jvm;
+  }
+
+  /**
+   * The names of those products.
+   *
+   * @param reporting the server that reports, if any. In a product, another one is only a library.
+   *     In a framework or a container it may be, unless the class of its start is loaded
+   */
+  public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
+    var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();
+    var products = new ArrayList<String>(0);
+    if (rank != Rank.PRODUCT) {
+      for (var product : precedence.withoutStartHook()) {
+        var server = servers.get(product.id());
+        var lacksMethod = server != null && server.cannotDetectStart();
+        var loader = loaderOf(server);
+        if ((lacksMethod || (rank == Rank.UNKNOWN && seesAllOfAProduct(loader)))
+            && !couldStart(product, loader)) {
+          products.add(product.product());
+        }
+      }
+    }
+    return products;
+  }
+
+  /** In a system of modules, the class of the start may be where this loader cannot see it. */
+  private static boolean seesAllOfAProduct(@Nullable ClassLoader loader) {
+    return loader == ClassLoader.getSystemClassLoader() || loader instanceof URLClassLoader;
+  }
+
+  private boolean couldStart(ProfileHeader product, @Nullable ClassLoader loader) {
+    for (var hook : profiles.index().startsOf(product.id())) {
+      if (HookSite.exists(hook, loader)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The loader of one of its hooked classes, or else that of the main class. */
+  private @Nullable ClassLoader loaderOf(@Nullable Server server) {
+    if (server != null) {
+      var loaded = jvm.loaded();
+      for (var hook : server.hooks()) {
+        var hooked = JvmClasses.ofName(hook.className(), loaded);
+        if (hooked != null && Server.isOfThisProduct(hook)) {
+          return hooked.getClassLoader();
+        }
+      }
+    }
+    return ClassLoader.getSystemClassLoader();
+  }
+}

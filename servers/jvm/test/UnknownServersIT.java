@@ -1,0 +1,157 @@
+package dev.usagetelemetry.it.server;
+
+import dev.usagetelemetry.it.artifact.Json;
+import dev.usagetelemetry.it.artifact.ServerFolder;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.assertion.PrintedSchema;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** JVMs that no profile knows or follows. They all start together, since each needs a minute. */
+@TestInstance(Lifecycle.PER_CLASS)
+class UnknownServersIT {
+
+  private static final String SETTING = "USAGE_TELEMETRY_UNKNOWN_SERVERS";
+
+  private record Running(JavaProcess process, Receiver receiver) {}
+
+  private final Map<String, Running> running = new HashMap<>();
+  private Path directory;
+  private String classes;
+
+  @BeforeAll
+  void startAll(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    var java8 = OldJava.jdk(8);
+    classes = ClientSources.compile(java8, ".", "jvm/Listener.java", directory).toString();
+    var hazelcast = Artifacts.classPath("hazelcast-3", "com.hazelcast:hazelcast:3.12.13");
+    ClientSources.compile(java8, hazelcast, "jvm/OldHazelcast.java", directory);
+    var old = classes + File.pathSeparator + hazelcast;
+    start("old", new JavaCommand(directory).on(java8).main(old, "planted.OldHazelcast"));
+    start("without the setting", listener("http"));
+    start("opted out", counted("http").variable("KAFKA_TELEMETRY_OPTOUT", "true"));
+    for (var way : new String[] {"closed", "rmi", "socket", "asynchronous"}) {
+      start(way, counted(way));
+    }
+    start("java 8", counted("http").on(java8));
+    // The last to start: when it reports, the others have had their minute.
+    start("http", counted("http"));
+    running.get("http").receiver().awaitAny();
+  }
+
+  @AfterAll
+  void stopAll() {
+    for (var each : running.values()) {
+      each.process().close();
+      each.receiver().close();
+    }
+  }
+
+  private JavaCommand listener(String way) {
+    return new JavaCommand(directory).option("-Xmx64m").main(classes, "planted.Listener", way);
+  }
+
+  private JavaCommand counted(String way) {
+    return listener(way).variable(SETTING, "true");
+  }
+
+  private void start(String name, JavaCommand command) throws IOException {
+    var receiver = new Receiver();
+    var process = command.agent(QuickSettings.reportingTo(receiver)).start();
+    running.put(name, new Running(process, receiver));
+    process.awaitOnConsole("It runs");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "socket", "asynchronous", "java 8"})
+  void a_jvm_that_has_listened_for_a_minute_reports_its_uptime_and_environment(String name)
+      throws IOException {
+    var jvm = running.get(name);
+    var message = jvm.receiver().awaitAny();
+    assertThat(message.propertyNames()).containsExactlyElementsOf(Json.file(new ServerFolder("jvm").file("expected/alone.json")).propertyNames());
+    assertThat(message.at("/uptime").asString()).isGreaterThanOrEqualTo("00:01:00");
+    assertThat(message.at("/environment/javaVersion").asInt())
+        .isEqualTo(name.equals("java 8") ? 8 : Built.jdkFeatureRelease());
+    PrintedSchema.of("jvm").assertValid(jvm.receiver().bodies());
+    assertThat(OurLines.disclosures(jvm.process().console())).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"without the setting", "closed", "rmi"})
+  void the_others_print_and_send_nothing(String name) {
+    var jvm = running.get(name);
+    assertThat(jvm.process().isAlive()).isTrue();
+    assertThat(OurLines.in(jvm.process().console())).isEmpty();
+    assertThat(jvm.receiver().bodies()).isEmpty();
+  }
+
+  @Test
+  void the_opt_out_of_any_known_product_counts() {
+    var jvm = running.get("opted out");
+    jvm.process()
+        .awaitOnConsole(
+            "not sent, since you have opted out by setting the environment variable KAFKA_");
+    assertThat(jvm.receiver().bodies()).isEmpty();
+  }
+
+  @Test
+  void a_version_that_its_profile_cannot_follow_gets_one_line_and_a_true_status()
+      throws IOException {
+    var jvm = running.get("old");
+    var reason = "cannot follow this version of Hazelcast";
+    jvm.process().awaitOnConsole(reason);
+    assertThat(OurLines.in(jvm.process().console())).singleElement().asString().contains(reason);
+    assertThat(AgentTool.in(directory).run("status", jvm.process().pidOfJvm()).out())
+        .contains(reason)
+        .doesNotContain("still starting");
+    assertThat(jvm.receiver().bodies()).isEmpty();
+  }
+
+  @Test
+  void a_known_server_keeps_its_name_and_does_not_wait(@TempDir Path own) throws IOException {
+    var tomcat = new EmbeddedServer(own);
+    try (var receiver = new Receiver();
+        var process = tomcat.start(tomcat.command(receiver).variable(SETTING, "true"))) {
+      var message = receiver.awaitAny();
+      assertThat(message.at("/version").asString()).startsWith(EmbeddedServer.VERSION);
+      assertThat(message.at("/uptime").asString()).isLessThan("00:01:00");
+      assertThat(message.has("components")).isFalse();
+      assertThat(process.console()).contains("Apache Tomcat").doesNotContain("Java server");
+    }
+  }
+
+  @Test
+  void a_jvm_that_never_listens_loads_three_classes_of_the_agent() throws IOException {
+    var log = directory.resolve("classes.log");
+    try (var process = counted("no").option("-Xlog:class+load:" + log).agent("").start()) {
+      process.awaitOnConsole("It runs");
+    }
+    assertThat(Files.readAllLines(log))
+        .filteredOn(line -> line.contains(" dev.usagetelemetry."))
+        .hasSize(3);
+  }
+}
