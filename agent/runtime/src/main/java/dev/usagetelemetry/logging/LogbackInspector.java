@@ -1,6 +1,8 @@
 package dev.usagetelemetry.logging;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Logback has filters on each appender, and turbo filters in front of all loggers. */
 final class LogbackInspector extends AppenderInspector {
@@ -72,10 +74,20 @@ final class LogbackInspector extends AppenderInspector {
     } else if (Reflected.isA(appender, "ch.qos.logback.core.sift.SiftingAppenderBase")) {
       return ofSifting(appender);
     } else if (Reflected.isA(appender, "ch.qos.logback.core.OutputStreamAppender")) {
-      var bytes = Reflected.call(Reflected.get(appender, "getEncoder"), "encode", event);
-      return StreamInspector.of(appender).and(FormattedText.holds((byte[]) bytes, text));
+      var bytes = encoded(Reflected.get(appender, "getEncoder"));
+      return StreamInspector.of(appender).and(FormattedText.holds(bytes, text));
     }
     return Reach.UNKNOWN;
+  }
+
+  private byte @Nullable [] encoded(Object encoder) throws ReflectiveOperationException {
+    try {
+      return (byte[]) Reflected.call(encoder, "encode", event);
+    } catch (NoSuchMethodException beforeLogback12) {
+      // Such an encoder writes to its stream itself, so only its layout can be asked.
+      var line = Reflected.call(Reflected.get(encoder, "getLayout"), "doLayout", event);
+      return String.valueOf(line).getBytes(UTF_8);
+    }
   }
 
   /** A queue that is nearly full discards events at INFO. */
