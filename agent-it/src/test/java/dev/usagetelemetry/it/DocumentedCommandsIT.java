@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it;
 
+import dev.usagetelemetry.it.document.FleetGuide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
@@ -84,6 +85,7 @@ public class DocumentedCommandsIT {
       }
     }
     blocks.removeIf(block -> block.document().equals(VendorsGuideIT.GUIDE));
+    blocks.removeIf(block -> block.document().equals(FleetGuide.PAGE));
     return blocks;
   }
 

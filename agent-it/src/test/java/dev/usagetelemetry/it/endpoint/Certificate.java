@@ -18,10 +18,15 @@ public final class Certificate {
 
   /** Creates a PKCS #12 key store with a self-signed certificate. */
   public static Path createIn(Path directory) throws IOException {
+    return createIn(directory, "ip:127.0.0.1");
+  }
+
+  /** The same for another name, such as {@code dns:example.com}. */
+  public static Path createIn(Path directory, String name) throws IOException {
     var file = directory.resolve("PLANTED-keys.p12");
     new JavaCommand(directory)
         .program(Built.jdk().resolve("bin/keytool"), "-genkeypair", "-keyalg", "EC")
-        .argument("-alias", "x", "-dname", "CN=PLANTED-host", "-ext", "SAN=ip:127.0.0.1")
+        .argument("-alias", "x", "-dname", "CN=PLANTED-host", "-ext", "SAN=" + name)
         .argument("-storetype", "PKCS12", "-keystore", file.toString())
         .argument("-storepass", PASSWORD)
         .succeed();
