@@ -1,12 +1,12 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.artifact.Json;
-import dev.usagetelemetry.it.artifact.ServerFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Json;
 import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.PrintedSchema;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
@@ -92,7 +92,9 @@ class UnknownServersIT {
       throws IOException {
     var jvm = running.get(name);
     var message = jvm.receiver().awaitAny();
-    assertThat(message.propertyNames()).containsExactlyElementsOf(Json.file(new ServerFolder("jvm").file("expected/alone.json")).propertyNames());
+    assertThat(message.propertyNames())
+        .containsExactlyElementsOf(
+            Json.file(new ServerFolder("jvm").file("expected/alone.json")).propertyNames());
     assertThat(message.at("/uptime").asString()).isGreaterThanOrEqualTo("00:01:00");
     assertThat(message.at("/environment/javaVersion").asInt())
         .isEqualTo(name.equals("java 8") ? 8 : Built.jdkFeatureRelease());

@@ -92,7 +92,10 @@ class SpringBootOthersIT {
   @Test
   void on_armeria_it_does_not_claim_to_be_no_web_application() throws IOException {
     var jars =
-        Artifacts.classPath("armeria", "com.linecorp.armeria:armeria-spring-boot3-starter:1.31.1", "org.slf4j:slf4j-api:2.0.16");
+        Artifacts.classPath(
+            "armeria",
+            "com.linecorp.armeria:armeria-spring-boot3-starter:1.31.1",
+            "org.slf4j:slf4j-api:2.0.16");
     try (var receiver = new Receiver();
         var process =
             start(

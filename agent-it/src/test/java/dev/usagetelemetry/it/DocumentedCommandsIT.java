@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it;
 
-import dev.usagetelemetry.it.document.FleetGuide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
+import dev.usagetelemetry.it.document.FleetGuide;
 import dev.usagetelemetry.it.document.RunElsewhere;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.endpoint.Certificate;

@@ -46,7 +46,8 @@ public final class FleetGuide implements AutoCloseable {
         .succeed();
     Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + HOST + "\n");
     Files.createSymbolicLink(directory.resolve("usage-telemetry-collector.jar"), Built.collector());
-    var command = new JavaCommand(directory).program(Path.of("/bin/sh"), "-c", "exec env " + block("sh"));
+    var command =
+        new JavaCommand(directory).program(Path.of("/bin/sh"), "-c", "exec env " + block("sh"));
     this.collector = network.join(command).start();
     collector.awaitOnConsole("Listening on ");
   }
@@ -67,14 +68,16 @@ public final class FleetGuide implements AutoCloseable {
     }
     command
         .variable("USAGE_TELEMETRY_FIRST_REPORT", "PT1S")
-        .variable("_JAVA_OPTIONS", "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"));
+        .variable(
+            "_JAVA_OPTIONS", "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"));
     return inNetwork(command);
   }
 
   /** The same with the guide's policy, for a server whose own settings name another endpoint. */
   public JavaCommand inImageWithPolicy(JavaCommand command) throws IOException {
     var policy = Files.writeString(directory.resolve("policy.properties"), block("properties"));
-    // Out of the temporary folder: a policy below a folder that everybody may write cannot redirect.
+    // Out of the temporary folder: a policy below a folder that everybody may write cannot
+    // redirect.
     var copying = "mount -t tmpfs -o mode=755 none /media && cp \"$0\" /media && exec \"$@\"";
     return inImage(command)
         .under("sh", "-c", copying, policy.toString())

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
