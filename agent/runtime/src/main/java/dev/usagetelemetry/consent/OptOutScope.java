@@ -51,8 +51,9 @@ final class OptOutScope {
     var withoutProfile = new LinkedHashSet<>(present);
     for (var other : known) {
       withoutProfile.remove(other.id());
-      // The names of a server without a profile are in the settings.
-      var hasVariables = other.rank() != Rank.COMPONENT && other.rank() != Rank.UNKNOWN;
+      // The names of a server that only the settings name are in the settings.
+      var isNamed = other.rank() == Rank.UNKNOWN && products.hasCustomProfile(other);
+      var hasVariables = other.rank() != Rank.COMPONENT && !isNamed;
       if (hasVariables && (mayBeAny || present.contains(other.id()))) {
         variables.addAll(ProductVariables.of(other));
       }
