@@ -304,7 +304,7 @@
               <include>src/dispatcher/**/*.java</include>
               <include>src/test/clients/**/*.java</include>
               <include>servers/*/test/*.java</include>
-              <include>servers/*/programs/*.java</include>
+              <include>servers/*/programs/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>

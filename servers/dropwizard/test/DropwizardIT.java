@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Run;
 import org.junit.jupiter.api.Test;
 
 /** A program that serves with Dropwizard, and Dropwizard's tools. */
@@ -17,6 +18,16 @@ class DropwizardIT extends ServerTrial<EmbeddedProgram> {
   void use(RunningServer<EmbeddedProgram> node) throws Exception {
     node.server().user(0).send("POST", "/tasks/PLANTED");
     node.awaitNext("{healthChecks: {count: 2}}");
+  }
+
+  @Test
+  void release_2_reports_as_itself_and_not_as_jetty() throws Exception {
+    assertReports(
+        EmbeddedProgram.old("dropwizard", Run.of("2.1.12"), directory),
+        """
+        {version: '2.1.12', configuration: {insecure: true, serverType: 'Default', maxThreads: 1024},
+         healthChecks: {count: 1}, tasks: {count: 2}, components: {jetty: '<any>'}}
+        """);
   }
 
   @Test

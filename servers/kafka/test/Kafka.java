@@ -76,6 +76,24 @@ public final class Kafka implements RealServer {
     return List.of(controller, broker);
   }
 
+  /** Brokers before 4.0 whose cluster is in the ZooKeeper at this address. */
+  public static List<Kafka> withZooKeeper(String version, Path directory, int size, String address)
+      throws IOException {
+    var brokers = new ArrayList<Kafka>();
+    for (var port : Ports.free(size)) {
+      var id = brokers.size() + 1;
+      var kafka = new Kafka(version, directory.resolve("broker" + id), port);
+      kafka.node(id, "broker", port, 0);
+      kafka.properties.keySet().removeAll(List.of("process.roles", "node.id", "controller.listener.names"));
+      brokers.add(kafka.set("broker.id", Integer.toString(id)).set("zookeeper.connect", address));
+    }
+    return brokers;
+  }
+
+  private boolean hasZooKeeper() {
+    return properties.containsKey("zookeeper.connect");
+  }
+
   private void node(int id, String roles, int brokerPort, int controllerPort) {
     var listeners = new ArrayList<String>();
     if (roles.contains("broker")) {
@@ -168,7 +186,7 @@ public final class Kafka implements RealServer {
 
   @Override
   public void awaitUp(JavaProcess process) {
-    process.awaitOnConsole("Kafka Server started");
+    process.awaitOnConsole(hasZooKeeper() ? "] started" : "Kafka Server started");
   }
 
   @Override
@@ -182,7 +200,7 @@ public final class Kafka implements RealServer {
     Files.createDirectories(directory);
     var config = directory.resolve("server.properties");
     Files.write(config, properties.entrySet().stream().map(Object::toString).toList());
-    if (!Files.exists(directory.resolve("PLANTED-data"))) {
+    if (!hasZooKeeper() && !Files.exists(directory.resolve("PLANTED-data"))) {
       format(config);
     }
     var command =

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
@@ -82,6 +84,36 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         assertThat(node.lastMessage().at("/database/epochNumber").asInt())
             .isGreaterThan(before.at("/database/epochNumber").asInt());
         node.assertPromisesKept();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2.8.2", "3.9.1"})
+  void brokers_with_zookeeper_report_their_controller_topics_and_groups(String version)
+      throws Exception {
+    var zooKeeper = ZooKeeper.alone(Run.newest("zookeeper"), directory.resolve("zookeeper"));
+    try (var process = zooKeeper.command().start()) {
+      zooKeeper.awaitUp(process);
+      var brokers = Kafka.withZooKeeper(version, directory, 2, zooKeeper.address());
+      try (var cluster = Cluster.startAfterFirst(brokers);
+          var clients = new KafkaClients(brokers.get(1).bootstrap())) {
+        var controller = cluster.node(0);
+        var before = controller.awaitRole("controller-with-zookeeper");
+        var other = cluster.node(1);
+        var follower = other.awaitNext("{cluster: {nodeState: 'Follower'}, configuration: {clusterSize: 2}}");
+        assertThat(follower.at("/gossip")).isEqualTo(before.at("/gossip"));
+
+        controller.process().terminate();
+        other.awaitNext(
+            """
+            {cluster: {nodeState: 'Leader'}, configuration: {brokerCount: 1},
+             database: {epochNumber: 2}, gossip: '<members Leader>'}
+            """);
+        clients.createTopic("PLANTED-topic");
+        clients.consume("PLANTED-topic", "PLANTED-group", "classic");
+        other.awaitNext("{topics: {count: 1}, persistentSubscriptions: {count: 1, classicCount: 1}}");
+        other.assertNothingLeftOutOrLeaked();
       }
     }
   }

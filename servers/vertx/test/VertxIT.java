@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.api.Test;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
@@ -43,6 +44,20 @@ class VertxIT extends ServerTrial<EmbeddedProgram> {
         """);
     user.send("GET", "/PLANTED/no-second");
     node.awaitNext("{configuration: {instanceCount: 1, workerPoolSize: 7}, servers: {count: 1}}");
+  }
+
+  @Test
+  void release_3_reports_as_itself_and_not_as_netty() throws Exception {
+    try (var node = RunningServer.start(EmbeddedProgram.old("vertx", Run.of("3.9.16"), directory))) {
+      node.awaitNext(
+          """
+          {version: '3.9.16', configuration: {insecure: true, clustered: false, instanceCount: 1},
+           servers: {count: 1, secureCount: 0}, components: {netty: '<any>'}}
+          """);
+      node.server().user(0).send("GET", "/");
+      node.awaitNext("{configuration: {insecure: false}, servers: {count: 2, secureCount: 1}}");
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 
   /** Hazelcast would report itself as a framework if it were not a part of Vert.x here. */

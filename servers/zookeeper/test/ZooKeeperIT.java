@@ -87,6 +87,20 @@ class ZooKeeperIT extends ServerTrial<ZooKeeper> {
   }
 
   @Test
+  void an_old_release_reports_whether_it_is_insecure_and_who_leads() throws Exception {
+    var old = Run.of("3.5.9");
+    assertReports(
+        server(old, directory.resolve("open")),
+        "{version: '3.5.9', configuration: {insecure: true, adminServer: true}, znodes: {count: 5}}");
+    assertReports(
+        server(old, directory.resolve("closed")).with("sessionRequireClientSASLAuth=true"),
+        "{configuration: {insecure: false}}");
+    try (var ensemble = Cluster.start(ZooKeeper.ensemble(old, directory, 2, 0))) {
+      ensemble.awaitAll("{cluster: {leaderId: '<member Leader>'}, gossip: '<members Leader Follower>'}");
+    }
+  }
+
+  @Test
   void a_server_that_demands_authentication_is_not_insecure_without_tls() throws Exception {
     assertReports(
         server(newest(), directory)

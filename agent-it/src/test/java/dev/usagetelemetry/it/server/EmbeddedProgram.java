@@ -44,16 +44,27 @@ final class EmbeddedProgram extends LoggedServer {
    */
   EmbeddedProgram(String id, Run run, Path directory, Path libraries, boolean complete)
       throws IOException {
+    this(id, "", run, directory, libraries, complete);
+  }
+
+  /** Compiles the one source of {@code programs/old}, for a release with another API. */
+  static EmbeddedProgram old(String id, Run run, Path directory) throws IOException {
+    return new EmbeddedProgram(id, "old/", run, directory, ServerFiles.of(id, run.version()), true);
+  }
+
+  private EmbeddedProgram(
+      String id, String folder, Run run, Path directory, Path libraries, boolean complete)
+      throws IOException {
     super(id, run, directory, " is up\n");
     this.complete = complete;
-    try (var sources = Files.list(new ServerFolder(id).file("programs"))) {
-      this.name = sources.findFirst().orElseThrow().getFileName().toString().replace(".java", "");
+    try (var sources = Files.list(new ServerFolder(id).file("programs/" + folder))) {
+      this.name = sources.filter(Files::isRegularFile).findFirst().orElseThrow().getFileName().toString().replace(".java", "");
     }
     String jars;
     try (var files = Files.list(libraries)) {
       jars = files.map(Path::toString).sorted().collect(joining(File.pathSeparator));
     }
-    var source = id + "/" + name + ".java";
+    var source = id + "/" + folder + name + ".java";
     var classes = ClientSources.compile(run.jdk(), jars, source, directory.resolve("classes"));
     this.classPath = classes + File.pathSeparator + jars;
   }
