@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.artifact;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,10 +25,10 @@ public record ServerFolder(String id) {
     }
   }
 
-  /** The one that {@code -Dit.server=ID} names, or else all. */
+  /** Those that {@code -Dit.server=ID,ID} names, or else all. */
   public static List<ServerFolder> selected() throws IOException {
-    var id = System.getProperty("it.server");
-    return id == null ? all() : List.of(new ServerFolder(id));
+    var ids = System.getProperty("it.server");
+    return ids == null ? all() : Stream.of(ids.split(",", -1)).map(ServerFolder::new).toList();
   }
 
   /** The ids of all but the components. */

@@ -40,21 +40,30 @@ final class CaptureCheck {
         bySlot.computeIfAbsent(hook.slot(), slot -> new ArrayList<>()).add(hook);
       }
     }
-    bySlot.forEach(check::slot);
+    bySlot.forEach((slot, hooks) -> check.slot(slot, hooks, otherStarts(slot, profile)));
     return check.findings;
   }
 
-  private void slot(String slot, List<Hook> hooks) {
+  /** Further ways to start, such as of older versions. One with "after" may never be due. */
+  private static List<Hook> otherStarts(String slot, Profile profile) {
+    return profile.hooks().stream()
+        .filter(hook -> hook.meaning() == Hook.Meaning.STARTED && !hook.slot().equals(slot))
+        .filter(hook -> hook.requiredSlot().isEmpty())
+        .toList();
+  }
+
+  private void slot(String slot, List<Hook> hooks, List<Hook> otherStarts) {
     var where = "capture." + slot;
-    var starts = hooks.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STARTED);
+    var without = lackingAll(hooks);
+    var starts =
+        hooks.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STARTED)
+            && lackingAll(otherStarts).stream().anyMatch(without::contains);
     if (hooks.stream().allMatch(this::isNowhere)) {
       var why = hooks.stream().map(this::nowhere).collect(Collectors.joining("; "));
       causes.addCapture(slot, starts ? why + "; so no server is recognized" : why, starts);
       return;
     }
     hooks.forEach(this::alternative);
-    var without =
-        versions.matching(paths -> hooks.stream().allMatch(hook -> takesNothing(paths, hook)));
     if (!without.isEmpty()) {
       var what = "is not captured in " + String.join(", ", without);
       findings.add(
@@ -62,6 +71,10 @@ final class CaptureCheck {
               ? Finding.error(where, what + ": the server would never be recognized")
               : Finding.note(where, what));
     }
+  }
+
+  private List<String> lackingAll(List<Hook> hooks) {
+    return versions.matching(paths -> hooks.stream().allMatch(hook -> takesNothing(paths, hook)));
   }
 
   /** Notes a hook that no version has, although other hooks do its job. */

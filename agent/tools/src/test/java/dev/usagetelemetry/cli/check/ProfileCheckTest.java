@@ -160,6 +160,12 @@ class ProfileCheckTest {
   }
 
   @Test
+  void a_start_of_another_version_is_only_a_note() throws Exception {
+    var two = STARTED + ", 'means': 'started' }, 'old': { 'on': 'exit of SHOP.boot()'";
+    assertThat(findings(two, "", ANY_FIELD)).singleElement().asString().startsWith("NOTE capture.old");
+  }
+
+  @Test
   void finds_a_static_method_that_captures_no_object() throws Exception {
     assertThat(findings("'on': 'exit of SHOP.founded(..)'", "", "'count': 'shop.shelves'"))
         .containsExactly(
