@@ -84,7 +84,10 @@ public final class Kafka implements RealServer {
       var id = brokers.size() + 1;
       var kafka = new Kafka(version, directory.resolve("broker" + id), port);
       kafka.node(id, "broker", port, 0);
-      kafka.properties.keySet().removeAll(List.of("process.roles", "node.id", "controller.listener.names"));
+      kafka
+          .properties
+          .keySet()
+          .removeAll(List.of("process.roles", "node.id", "controller.listener.names"));
       brokers.add(kafka.set("broker.id", Integer.toString(id)).set("zookeeper.connect", address));
     }
     return brokers;

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
@@ -13,6 +11,8 @@ import dev.usagetelemetry.it.host.KafkaClients;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka in every listed version, its quorum, its consumer groups, and its tools. */
 class KafkaVersionsIT extends ServerTrial<Kafka> {
@@ -101,7 +101,8 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         var controller = cluster.node(0);
         var before = controller.awaitRole("controller-with-zookeeper");
         var other = cluster.node(1);
-        var follower = other.awaitNext("{cluster: {nodeState: 'Follower'}, configuration: {clusterSize: 2}}");
+        var follower =
+            other.awaitNext("{cluster: {nodeState: 'Follower'}, configuration: {clusterSize: 2}}");
         assertThat(follower.at("/gossip")).isEqualTo(before.at("/gossip"));
 
         controller.process().terminate();
@@ -112,7 +113,8 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
             """);
         clients.createTopic("PLANTED-topic");
         clients.consume("PLANTED-topic", "PLANTED-group", "classic");
-        other.awaitNext("{topics: {count: 1}, persistentSubscriptions: {count: 1, classicCount: 1}}");
+        other.awaitNext(
+            "{topics: {count: 1}, persistentSubscriptions: {count: 1, classicCount: 1}}");
         other.assertNothingLeftOutOrLeaked();
       }
     }

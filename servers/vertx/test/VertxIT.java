@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.server;
 
-import org.junit.jupiter.api.Test;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,7 +48,8 @@ class VertxIT extends ServerTrial<EmbeddedProgram> {
 
   @Test
   void release_3_reports_as_itself_and_not_as_netty() throws Exception {
-    try (var node = RunningServer.start(EmbeddedProgram.old("vertx", Run.of("3.9.16"), directory))) {
+    try (var node =
+        RunningServer.start(EmbeddedProgram.old("vertx", Run.of("3.9.16"), directory))) {
       node.awaitNext(
           """
           {version: '3.9.16', configuration: {insecure: true, clustered: false, instanceCount: 1},

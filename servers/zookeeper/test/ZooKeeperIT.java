@@ -96,7 +96,8 @@ class ZooKeeperIT extends ServerTrial<ZooKeeper> {
         server(old, directory.resolve("closed")).with("sessionRequireClientSASLAuth=true"),
         "{configuration: {insecure: false}}");
     try (var ensemble = Cluster.start(ZooKeeper.ensemble(old, directory, 2, 0))) {
-      ensemble.awaitAll("{cluster: {leaderId: '<member Leader>'}, gossip: '<members Leader Follower>'}");
+      ensemble.awaitAll(
+          "{cluster: {leaderId: '<member Leader>'}, gossip: '<members Leader Follower>'}");
     }
   }
 

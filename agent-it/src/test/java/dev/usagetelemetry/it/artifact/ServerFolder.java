@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.artifact;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The folder {@code servers/ID}, with everything about one built-in profile. Every list of servers

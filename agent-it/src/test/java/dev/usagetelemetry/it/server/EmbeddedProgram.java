@@ -58,7 +58,14 @@ final class EmbeddedProgram extends LoggedServer {
     super(id, run, directory, " is up\n");
     this.complete = complete;
     try (var sources = Files.list(new ServerFolder(id).file("programs/" + folder))) {
-      this.name = sources.filter(Files::isRegularFile).findFirst().orElseThrow().getFileName().toString().replace(".java", "");
+      this.name =
+          sources
+              .filter(Files::isRegularFile)
+              .findFirst()
+              .orElseThrow()
+              .getFileName()
+              .toString()
+              .replace(".java", "");
     }
     String jars;
     try (var files = Files.list(libraries)) {

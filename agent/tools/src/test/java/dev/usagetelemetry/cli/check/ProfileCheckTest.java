@@ -162,7 +162,10 @@ class ProfileCheckTest {
   @Test
   void a_start_of_another_version_is_only_a_note() throws Exception {
     var two = STARTED + ", 'means': 'started' }, 'old': { 'on': 'exit of SHOP.boot()'";
-    assertThat(findings(two, "", ANY_FIELD)).singleElement().asString().startsWith("NOTE capture.old");
+    assertThat(findings(two, "", ANY_FIELD))
+        .singleElement()
+        .asString()
+        .startsWith("NOTE capture.old");
   }
 
   @Test
