@@ -22,6 +22,15 @@ FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
 SELECT product, value AS java, nodes, installations
 FROM groups WHERE field = 'environment.javaVersion' ORDER BY product, nodes DESC
 
+-- fleet: How many nodes of all products are insecure, out of support, or not recognized?
+SELECT * FROM fleet_answers
+
+-- inventory: Which versions run, also inside other products, and do they have support?
+SELECT * FROM fleet_versions
+
+-- fleet-java: Which versions of Java does the whole fleet run, and do they have support?
+SELECT * FROM fleet_java
+
 -- platforms: On which systems, processors and containers do they run?
 SELECT product, field, value, nodes, installations
 FROM groups

@@ -5,8 +5,8 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How much the figures tell. */
@@ -18,8 +18,9 @@ final class FigureOptions {
       names = "--versions",
       paramLabel = "FILE",
       description =
-          "Your released versions, one per line, as in \"kafka 4.4.0\". Others show as \"other\".")
-  private @Nullable Path versions;
+          "Versions or release lines, as in \"kafka 4.4.0\" or \"tomcat 8.5\", or JSON from"
+              + " endoflife.date. Repeatable. Others show as \"other\", except in your own fleet.")
+  private List<Path> versions = new ArrayList<>();
 
   @Option(
       names = "--min-group",

@@ -41,7 +41,7 @@ class GrafanaDashboardTest {
 
   @Test
   void every_metric_of_the_dashboard_exists() {
-    var none = new Figures(LocalDate.parse("2026-12-23"), new Threshold(20), null, List.of());
+    var none = new Figures(LocalDate.parse("2026-12-23"), new Threshold(20), null, List.of(), null);
     var declared = FigureMetrics.text(none);
     var used = METRIC.matcher(dashboard).results().map(MatchResult::group).distinct().toList();
     assertThat(used).hasSizeGreaterThan(4);

@@ -40,7 +40,7 @@ class NodesInUseTest {
   @CsvSource({
     "those seen once for some hours, 2, 1, false, , rare test+test+trial, 1.0=2 1.1=2 1.2=2",
     "not too few of one version, 2, 2, false, , test+trial, 1.0=2 1.1=3 1.2=2",
-    "not of a new release, 2, 1, false, 1.0 2026-11-21, early+keen+rare test, 1.0=4 other=2",
+    "not of a new release, 2, 1, false, 1.0 2026-11-21, rare test, 1.0=4 1.1=2 1.2=2",
     "all after a week, 2, 2, false, 1.0 2026-11-20, early+keen+rare test+test+trial, 1.0=2 other=2",
     "none without another day, 1, 1, false, , '', 1.0=4 1.1=3 1.2=2",
     "none if the vendor wants them, 2, 1, true, , '', 1.0=4 1.1=3 1.2=2"
@@ -58,7 +58,12 @@ class NodesInUseTest {
     var list =
         release == null ? null : Files.writeString(folder.resolve("list"), "kafka " + release);
     var policy =
-        PublicationPolicy.of(new Threshold(minGroup), list, products, List.of(), withTests);
+        PublicationPolicy.of(
+            new Threshold(minGroup),
+            list == null ? List.of() : List.of(list),
+            products,
+            List.of(),
+            withTests);
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = Relation.of(connection, MESSAGES);
       var everybody = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));

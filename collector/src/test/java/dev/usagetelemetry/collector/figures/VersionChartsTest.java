@@ -38,7 +38,7 @@ class VersionChartsTest {
             kafka 4.1.1 2026-02-01 2027-02-01
             kafka 3.9.1 2025-11-27 2026-11-27
             """);
-    var policy = PublicationPolicy.of(new Threshold(1), file, products, List.of(), false);
+    var policy = PublicationPolicy.of(new Threshold(1), List.of(file), products, List.of(), false);
     try (var connection = DuckDb.inMemory(folder)) {
       var messages =
           Relation.of(
@@ -46,7 +46,7 @@ class VersionChartsTest {
               """
           SELECT DATE '2026-11-26' AS day, unnest(repeat(['4.3.1'], 9) || ['v4.4.0']) AS version
           UNION ALL SELECT DATE '2026-11-27',
-            unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '5', '5'])
+            unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '2', '2'])
           """);
       var versions = new VersionCounts(messages, kafka, policy);
       var nodes = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
@@ -78,7 +78,7 @@ class VersionChartsTest {
             Tuple.tuple("4.3.1", 2L),
             Tuple.tuple("4.1.1", 1L),
             Tuple.tuple("3.9.1", 3L),
-            Tuple.tuple("other", 2L));
+            Tuple.tuple("2", 2L));
   }
 
   @Test

@@ -213,7 +213,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   /** The page of one product, after a script at its end has run. */
   private String dom(ProductFigures product, String script) throws Exception {
-    var html = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(product)));
+    var html = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(product), null));
     var page = temporary.resolve("page.html");
     // The library that draws the charts has a "</body>" of its own.
     Files.writeString(page, html.replace("</body>\n</html>", script + "</body></html>"));

@@ -97,7 +97,19 @@ final class RunningCollector implements AutoCloseable {
 
   /** The same, for a command that may fail. */
   static Result attempt(String... arguments) throws IOException, InterruptedException {
-    var process = new ProcessBuilder(jar(arguments)).redirectErrorStream(true).start();
+    return attempt(jar(arguments));
+  }
+
+  /** The same, with a smaller heap. */
+  static Result attemptWithin(int mebibytes, String... arguments)
+      throws IOException, InterruptedException {
+    var command = jar(arguments);
+    command.add(command.indexOf("-jar"), "-Xmx" + mebibytes + "m");
+    return attempt(command);
+  }
+
+  private static Result attempt(List<String> command) throws IOException, InterruptedException {
+    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     var said = new String(process.getInputStream().readAllBytes(), UTF_8);
     return new Result(process.waitFor(), said);
   }

@@ -72,7 +72,7 @@ class QueryTest {
   @MethodSource("ready")
   void every_ready_query_has_an_answer(ReadyQuery ready) throws Exception {
     var answer = ask(ready.sql(), 1);
-    assertThat(answer.columns()).contains("product");
+    assertThat(answer.columns()).contains(ready.name().startsWith("fleet") ? "nodes" : "product");
     if (!List.of("large", "dips", "changes").contains(ready.name())) {
       assertThat(answer.rows()).isNotEmpty();
     }

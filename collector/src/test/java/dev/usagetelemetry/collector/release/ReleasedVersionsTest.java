@@ -39,7 +39,7 @@ class ReleasedVersionsTest {
 
   private ReleasedVersions read(String text, Charset charset) throws IOException {
     var file = Files.write(folder.resolve("versions.txt"), text.getBytes(charset));
-    return ReleasedVersions.in(file, products, warnings::add);
+    return ReleasedVersions.in(List.of(file), products, warnings::add);
   }
 
   @ParameterizedTest
@@ -66,7 +66,7 @@ class ReleasedVersionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kafka", "kafak 4.4.0", "4.4.0", "kafka 4.4.x", "product version"})
+  @ValueSource(strings = {"kafka", "kafak 4.4.0", "4.4.0", "kafka 4.4.y", "product version"})
   void anyOtherLineIsNone(String line) throws IOException {
     assertThat(read(line, UTF_8).contain("kafka", "4.4.0")).isFalse();
   }

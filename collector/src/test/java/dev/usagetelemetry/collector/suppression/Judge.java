@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.usagetelemetry.collector.suppression.RandomFleet.Report;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -179,6 +180,19 @@ final class Judge {
     }
   }
 
+  /**
+   * A count of the inventory. It must be the sum of some bars of a product's chart, or else a
+   * reader could subtract the two.
+   *
+   * @param bars the nodes of each value that it claims to count
+   */
+  void inventory(String field, Map<String, Long> bars, long nodes) {
+    var what = "the inventory's " + field + " " + bars.keySet();
+    assertThat(nodes).as(what).isEqualTo(bars.values().stream().mapToLong(Long::longValue).sum());
+    noneOrEnough(what, nodes);
+    bars.forEach((value, count) -> group(field, value, count));
+  }
+
   /** The mere name of a value tells that somebody has it. */
   void names(String output, String field, List<String> values) {
     for (var value : values) {
@@ -222,6 +236,12 @@ final class Judge {
     return report -> {
       if (field.equals("clients")) {
         return report.number("clients/" + value) > 0;
+      }
+      if (field.equals("components")) {
+        return report.values().containsKey("components/" + value);
+      } else if (field.equals("version") && value.endsWith(".x")) {
+        return report.values().get(field) instanceof String version
+            && RandomFleet.line(version).equals(value);
       }
       var actual = field.equals("gossip") ? report.members().size() : report.values().get(field);
       if (value.equals("other")) {

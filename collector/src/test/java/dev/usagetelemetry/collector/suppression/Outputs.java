@@ -22,7 +22,18 @@ final class Outputs {
 
   /** All rows of all tables of figures, each with the name of its table. */
   static final String QUERY =
-      Stream.of("products", "headlines", "groups", "uses", "totals", "crosses", "changes", "trends")
+      Stream.of(
+              "products",
+              "headlines",
+              "groups",
+              "uses",
+              "totals",
+              "crosses",
+              "changes",
+              "trends",
+              "fleet_answers",
+              "fleet_versions",
+              "fleet_java")
           .map(table -> "SELECT '%1$s', to_json(t)::VARCHAR FROM %1$s t".formatted(table))
           .collect(Collectors.joining(" UNION ALL "));
 
@@ -38,7 +49,10 @@ final class Outputs {
   /** The last day with a figure in each chart. The metric {@code trend} does not state it. */
   private final Map<String, LocalDate> lastDays = new HashMap<>();
 
-  Outputs(Judge judge, JsonNode product) {
+  private final InventoryOutputs inventory;
+
+  Outputs(Judge judge, JsonNode product, InventoryOutputs inventory) {
+    this.inventory = inventory;
     this.judge = judge;
     for (var chart : product.path("charts")) {
       for (var row : chart.path("rows")) {
@@ -187,6 +201,10 @@ final class Outputs {
         var over = text(labels, "over").equals("nodes") ? Over.NODES : Over.INSTALLATIONS;
         judge.total(field, text(labels, "version"), isUpper ? Over.COARSE_NODES : over, number);
       }
+      case "fleet_nodes" ->
+          inventory.answer(text(labels, "question"), text(labels, "answer"), number);
+      case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
+      case "fleet_java_nodes" -> inventory.java(text(labels, "java"), number);
       default -> fail("unknown metric " + name);
     }
   }
@@ -220,6 +238,9 @@ final class Outputs {
               text(row, "series"),
               LocalDate.parse(text(row, "since")),
               row.path("number").asLong());
+      case "fleet_answers" -> inventory.answers(row, "nodes", "others");
+      case "fleet_versions" -> inventory.item(row);
+      case "fleet_java" -> inventory.java(text(row, "java"), row.path("nodes").asLong());
       default -> fail("unknown table " + table);
     }
   }

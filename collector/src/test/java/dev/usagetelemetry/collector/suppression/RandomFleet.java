@@ -31,6 +31,9 @@ final class RandomFleet {
   static final List<String> VERSIONS = List.of("71.1.1", "72.2.2", "73.3.3", "74.4.4", "75.5.5");
 
   static final List<String> CLIENTS = List.of("81.1.1", "82.2.2", "83.3.3");
+  static final List<String> COMPONENT_VERSIONS = List.of("91.1.1", "92.2.2");
+
+  static final String INSECURE = "configuration.insecure";
   static final String STATE = "cluster.nodeState";
 
   /** How many days before the last one the nodes may report: a month, a week, a day. */
@@ -98,6 +101,8 @@ final class RandomFleet {
     for (var client : CLIENTS) {
       fields.put("clients/" + client, rare(2));
     }
+    fields.put(INSECURE, orAbsent(List.of(true, false)));
+    fields.put("components/tomcat", orAbsent(COMPONENT_VERSIONS));
     return fields;
   }
 
@@ -154,7 +159,12 @@ final class RandomFleet {
     return LAST.minusWeeks(VERSIONS.size() - 1L - VERSIONS.indexOf(version));
   }
 
-  /** JobMQ's schema, with the state of a node. */
+  /** The line of a version, as a page for others names it. */
+  static String line(String version) {
+    return version.replaceFirst("\\d+$", "x");
+  }
+
+  /** JobMQ's schema, with the state of a node and what the inventory reads. */
   static Path schema(Path folder) throws IOException {
     var schema = JsonMapper.shared().readTree(JobMq.SCHEMA);
     schema
@@ -162,6 +172,10 @@ final class RandomFleet {
         .putArray("enum")
         .add("Single")
         .add("Client");
+    schema.withObject("/properties/configuration/properties/insecure").put("type", "boolean");
+    var components = schema.withObject("/properties/components").put("type", "object");
+    components.putObject("propertyNames").put("type", "string").put("pattern", "^[a-z]+$");
+    components.set("additionalProperties", schema.at("/properties/version"));
     return Files.writeString(folder.resolve("job-mq.json"), schema.toString());
   }
 

@@ -47,7 +47,7 @@ class SmallGroupsTest {
       product.store(day, fleet.messages(day));
     }
     for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
-      var list = random.nextBoolean() ? releases() : null;
+      var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
       var policy =
           PublicationPolicy.of(
               new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0);
@@ -77,7 +77,8 @@ class SmallGroupsTest {
     var metrics = Files.readString(folder.resolve("figures.txt"));
     var shown = JsonMapper.shared().readTree(json).at("/products/0");
     var judge = new Judge(fleet, minGroup, policy.withTests(), shown.path("tests").asLong(0));
-    var outputs = new Outputs(judge, shown);
+    var inventory = new InventoryOutputs(judge, shown, policy.versions() != null);
+    var outputs = new Outputs(judge, shown, inventory);
 
     assertThat(shown.isObject())
         .as("the product is shown")
@@ -85,6 +86,7 @@ class SmallGroupsTest {
     assertThat(tables.isEmpty()).isEqualTo(!shown.isObject());
     if (shown.isObject()) {
       outputs.json(shown);
+      inventory.json(JsonMapper.shared().readTree(json).path("inventory"));
     }
     outputs.page(page, json);
     outputs.metrics(metrics);
@@ -92,6 +94,7 @@ class SmallGroupsTest {
       outputs.table((String) row.get(0), JsonMapper.shared().readTree((String) row.get(1)));
     }
     var all = page + metrics + tables;
+    assertThat(all).doesNotContain(RandomFleet.COMPONENT_VERSIONS);
     judge.names(all, "clients", RandomFleet.CLIENTS);
     // A headline may name any version of the vendor's list, whoever runs it.
     if (policy.versions() == null) {
@@ -99,12 +102,17 @@ class SmallGroupsTest {
     }
   }
 
-  /** The oldest release has no support any more. */
+  /**
+   * The oldest release has no support any more, nor has Java 8. Of one, only the line is listed.
+   */
   private Path releases() throws Exception {
-    var lines = new ArrayList<String>();
+    var lines =
+        new ArrayList<>(List.of("java 8 2014-03-18 2020-01-01", "java 17 2021-09-14 2040-01-01"));
     for (var version : RandomFleet.VERSIONS) {
       var day = RandomFleet.released(version);
-      lines.add("job-mq %s %s %s".formatted(version, day, day.plusWeeks(4)));
+      var listed =
+          version.equals(RandomFleet.VERSIONS.get(1)) ? RandomFleet.line(version) : version;
+      lines.add("job-mq %s %s %s".formatted(listed, day, day.plusWeeks(4)));
     }
     return Files.write(folder.resolve("versions.txt"), lines);
   }

@@ -19,7 +19,8 @@ public final class SchemaWriter {
   private SchemaWriter() {}
 
   /**
-   * Writes {@code ID.json} for each product, and their ids into {@code index}.
+   * Writes {@code ID.json} for each product, and their ids into {@code index}. The file {@code
+   * components} gets the id and the name of each component.
    *
    * @param arguments the folder to write to
    */
@@ -39,5 +40,8 @@ public final class SchemaWriter {
     Files.writeString(folder.resolve(named.id() + ".json"), MessageSchema.of(named));
     products.add(named.id());
     Files.writeString(folder.resolve("index"), String.join("\n", products) + "\n");
+    Files.write(
+        folder.resolve("components"),
+        BuiltIn.components().stream().map(each -> each.id() + " " + each.product()).toList());
   }
 }

@@ -7,12 +7,15 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Figures.Total;
 import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +53,17 @@ public final class FigureMetrics {
     declare("feature_users_percent", "The same as a share of those that count the feature");
     declare("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
     declare("summed", "The sum of a count over the nodes or installations of that day");
+    declare("fleet_nodes", "Nodes of all products, by their answer to a question");
+    declare("fleet_version_nodes", "Nodes that run a version, by itself or inside another product");
+    declare("fleet_insecure_nodes", "Of these, the ones that are insecure or do not tell");
+    declare("fleet_java_nodes", "Nodes of all products on a release of Java");
   }
 
   /** All products. */
   public static String text(Figures figures) {
     var metrics = new FigureMetrics();
     figures.products().forEach(metrics::add);
+    Optional.ofNullable(figures.inventory()).ifPresent(metrics::inventory);
     return String.join("", metrics.metrics.values());
   }
 
@@ -86,6 +94,35 @@ public final class FigureMetrics {
     }
     product.uses().forEach(use -> use(product.id(), use));
     product.totals().forEach(total -> total(product.id(), total));
+  }
+
+  private void inventory(Inventory inventory) {
+    put("fleet_nodes", inventory.nodes(), "question", "reported", "answer", "yes");
+    put("fleet_nodes", inventory.unrecognized(), "question", "unrecognized", "answer", "yes");
+    for (var answer : inventory.answers()) {
+      var question = answer.question().id();
+      put("fleet_nodes", answer.yes(), "question", question, "answer", "yes");
+      put("fleet_nodes", answer.no(), "question", question, "answer", "no");
+      put("fleet_nodes", answer.unknown(), "question", question, "answer", "unknown");
+    }
+    for (var item : inventory.versions()) {
+      var inside = Objects.toString(item.inside(), "");
+      var of = List.of("product", item.product(), "inside", inside, "version", item.version());
+      var labels =
+          and(of, "java", Objects.toString(item.java(), ""), "support", item.support().word());
+      put("fleet_version_nodes", item.nodes(), labels);
+      put("fleet_insecure_nodes", item.insecure(), and(labels, "answer", "yes"));
+      put("fleet_insecure_nodes", item.securityUnknown(), and(labels, "answer", "unknown"));
+    }
+    for (var java : inventory.java()) {
+      put(
+          "fleet_java_nodes",
+          java.nodes(),
+          "java",
+          java.version(),
+          "support",
+          java.support().word());
+    }
   }
 
   private void use(String product, Use use) {

@@ -125,7 +125,7 @@ final class DayFields {
     };
   }
 
-  private static String plausible(String version) {
+  static String plausible(String version) {
     return version.matches("[0-9]{1,3}") ? version : Grouping.OTHER;
   }
 

@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param threshold how many nodes a group needs to be shown
  * @param fleet all products side by side, if everything may be shown
  * @param products those with enough nodes
+ * @param inventory of these products together; null if there is none
  */
 public record Figures(
     LocalDate made,
     @JsonProperty("minGroup") Threshold threshold,
     @Nullable Chart fleet,
-    List<ProductFigures> products) {
+    List<ProductFigures> products,
+    @Nullable Inventory inventory) {
 
   /**
    * The figures of a product.

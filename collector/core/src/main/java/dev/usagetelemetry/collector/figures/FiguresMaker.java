@@ -33,6 +33,8 @@ public final class FiguresMaker {
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
     var shown = new ArrayList<ProductFigures>();
     var fleet = new ArrayList<Row>();
+    var censuses = new ArrayList<Census>();
+    var answers = new Answers(products, policy);
     try (var database = DuckDb.inMemory(data.scratch())) {
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
@@ -40,15 +42,20 @@ public final class FiguresMaker {
           // A product's temporary tables end with its connection.
           try (var connection = database.duplicate()) {
             var days = StoredDays.of(connection, entry.getValue(), today);
-            new ProductMaker(product.get(), days, policy).figures().ifPresent(shown::add);
-            if (policy.threshold().isOwnFleet()) {
-              fleet.add(FleetRow.of(product.get(), days, policy));
+            var made = new ProductMaker(product.get(), days, policy).make().orElse(null);
+            if (made != null) {
+              shown.add(made.figures());
+              censuses.add(made.census());
+              if (policy.threshold().isOwnFleet()) {
+                fleet.add(FleetRow.of(made.census(), days, answers, policy.threshold()));
+              }
             }
           }
         }
       }
     }
     var chart = fleet.isEmpty() ? null : FleetRow.chart(fleet);
-    return new Figures(today, policy.threshold(), chart, List.copyOf(shown));
+    var inventory = new InventoryMaker(products, policy).make(censuses, today);
+    return new Figures(today, policy.threshold(), chart, List.copyOf(shown), inventory);
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
+import dev.usagetelemetry.collector.figures.Inventory.Question;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class FleetRow {
 
   private static final String COUNTS =
-      "count(*), count(*) FILTER (%s), count(*) FILTER (uptime >= 90 * 86400)";
+      "count(*), count(uptime), count(*) FILTER (uptime >= 90 * 86400)";
 
   /** Tests never stay, and after the day on which all ids change, nobody has an earlier one. */
   private static final String SILENT =
@@ -32,28 +33,31 @@ final class FleetRow {
 
   private FleetRow() {}
 
-  static Row of(Product product, StoredDays days, PublicationPolicy policy) throws SQLException {
-    var threshold = policy.threshold();
+  static Row of(Census census, StoredDays days, Answers answers, Threshold threshold)
+      throws SQLException {
     var nodes = days.lastDay();
-    var insecure = product.field("configuration", "insecure").isPresent();
-    var counts =
-        nodes
-            .messages()
-            .aggregate(
-                COUNTS.formatted(
-                    insecure ? DuckDb.quoteIdentifier("configuration.insecure") : "false"));
-    var versions = versions(nodes.messages(), product, policy);
-    return Row.named(product.name())
+    var counts = nodes.messages().aggregate(COUNTS);
+    var versions = versions(census, threshold);
+    var insecure = answers.to(Question.INSECURE, List.of(census), census.day());
+    var unsupported = answers.to(Question.UNSUPPORTED, List.of(census), census.day());
+    return Row.named(census.product().name())
         .with(threshold.count(Rows.number(counts.get(0))))
-        .with(threshold.countOrZero(versions.size()))
+        .with(threshold.nonZeroCount(versions.size()))
         .withText(
             versions.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(null))
-        .with(insecure ? threshold.countOrZero(Rows.number(counts.get(1))) : null)
-        .with(threshold.countOrZero(Rows.number(counts.get(2))))
-        .with(silent(product, days.messages(), nodes, threshold));
+        .with(insecure.yes())
+        .with(
+            Rows.number(counts.get(1)) == 0
+                ? null
+                : threshold.countOrZero(Rows.number(counts.get(2))))
+        .with(silent(census.product(), days.messages(), nodes, threshold))
+        .with(insecure.unknown())
+        .with(unsupported.yes())
+        .with(unsupported.unknown())
+        .withDate(census.day());
   }
 
   private static @Nullable Figure silent(
@@ -68,17 +72,14 @@ final class FleetRow {
     return threshold.countOrZero(Rows.number(Rows.of(all.connection(), sql).get(0).get(0)));
   }
 
-  /** Nodes by version, as far as versions are shown. */
-  private static Map<String, Long> versions(
-      Relation nodes, Product product, PublicationPolicy policy) throws SQLException {
-    var versions = new TreeMap<String, Long>(Comparator.reverseOrder());
-    if (product.field("version").isEmpty()) {
-      return versions; // such as a server whose jar does not state one
+  /** Nodes by version, without those that state none. */
+  private static Map<String, Figure> versions(Census census, Threshold threshold) {
+    var versions = new TreeMap<String, Figure>(Comparator.reverseOrder());
+    for (var alike : census.byVersion()) {
+      versions.merge(
+          alike.version(), alike.nodes(), (some, more) -> threshold.total(List.of(some, more)));
     }
-    for (var row : nodes.where("version IS NOT NULL").select("version, count(*)", "GROUP BY 1")) {
-      var shown = policy.shownVersion(product.id(), String.valueOf(row.get(0)));
-      versions.merge(shown, Rows.number(row.get(1)), Long::sum);
-    }
+    versions.remove(Inventory.UNKNOWN);
     return versions;
   }
 
@@ -86,10 +87,9 @@ final class FleetRow {
     return new Chart(
         "fleet",
         "All products",
-        "On the last complete day, or today if there is none: how many nodes and versions there"
-            + " are, how many nodes are insecure, how many have not restarted for 90 days, and how"
-            + " many reported in the week before but not on that day. Empty if a product does not"
-            + " report it.",
+        "On each product's last complete day, or today if there is none. \"Stopped reporting\""
+            + " counts the nodes that reported in the week before, but not on that day. A cell is"
+            + " empty if no node tells.",
         Kind.TABLE,
         List.of(
             "product",
@@ -98,7 +98,11 @@ final class FleetRow {
             "most common",
             "insecure",
             "up 90 days",
-            "stopped reporting"),
+            "stopped reporting",
+            "security unknown",
+            "out of support",
+            "support unknown",
+            "day"),
         rows);
   }
 }

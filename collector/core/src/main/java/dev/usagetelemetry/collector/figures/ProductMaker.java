@@ -32,8 +32,11 @@ final class ProductMaker {
     this.threshold = policy.threshold();
   }
 
-  /** The figures; empty if too few nodes have reported. */
-  Optional<ProductFigures> figures() throws SQLException {
+  /** The figures of the product, and its part of the inventory. */
+  record Made(ProductFigures figures, Census census) {}
+
+  /** Empty if too few nodes have reported. */
+  Optional<Made> make() throws SQLException {
     var everybody = days.lastDay();
     var nodes = threshold.count(everybody.messages().count());
     if (nodes == null) {
@@ -55,8 +58,11 @@ final class ProductMaker {
       changes.addAll(VanishedNodes.words(days, product, identity, policy));
       charts.add(TrendCharts.versions(versions));
       charts.addAll(new VersionCharts(versions, versionsInUse, threshold).charts());
-      var withoutTests = VersionsInUse.of(inUse.forHeadlines(), versions, weight);
-      headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
+      // The versions of servers without a profile are of different products.
+      if (!Inventory.UNRECOGNIZED.contains(product.id())) {
+        var withoutTests = VersionsInUse.of(inUse.forHeadlines(), versions, weight);
+        headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
+      }
     }
     charts.addAll(new InstallationCharts(installations, threshold).charts());
     var headings = new Headings(product);
@@ -79,7 +85,7 @@ final class ProductMaker {
     charts.addAll(tallies.charts());
     lately.change().ifPresent(changes::add);
     changes.addAll(changes(ofDay.divisions(), inUse, weight));
-    return Optional.of(
+    var figures =
         new ProductFigures(
             product.id(),
             product.name(),
@@ -95,7 +101,12 @@ final class ProductMaker {
             uses.uses(),
             Stream.concat(totals.of(charts).stream(), tallies.totals().stream()).toList(),
             versions.inOrder(),
-            sections(headings)));
+            sections(headings));
+    var census =
+        threshold.isOwnFleet()
+            ? Census.ofMessages(product, everybody, policy)
+            : Census.ofCharts(product, everybody.day(), ofDay.divisions());
+    return Optional.of(new Made(figures, census));
   }
 
   private Map<String, String> sections(Headings headings) {

@@ -8,13 +8,14 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for what the figures may show.
  *
  * @param threshold hides small groups
- * @param versions those that are shown by name; null for all
+ * @param versions the listed releases; null if there is no list
  * @param crossed the fields to show by version, size, environment and Java version
  * @param withTests whether the shares count tests too
  */
@@ -30,40 +31,67 @@ public record PublicationPolicy(
   }
 
   /**
-   * Reads the list of versions.
+   * Reads the lists of versions.
    *
-   * @param file null for no list
+   * @param files none for no list
    */
   public static PublicationPolicy of(
       Threshold threshold,
-      @Nullable Path file,
+      List<Path> files,
       Products products,
       List<String> crossed,
       boolean withTests)
       throws IOException {
     return new PublicationPolicy(
-        threshold, file == null ? null : ReleasedVersions.in(file, products), crossed, withTests);
+        threshold,
+        files.isEmpty() ? null : ReleasedVersions.in(files, products),
+        crossed,
+        withTests);
   }
 
   boolean isCrossed(String field) {
     return crossed.contains(field);
   }
 
-  /** The version, or "other" if it is not listed. */
+  /**
+   * The name of a version. Anybody can post one, so a page for others shows only text from the
+   * list: the version, or else its line, or else "other". The owner of the fleet sees each version.
+   */
   String shownVersion(String product, String version) {
-    return versions == null || versions.contain(product, version)
-        ? ReleasedVersions.plain(version)
-        : Grouping.OTHER;
+    var plain = ReleasedVersions.plain(version);
+    if (versions == null) {
+      return plain;
+    }
+    var listed = versions.release(product, version).map(Release::version);
+    return threshold.isOwnFleet()
+        ? listed.orElse(plain)
+        : listed
+            .or(() -> versions.line(product, version).map(Release::version))
+            .orElse(Grouping.OTHER);
   }
 
-  /**
-   * The releases of a product, the newest first.
-   *
-   * @param shown versions, which are the releases if there is no list
-   */
-  List<Release> releases(String product, List<String> shown) {
+  /** Whether a list has this very version. */
+  boolean isListed(String product, String version) {
+    return versions != null && versions.contain(product, version);
+  }
+
+  /** Whether a version may have its own series over time. A list of exact versions picks them. */
+  boolean isFollowed(String product, String version) {
     return versions == null
-        ? shown.stream().map(version -> new Release(version, null, null)).toList()
-        : versions.of(product);
+        || !versions.hasOnlyVersionsOf(product)
+        || versions.contain(product, version);
+  }
+
+  /** What the lists know about a version or its line, under the name that is given. */
+  Release release(String product, String version) {
+    return Optional.ofNullable(versions)
+        .flatMap(lists -> lists.release(product, version).or(() -> lists.line(product, version)))
+        .map(known -> new Release(version, known.date(), known.supportEnds(), known.undated()))
+        .orElseGet(() -> Release.unlisted(version));
+  }
+
+  /** The listed versions of a product, the newest first. */
+  List<Release> listed(String product) {
+    return versions == null ? List.of() : versions.of(product);
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
@@ -52,13 +53,13 @@ final class VersionCharts {
   private Chart now() {
     var rows = new ArrayList<Row>();
     var numbers = new ArrayList<Long>();
-    var others =
-        Stream.of(Grouping.OTHER, Division.ABSENT).map(label -> new Release(label, null, null));
-    for (var release : Stream.concat(releases.stream(), others).toList()) {
-      if (inUse.groups().labels().contains(release.version())) {
-        rows.add(row(release));
-        numbers.add(Math.round(inUse.installations().getOrDefault(release.version(), 0.0)));
-      }
+    var labels = inUse.groups().labels();
+    var named =
+        labels.stream().filter(VersionCounts::isVersion).sorted(new VersionOrder().reversed());
+    var others = Stream.of(Grouping.OTHER, Division.ABSENT).filter(labels::contains);
+    for (var name : Stream.concat(named, others).toList()) {
+      rows.add(row(versions.release(name)));
+      numbers.add(Math.round(inUse.installations().getOrDefault(name, 0.0)));
     }
     return new Chart(
             "version",

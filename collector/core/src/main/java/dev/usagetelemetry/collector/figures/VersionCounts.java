@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionCounts {
 
   private static final int MOST_VERSIONS = 8;
+  private static final int MOST_OF_OWN_FLEET = 50;
 
   /** The latest ones are shown even if only a few nodes run them yet. */
   private static final int LATEST = 3;
@@ -68,7 +69,7 @@ final class VersionCounts {
     this.names = named.stream().filter(this::isShown).collect(Collectors.toList());
   }
 
-  private static boolean isVersion(String name) {
+  static boolean isVersion(String name) {
     return !name.equals(Grouping.OTHER) && !name.equals(Division.ABSENT);
   }
 
@@ -76,12 +77,13 @@ final class VersionCounts {
    * The latest versions, and those that most nodes ran over all days; the most frequent first. Each
    * keeps its place and color in the chart, even if two have the same number of nodes.
    */
-  private static List<String> named(Map<LocalDate, Map<String, Long>> counts) {
+  private List<String> named(Map<LocalDate, Map<String, Long>> counts) {
     var sums = new LinkedHashMap<String, Long>();
     for (var ofDay : counts.values()) {
       ofDay.forEach((version, nodes) -> sums.merge(version, nodes, Long::sum));
     }
     sums.remove(Grouping.OTHER);
+    sums.keySet().removeIf(name -> isVersion(name) && !policy.isFollowed(product.id(), name));
     var latest =
         sums.keySet().stream()
             .filter(VersionCounts::isVersion)
@@ -123,9 +125,37 @@ final class VersionCounts {
     return all;
   }
 
-  /** The newest first. */
+  /** The listed ones and those that are shown over time, the newest first. */
   List<Release> releases() {
-    return policy.releases(product.id(), inOrder());
+    return Stream.concat(listed().stream().map(Release::version), inOrder().stream())
+        .distinct()
+        .sorted(new VersionOrder().reversed())
+        .map(this::release)
+        .toList();
+  }
+
+  /** The newest first. */
+  List<Release> listed() {
+    return policy.listed(product.id());
+  }
+
+  boolean isListed(String name) {
+    return policy.isListed(product.id(), name);
+  }
+
+  /** What is known about a version that is shown under this name. */
+  Release release(String name) {
+    return policy.release(product.id(), name);
+  }
+
+  /** The groups for the charts of one day. The owner of the fleet gets more than over time. */
+  Breakdown ofDay(LocalDate day) {
+    if (!policy.threshold().isOwnFleet()) {
+      return on(day);
+    }
+    var ofDay = counts.getOrDefault(day, Map.of());
+    var frequent = policy.threshold().breakdown(ofDay).labels().stream().limit(MOST_OF_OWN_FLEET);
+    return group(ofDay, frequent.toList(), policy.threshold());
   }
 
   /** Those on which a node reported, in order. */
@@ -151,7 +181,8 @@ final class VersionCounts {
   String isNewOn(LocalDate day) {
     return releases().stream()
         .filter(release -> texts.containsKey(release.version()))
-        .filter(release -> policy.versions() != null || !VersionOrder.isPreview(release.version()))
+        .filter(
+            release -> isListed(release.version()) || !VersionOrder.isPreview(release.version()))
         .filter(release -> cameAfter(release, day.minusDays(NEW)))
         .map(release -> " OR " + condition(release.version()))
         .collect(Collectors.joining("", "false", ""));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The versions of some nodes of a day, in the groups of the versions over time.
+ * The versions of some nodes of a day.
  *
  * @param groups to show
  * @param installations of each group; a cluster with two versions counts as a part of each
@@ -30,7 +30,7 @@ record VersionsInUse(
     var exact = new HashMap<String, Long>();
     var nodes = new HashMap<String, Long>();
     var installations = new HashMap<String, Double>();
-    var everybody = versions.on(ofDay.day());
+    var everybody = versions.ofDay(ofDay.day());
     for (var row :
         ofDay.messages().select("version, count(*), sum(" + weight + ")", "GROUP BY 1")) {
       var name = versions.nameOf(row.get(0));

@@ -40,7 +40,8 @@ final class Html {
         %s</body>
         </html>
         """
-        .formatted(escape(title), resource("/page/page.css"), body);
+        .formatted(
+            escape(title), resource("/page/page.css") + resource("/page/inventory.css"), body);
   }
 
   static String table(Chart chart) {

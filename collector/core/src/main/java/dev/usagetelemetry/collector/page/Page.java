@@ -5,8 +5,10 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.UseCharts;
 import dev.usagetelemetry.collector.figures.Words;
+import java.util.Comparator;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -44,13 +46,7 @@ public final class Page {
   public static String html(Figures figures) {
     var body = new StringBuilder("<h1>Usage telemetry</h1>\n");
     body.append(intro(figures));
-    var fleet = figures.fleet();
-    if (fleet != null) {
-      body.append("<h2>%s</h2>\n".formatted(Html.escape(fleet.title())));
-      body.append(
-          "<p>%s</p>\n<div class=\"scroll\" data-table=\"fleet\">%s</div>\n"
-              .formatted(Html.escape(fleet.words()), Html.table(fleet)));
-    }
+    body.append(AllProducts.html(figures));
     if (figures.products().isEmpty()) {
       body.append(
           figures.threshold().isOwnFleet()
@@ -58,11 +54,13 @@ public final class Page {
               : NOTHING.formatted(figures.threshold().minGroup()));
     }
     body.append("<nav aria-label=\"Products\">");
-    for (var product : figures.products()) {
+    var products =
+        figures.products().stream().sorted(Comparator.comparing(Page::isUnrecognized)).toList();
+    for (var product : products) {
       body.append("<a href=\"#%s\">%s</a>".formatted(product.id(), Html.escape(product.name())));
     }
     body.append("</nav>\n");
-    figures.products().forEach(product -> body.append(section(product)));
+    products.forEach(product -> body.append(section(product)));
     body.append(
         "<footer><p>This page as data: <a href=\"figures.json\">figures.json</a></p></footer>\n");
     body.append(
@@ -71,6 +69,10 @@ public final class Page {
     body.append("<script>").append(Html.resource("/page/echarts.js")).append("</script>\n");
     body.append("<script>").append(Html.resource("/page/page.js")).append("</script>\n");
     return Html.page("Usage telemetry", body.toString());
+  }
+
+  private static boolean isUnrecognized(ProductFigures product) {
+    return Inventory.UNRECOGNIZED.contains(product.id());
   }
 
   private static String intro(Figures figures) {
@@ -87,6 +89,10 @@ public final class Page {
     html.append(
         "<section id=\"%1$s\" data-product=\"%1$s\"><h2>%2$s</h2>\n"
             .formatted(product.id(), Html.escape(product.name())));
+    if (isUnrecognized(product)) {
+      html.append(
+          "<p class=\"soft\">Servers that no profile knows, of any number of products.</p>\n");
+    }
     html.append("<div class=\"headlines\">");
     product.headlines().forEach(headline -> html.append(headline(headline)));
     html.append("</div>\n");

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.UseCharts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ record Topic(String name, List<Chart> charts) {
   private static final Set<String> OVER_TIME =
       Set.of("nodes", "installations.weeks", "installations.months", "versions", "versions.spread");
 
+  private static final String JAVA = "environment.javaVersion";
   private static final String USE = "Use";
   private static final String MORE = "More";
 
@@ -41,7 +43,10 @@ record Topic(String name, List<Chart> charts) {
   }
 
   private static String name(Chart chart, ProductFigures product) {
-    if (FIRST.contains(chart.id())) {
+    var isUnrecognized = Inventory.UNRECOGNIZED.contains(product.id());
+    if (isUnrecognized && chart.id().equals("version")) {
+      return MORE; // They are of different products.
+    } else if (FIRST.contains(chart.id()) || (isUnrecognized && chart.id().equals(JAVA))) {
       return "";
     } else if (OVER_TIME.contains(chart.id()) || chart.id().startsWith(UseCharts.SUM)) {
       return "Over time";

@@ -4,6 +4,7 @@ import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Puts the figures into tables. */
 final class FigureTables {
@@ -22,6 +24,7 @@ final class FigureTables {
   static void create(Connection connection, Figures figures) throws SQLException {
     var tables = new FigureTables();
     figures.products().forEach(tables::add);
+    Optional.ofNullable(figures.inventory()).ifPresent(tables::inventory);
     // One transaction, since a page has thousands of rows.
     connection.setAutoCommit(false);
     for (var table : Table.OF_FIGURES) {
@@ -96,6 +99,42 @@ final class FigureTables {
             "trends",
             ofChart.withDate(point.since()).withText(point.series()).with(point.figure()));
       }
+    }
+  }
+
+  private void inventory(Inventory inventory) {
+    insert("fleet_answers", Row.named("reported").with(inventory.nodes()).with(null).with(null));
+    insert(
+        "fleet_answers",
+        Row.named("unrecognized").with(inventory.unrecognized()).with(null).with(null));
+    for (var answer : inventory.answers()) {
+      insert(
+          "fleet_answers",
+          Row.named(answer.question().id())
+              .with(answer.yes())
+              .with(answer.no())
+              .with(answer.unknown()));
+    }
+    for (var item : inventory.versions()) {
+      insert(
+          "fleet_versions",
+          Row.named(item.product())
+              .withText(item.version())
+              .withText(item.inside())
+              .withText(item.java())
+              .with(item.nodes())
+              .with(item.insecure())
+              .with(item.securityUnknown())
+              .withText(item.support().word())
+              .withDate(item.supportEnds()));
+    }
+    for (var java : inventory.java()) {
+      insert(
+          "fleet_java",
+          Row.named(java.version())
+              .with(java.nodes())
+              .withText(java.support().word())
+              .withDate(java.supportEnds()));
     }
   }
 

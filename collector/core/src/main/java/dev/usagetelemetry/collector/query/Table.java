@@ -13,6 +13,10 @@ record Table(String name, String about, List<Column> columns) {
   record Column(String name, String type, String about) {}
 
   private static final Column PRODUCT = new Column("product", "VARCHAR", "its id, such as kafka");
+  private static final Column SUPPORT =
+      new Column("support", "VARCHAR", "'supported', 'ended' or 'unknown', by --versions");
+  private static final Column SUPPORT_ENDS =
+      new Column("support_ends", "DATE", "the first day without support");
 
   /** The same as on the page, with the same groups hidden. */
   static final List<Table> OF_FIGURES =
@@ -96,7 +100,37 @@ record Table(String name, String about, List<Column> columns) {
                   new Column("chart", "VARCHAR", "nodes, versions, installations.weeks and others"),
                   new Column("since", "DATE", "the day, or the first one of the week or month"),
                   new Column("series", "VARCHAR", "the line, such as a version"),
-                  new Column("number", "DOUBLE", ""))));
+                  new Column("number", "DOUBLE", ""))),
+          new Table(
+              "fleet_answers",
+              "The numbers at the top of \"All products\"",
+              List.of(
+                  new Column(
+                      "question", "VARCHAR", "such as insecure, unsupported or unrecognized"),
+                  new Column("nodes", "BIGINT", "for which it is so; NULL if no node tells"),
+                  new Column("others", "BIGINT", "for which it is not so"),
+                  new Column("unknown", "BIGINT", "nodes that are in neither"))),
+          new Table(
+              "fleet_versions",
+              "The versions of all products and of their components",
+              List.of(
+                  PRODUCT,
+                  new Column("version", "VARCHAR", "or 'unknown'"),
+                  new Column("inside", "VARCHAR", "the product around a component, or NULL"),
+                  new Column("java", "VARCHAR", "its feature release; needs --min-group 1"),
+                  new Column("nodes", "BIGINT", "with these values"),
+                  new Column("insecure", "BIGINT", "NULL if no node tells; needs --min-group 1"),
+                  new Column("security_unknown", "BIGINT", "nodes that do not tell"),
+                  SUPPORT,
+                  SUPPORT_ENDS)),
+          new Table(
+              "fleet_java",
+              "The nodes of all products by their Java",
+              List.of(
+                  new Column("java", "VARCHAR", "its feature release, or 'unknown'"),
+                  new Column("nodes", "BIGINT", "that run on it"),
+                  SUPPORT,
+                  SUPPORT_ENDS)));
 
   /** All nodes of all products, with the fields that every product has. */
   static final Table NODES =

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.release;
 
-import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.release.Subjects.Subject;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dates of its release and of the end of its support, as far as they are there
  */
-record Entry(Product product, String version, List<WrittenDate> dates) {
+record Entry(Subject subject, String version, List<WrittenDate> dates) {
 
   Entry with(WrittenDate date) {
-    return new Entry(product, version, Stream.concat(dates.stream(), Stream.of(date)).toList());
+    return new Entry(subject, version, Stream.concat(dates.stream(), Stream.of(date)).toList());
   }
 
   /** Without the empty cells that turn out to be of other columns. */
   Entry compact() {
     var written = dates.stream().filter(date -> !(date instanceof WrittenDate.Missing)).toList();
-    return written.size() == 1 ? this : new Entry(product, version, written);
+    return written.size() == 1 ? this : new Entry(subject, version, written);
   }
 
   boolean hasTooManyDates() {
@@ -29,6 +29,11 @@ record Entry(Product product, String version, List<WrittenDate> dates) {
 
   boolean isAmbiguous() {
     return dates.contains(new WrittenDate.Ambiguous());
+  }
+
+  /** Its author may have meant the end of support. */
+  boolean isLineWithOneDate() {
+    return dates.size() == 1 && VersionNumbers.isLine(version);
   }
 
   Release release() {

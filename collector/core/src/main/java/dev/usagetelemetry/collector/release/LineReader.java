@@ -1,12 +1,8 @@
 package dev.usagetelemetry.collector.release;
 
-import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.release.Subjects.Subject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,13 +25,15 @@ final class LineReader {
   private static final Pattern HYPHENS = Pattern.compile(BLANKS + "|(?<=[a-zA-Z])[-/](?=v?\\d)");
 
   private static final Pattern CALENDAR_VERSION = Pattern.compile("(19|20)\\d\\d.*");
-  private static final String VENDOR = "apache";
 
-  private final Map<String, Product> names;
+  /** No name has more words, and trying each length would take long. */
+  private static final int LONGEST_NAME = 16;
+
+  private final Subjects subjects;
   private @Nullable ColumnNames columns;
 
-  LineReader(Products products) {
-    this.names = names(products);
+  LineReader(Subjects subjects) {
+    this.subjects = subjects;
   }
 
   /**
@@ -82,9 +80,11 @@ final class LineReader {
   }
 
   private Optional<List<Entry>> byNames(ColumnNames named, List<String> cells) {
-    var product = names.get(name(String.join("", cell(cells, named.product()))));
+    var product = subjects.named(String.join("", cell(cells, named.product()))).orElse(null);
     var version = cell(cells, named.version());
-    if (product == null || version.isEmpty() || !isVersion(product, version.get(0))) {
+    if (product == null
+        || version.isEmpty()
+        || !(isVersion(product, version.get(0)) || VersionNumbers.isLine(version.get(0)))) {
       return Optional.empty();
     }
     var dates =
@@ -117,9 +117,11 @@ final class LineReader {
         words.add(new Word("", true));
       }
     }
-    for (var end = words.size() - 1; end > 0; end--) {
+    for (var end = Math.min(words.size() - 1, LONGEST_NAME); end > 0; end--) {
       var product =
-          names.get(name(words.stream().limit(end).map(Word::text).collect(Collectors.joining())));
+          subjects
+              .named(words.stream().limit(end).map(Word::text).collect(Collectors.joining()))
+              .orElse(null);
       var entries =
           product == null ? List.<Entry>of() : entries(product, words.subList(end, words.size()));
       if (!entries.isEmpty()) {
@@ -130,7 +132,7 @@ final class LineReader {
   }
 
   /** Versions, each with up to two dates behind it, and remarks; none if anything else is there. */
-  private static List<Entry> entries(Product product, List<Word> words) {
+  private static List<Entry> entries(Subject product, List<Word> words) {
     var entries = new ArrayList<Entry>();
     var isRemark = false;
     for (var word : words) {
@@ -144,10 +146,10 @@ final class LineReader {
               ? new WrittenDate.Missing()
               : Dates.read(word.text(), mayBeVersion).orElse(null);
       if (date != null && last >= 0) {
-        if (!isRemark || word.isAlone()) {
+        if ((!isRemark || word.isAlone()) && !entries.get(last).hasTooManyDates()) {
           entries.set(last, entries.get(last).with(date));
         }
-      } else if (!isRemark && isVersion(product, word.text())) {
+      } else if (!isRemark && (isVersion(product, word.text()) || isLine(word.text(), entries))) {
         entries.add(new Entry(product, word.text(), List.of()));
       } else if (last < 0 || (!isRemark && word.text().matches("v?\\d.*"))) {
         return List.of();
@@ -159,28 +161,17 @@ final class LineReader {
     return compact.stream().anyMatch(Entry::hasTooManyDates) ? List.of() : compact;
   }
 
-  private static boolean isVersion(Product product, String word) {
-    var pattern = product.document().at("/properties/version/pattern").asString("");
+  private static boolean isVersion(Subject subject, String word) {
     return !word.isEmpty()
         && Dates.read(word, true).isEmpty()
-        && Pattern.compile(pattern).matcher(word).find();
+        && subject.version().matcher(word).find();
   }
 
-  /** The products by their ids and by the names that people know. */
-  private static Map<String, Product> names(Products products) {
-    var names = new HashMap<String, Product>();
-    for (var product : products.all()) {
-      var name = name(product.name());
-      names.putIfAbsent(name, product);
-      if (name.startsWith(VENDOR)) {
-        names.putIfAbsent(name.substring(VENDOR.length()), product);
-      }
-    }
-    products.all().forEach(product -> names.put(name(product.id()), product));
-    return names;
-  }
-
-  private static String name(@Nullable String text) {
-    return String.valueOf(text).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+  /** Behind a full version, a bare number is something else, such as the Java that it needs. */
+  private static boolean isLine(String word, List<Entry> before) {
+    return VersionNumbers.isLine(word)
+        && (before.isEmpty()
+            || (VersionNumbers.isLine(before.get(0).version())
+                && before.get(before.size() - 1).dates().isEmpty()));
   }
 }

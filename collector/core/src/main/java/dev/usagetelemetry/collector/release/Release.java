@@ -4,9 +4,33 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version that a vendor has released.
+ * A version that a vendor has released, or a line of them.
  *
  * @param date its first day
  * @param supportEnds the first day without support
+ * @param undated what holds if there is no such day
  */
-public record Release(String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds) {}
+public record Release(
+    String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated) {
+
+  public Release(String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds) {
+    this(version, date, supportEnds, Support.UNKNOWN);
+  }
+
+  /** One of which nothing is known. */
+  public static Release unlisted(String version) {
+    return new Release(version, null, null);
+  }
+
+  public Support supportOn(LocalDate day) {
+    if (supportEnds == null) {
+      return undated;
+    }
+    return supportEnds.isAfter(day) ? Support.SUPPORTED : Support.ENDED;
+  }
+
+  /** The same with the support of its line, unless it states its own. */
+  Release in(Release line) {
+    return supportEnds != null ? this : new Release(version, date, line.supportEnds, line.undated);
+  }
+}

@@ -4,74 +4,153 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The versions that a vendor has released, by product. */
+/** The versions and release lines of products, of components and of Java. */
 public final class ReleasedVersions {
+
+  /** Stands where the id of a product would. */
+  public static final String JAVA = "java";
 
   private static final Logger LOG = LoggerFactory.getLogger(ReleasedVersions.class);
 
-  /** No list has such a line, and reading it would take long. */
-  private static final int LONGEST_LINE = 10_000;
+  private static final int MOST = 100_000;
+  private static final String ANY_PATCH = ".x";
 
-  private final Map<String, Release> releases = new HashMap<>();
+  /**
+   * What is listed for one product. {@code 8.5} is both a version and a line, since some products
+   * have such short versions.
+   *
+   * @param versions by their text
+   * @param spellings the same by {@link VersionNumbers#canonical}, without the short ones
+   * @param lines by their numbers
+   */
+  private record Listed(
+      Map<String, Release> versions, Map<String, Release> spellings, Map<String, Release> lines) {
+
+    Listed() {
+      this(new HashMap<>(), new HashMap<>(), new HashMap<>());
+    }
+  }
+
+  private final Map<String, Listed> products = new HashMap<>();
 
   private ReleasedVersions() {}
 
-  /** Reads a file, and logs the number of each line that it does not understand. */
-  public static ReleasedVersions in(Path file, Products products) throws IOException {
-    return in(file, products, LOG::warn);
+  /**
+   * Reads lists and files from endoflife.date, and logs what it does not understand. A list wins
+   * over such a file, and otherwise the later one.
+   */
+  public static ReleasedVersions in(List<Path> files, Products products) throws IOException {
+    return in(files, products, LOG::warn);
   }
 
-  static ReleasedVersions in(Path file, Products products, Consumer<String> warnings)
+  static ReleasedVersions in(List<Path> files, Products products, Consumer<String> warnings)
       throws IOException {
     var released = new ReleasedVersions();
-    var reader = new LineReader(products);
-    var lines = TextFile.read(file).lines().toList();
-    for (var number = 1; number <= lines.size(); number++) {
-      var line = lines.get(number - 1);
-      var entries = line.length() > LONGEST_LINE ? null : reader.read(line).orElse(null);
-      var place = file + ", line " + number + ", ";
-      if (entries == null) {
-        warnings.accept(
-            place + "is not a known product with its versions, such as \"kafka 4.4.0\"");
-        continue;
-      } else if (entries.stream().anyMatch(Entry::isAmbiguous)) {
-        warnings.accept(
-            place
-                + "has an ambiguous date, which is left out: write year, month and day, as in 2026-12-31");
-      }
-      for (var entry : entries) {
-        var release = entry.release();
-        released.releases.put(entry.product().id() + " " + release.version(), release);
+    var subjects = new Subjects(products);
+    var entries = new ArrayList<Entry>();
+    for (var file : files) {
+      var text = TextFile.read(file);
+      if (EndOfLifeFile.isJson(text)) {
+        var lines = EndOfLifeFile.read(file, text, subjects);
+        lines.forEach((id, ofProduct) -> ofProduct.forEach(line -> released.addLine(id, line)));
+        entries.addAll(lines.isEmpty() ? listAsJson(file, text, subjects) : List.of());
+      } else {
+        entries.addAll(ListFile.read(file, text, subjects, warnings));
       }
     }
+    entries.forEach(entry -> released.add(entry.subject().id(), entry.release()));
     return released;
   }
 
-  /** Whether a version of a product is in the list. */
+  /** Lines such as {@code "kafka": "4.4.0",} make a list too. */
+  private static List<Entry> listAsJson(Path file, String text, Subjects subjects)
+      throws IOException {
+    var entries = ListFile.read(file, text, subjects, brackets -> {});
+    if (entries.isEmpty()) {
+      throw new IOException(
+          file + " is JSON without releases: save endoflife.date's /api/v1/products/full");
+    }
+    return entries;
+  }
+
+  static void requireFew(Path file, long count, String things) throws IOException {
+    if (count > MOST) {
+      throw new IOException("%s has more than 100,000 %s".formatted(file, things));
+    }
+  }
+
+  private void add(String product, Release release) {
+    var listed = products.computeIfAbsent(product, none -> new Listed());
+    var version = release.version();
+    if (VersionNumbers.isLine(version)) {
+      addLine(product, release);
+    } else {
+      listed.spellings().put(VersionNumbers.canonical(version), release);
+    }
+    if (!version.regionMatches(true, version.length() - 2, ANY_PATCH, 0, 2)) {
+      listed.versions().put(version, release);
+    }
+  }
+
+  /** The day on which a line began is not that of its versions, so it is left out. */
+  private void addLine(String product, Release release) {
+    var version = release.version();
+    var name = product.equals(JAVA) ? version.replaceFirst("^1\\.(?=[5-8])", "") : version;
+    var lines = products.computeIfAbsent(product, none -> new Listed()).lines();
+    for (var numbers : VersionNumbers.lines(name).stream().limit(1).toList()) {
+      var line = new Release(numbers + ANY_PATCH, null, release.supportEnds(), release.undated());
+      var isSilent = line.supportEnds() == null && line.undated() == Support.UNKNOWN;
+      lines.merge(numbers, line, (earlier, later) -> isSilent ? earlier : later);
+    }
+  }
+
+  private Listed listed(String product) {
+    return Objects.requireNonNullElseGet(products.get(product), Listed::new);
+  }
+
+  /** The release that is listed for just this version, under the name that it has in the list. */
+  public Optional<Release> release(String product, String version) {
+    var listed = listed(product);
+    var plain = plain(version);
+    return Optional.ofNullable(listed.versions().get(plain))
+        .or(() -> Optional.ofNullable(listed.spellings().get(VersionNumbers.canonical(plain))))
+        .map(release -> line(product, version).map(release::in).orElse(release));
+  }
+
+  /** The narrowest line that has a version, with a name such as {@code 8.5.x}. */
+  public Optional<Release> line(String product, String version) {
+    var lines = listed(product).lines();
+    return VersionNumbers.lines(version).stream()
+        .flatMap(numbers -> Optional.ofNullable(lines.get(numbers)).stream())
+        .findFirst();
+  }
+
+  /** Whether a version of a product is in the list itself, and not only its line. */
   public boolean contain(String product, String version) {
     return release(product, version).isPresent();
   }
 
-  /** The releases of a product, the newest first. */
-  public List<Release> of(String product) {
-    return releases.entrySet().stream()
-        .filter(release -> release.getKey().startsWith(product + " "))
-        .map(Map.Entry::getValue)
-        .sorted(Comparator.comparing(Release::version, new VersionOrder().reversed()))
-        .toList();
+  /** Whether a product is listed with exact versions, and without a line. */
+  public boolean hasOnlyVersionsOf(String product) {
+    return products.containsKey(product) && listed(product).lines().isEmpty();
   }
 
-  Optional<Release> release(String product, String version) {
-    return Optional.ofNullable(releases.get(product + " " + plain(version)));
+  /** The listed versions of a product, the newest first. */
+  public List<Release> of(String product) {
+    return listed(product).versions().values().stream()
+        .sorted(Comparator.comparing(Release::version, new VersionOrder().reversed()))
+        .toList();
   }
 
   /** {@code v4.4.0} and {@code 4.4.0} are one version. */

@@ -21,10 +21,13 @@ public final class Products {
 
   private final Map<String, Product> byId;
   private final Map<String, Product> known;
+  private final Map<String, String> components;
 
-  private Products(Map<String, Product> byId, Map<String, Product> known) {
+  private Products(
+      Map<String, Product> byId, Map<String, Product> known, Map<String, String> components) {
     this.byId = byId;
     this.known = known;
+    this.components = components;
   }
 
   /**
@@ -42,7 +45,12 @@ public final class Products {
       var named = NamedSchema.of(file);
       products.put(named.id(), read(named));
     }
-    return new Products(new LinkedHashMap<>(products), products);
+    var components = new TreeMap<String, String>();
+    for (var line : resource("/schemas/components").lines().toList()) {
+      var idAndName = line.split(" ", 2);
+      components.put(idAndName[0], idAndName[1]);
+    }
+    return new Products(new LinkedHashMap<>(products), products, Map.copyOf(components));
   }
 
   /** The product that a schema's file names. */
@@ -95,12 +103,27 @@ public final class Products {
   public Products only(List<String> typed) {
     var chosen = new TreeMap<String, Product>();
     typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
-    return new Products(chosen, known);
+    return new Products(chosen, known, components);
   }
 
   /** These, and those that {@link #only} has left out. */
   public Products withUnchosen() {
-    return new Products(known, known);
+    return new Products(known, known, components);
+  }
+
+  /** The names, by id, of the built-in profiles that report only inside another product. */
+  public Map<String, String> components() {
+    return components;
+  }
+
+  /** The id for a key below {@code components}: {@code springBoot} is {@code spring-boot}. */
+  public String idOfComponent(String key) {
+    return key.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+  }
+
+  /** The name of a product or a component; its id if it is not known. */
+  public String nameOf(String id) {
+    return find(id).map(Product::name).orElse(components.getOrDefault(id, id));
   }
 
   /** All of them, by id. */

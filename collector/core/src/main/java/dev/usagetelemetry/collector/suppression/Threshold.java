@@ -49,6 +49,11 @@ public final class Threshold {
     return count == 0 ? new Figure(0) : count(count);
   }
 
+  /** The sum of counts that are shown anyway, so it tells nothing new. Zero if there are none. */
+  public Figure total(List<Figure> shown) {
+    return new Figure(shown.stream().mapToLong(each -> each.number().longValue()).sum());
+  }
+
   /** A mean of counts, as a whole number. */
   public @Nullable Figure mean(double mean) {
     return mean < minGroup ? null : new Figure(Math.round(mean));

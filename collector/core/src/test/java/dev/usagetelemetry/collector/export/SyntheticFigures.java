@@ -43,6 +43,6 @@ public final class SyntheticFigures {
             List.of(),
             List.of(),
             Map.of());
-    return new Figures(made, new Threshold(20), null, List.of(kafka));
+    return new Figures(made, new Threshold(20), null, List.of(kafka), null);
   }
 }

@@ -31,7 +31,7 @@ class CurrentPageTest {
       throw new IllegalStateException("no disk");
     }
     made++;
-    return new Figures(DAY.plusDays(made), new Threshold(20), null, List.of());
+    return new Figures(DAY.plusDays(made), new Threshold(20), null, List.of(), null);
   }
 
   private static String now(CompletionStage<String> text) {

@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,9 @@ class GateTest {
 
   @Test
   void charts_headlines_and_tables_take_no_bare_number() {
-    var types = new ArrayList<Class<?>>(List.of(Figures.class, Row.class, Point.class));
+    var types =
+        new ArrayList<Class<?>>(List.of(Figures.class, Row.class, Point.class, Inventory.class));
+    Stream.of(Inventory.class.getClasses()).filter(Class::isRecord).forEach(types::add);
     Stream.of(Figures.class.getClasses()).filter(Class::isRecord).forEach(types::add);
 
     var ways =

@@ -1,0 +1,228 @@
+package dev.usagetelemetry.collector.release;
+
+import dev.usagetelemetry.collector.release.Subjects.Subject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads a saved answer of endoflife.date's API: {@code /api/v1/products/full}, {@code
+ * /api/v1/products/NAME}, or the earlier {@code /api/NAME.json}. It builds no tree, which for a bad
+ * file could take thirty times its size.
+ */
+final class EndOfLifeFile {
+
+  private static final Pattern JSON = Pattern.compile("\\s*+(\\{|\\[\\s*+([\\[{\\]\"]|$))");
+
+  /** What browsers and people add to the name of a download. */
+  private static final Pattern AROUND_NAME =
+      Pattern.compile("(?i)^(eol|endoflife)[-_]|([-_]eol)?( ?\\(\\d+\\))?(\\.json)?(\\.txt)?$");
+
+  private static final Set<String> KEYS = Set.of("cycle", "eol", "name", "isEol", "eolFrom");
+
+  /** Messages name no distribution of Java, so this one counts if a file has several. */
+  private static final String USUAL_JAVA = "eclipse-temurin";
+
+  /** No date and no name of a release is long. Values that are skipped may be. */
+  private static final JsonMapper MAPPER =
+      new JsonMapper(
+          JsonFactory.builder()
+              .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(1024).build())
+              .build());
+
+  private final Path file;
+  private final Subjects subjects;
+  private final JsonParser json;
+  private final Map<String, List<Release>> lines = new LinkedHashMap<>();
+  private @Nullable String unknownProduct;
+  private int releases;
+
+  private EndOfLifeFile(Path file, Subjects subjects, JsonParser json) {
+    this.file = file;
+    this.subjects = subjects;
+    this.json = json;
+  }
+
+  static boolean isJson(String text) {
+    return JSON.matcher(text).lookingAt();
+  }
+
+  /**
+   * The release lines by the id of their product; none if it is JSON of another kind.
+   *
+   * @throws IOException with one line that names the file and the cause
+   */
+  static Map<String, List<Release>> read(Path file, String text, Subjects subjects)
+      throws IOException {
+    try (var json = MAPPER.createParser(text)) {
+      return new EndOfLifeFile(file, subjects, json).answers();
+    } catch (UnexpectedEndOfInputException cut) {
+      throw new IOException(file + " ends in the middle of its JSON: download it again", cut);
+    } catch (StreamConstraintsException excessive) {
+      throw new IOException(file + " is nested too deeply, or has too long a value", excessive);
+    } catch (JacksonException broken) {
+      var at = broken.getLocation();
+      var place =
+          at == null ? "" : ", line %d, column %d,".formatted(at.getLineNr(), at.getColumnNr());
+      throw new IOException(file + place + " is not valid JSON", broken);
+    }
+  }
+
+  /** curl writes the answers of several URLs one after the other. */
+  private Map<String, List<Release>> answers() throws IOException {
+    for (var isFirst = true; json.nextToken() != null; isFirst = false) {
+      if (json.isExpectedStartObjectToken()) {
+        answer();
+      } else if (json.isExpectedStartArrayToken() && isFirst) {
+        cycles();
+      } else {
+        throw new IOException(file + " goes on after its JSON: save each product in its own file");
+      }
+    }
+    if (lines.isEmpty() && unknownProduct != null) {
+      throw new IOException(
+          "%s has the releases of \"%s\", which is not a known product"
+              .formatted(file, shortened(unknownProduct)));
+    }
+    return lines;
+  }
+
+  /** The earlier API names its product only in the URL. */
+  private void cycles() throws IOException {
+    var cycles = releases();
+    if (!cycles.isEmpty()) {
+      var name = AROUND_NAME.matcher(String.valueOf(file.getFileName())).replaceAll("");
+      var subject =
+          subjects
+              .named(name)
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          file + " names no product: give it the name of one, as in tomcat.json"));
+      add(subject, cycles);
+    }
+  }
+
+  private void answer() throws IOException {
+    for (var key = json.nextName(); key != null; key = json.nextName()) {
+      json.nextToken();
+      if (!key.equals("result")) {
+        json.skipChildren();
+      } else if (json.isExpectedStartArrayToken()) {
+        while (nextObject()) {
+          product();
+        }
+      } else if (json.isExpectedStartObjectToken()) {
+        product();
+      }
+    }
+  }
+
+  private void product() throws IOException {
+    var name = "";
+    List<Map<String, String>> cycles = List.of();
+    for (var key = json.nextName(); key != null; key = json.nextName()) {
+      var value = json.nextToken();
+      if (key.equals("name") && value == JsonToken.VALUE_STRING) {
+        name = json.getString();
+      } else if (key.equals("releases") && value == JsonToken.START_ARRAY) {
+        cycles = releases();
+      } else {
+        json.skipChildren();
+      }
+    }
+    if (cycles.isEmpty()) {
+      return;
+    }
+    var subject = subjects.named(name).orElse(null);
+    if (subject == null) {
+      unknownProduct = name;
+    } else if (!subject.isJava() || !lines.containsKey(subject.id()) || name.equals(USUAL_JAVA)) {
+      add(subject, cycles);
+    }
+  }
+
+  /** The values that matter of each release in an array. */
+  private List<Map<String, String>> releases() throws IOException {
+    var all = new ArrayList<Map<String, String>>();
+    while (nextObject()) {
+      ReleasedVersions.requireFew(file, ++releases, "releases");
+      var values = new HashMap<String, String>();
+      for (var key = json.nextName(); key != null; key = json.nextName()) {
+        var value = json.nextToken();
+        if (KEYS.contains(key) && value.isScalarValue() && value != JsonToken.VALUE_NULL) {
+          // As it is written: the number 3.10 is not 3.1.
+          values.put(key, json.getString().strip());
+        }
+        json.skipChildren();
+      }
+      if (values.containsKey("cycle")
+          || values.containsKey("isEol")
+          || values.containsKey("eolFrom")) {
+        all.add(Map.copyOf(values));
+      }
+    }
+    return all;
+  }
+
+  /** Moves to the next object of an array; false at its end. */
+  private boolean nextObject() {
+    while (json.nextToken() != JsonToken.END_ARRAY) {
+      if (json.isExpectedStartObjectToken()) {
+        return true;
+      }
+      json.skipChildren();
+    }
+    return false;
+  }
+
+  private void add(Subject subject, List<Map<String, String>> cycles) throws IOException {
+    var read = new ArrayList<Release>();
+    for (var cycle : cycles) {
+      var name = cycle.getOrDefault("cycle", cycle.getOrDefault("name", ""));
+      var end =
+          cycle.getOrDefault("eolFrom", cycle.getOrDefault("isEol", cycle.getOrDefault("eol", "")));
+      read.add(line(subject, name, end));
+    }
+    lines.put(subject.id(), read);
+  }
+
+  /** In place of a date, "true" says that support has ended, and "false" that no end is set. */
+  private Release line(Subject subject, String name, String end) throws IOException {
+    try {
+      return switch (end) {
+        case "" -> Release.unlisted(name);
+        case "true" -> new Release(name, null, null, Support.ENDED);
+        case "false" -> new Release(name, null, null, Support.SUPPORTED);
+        // PowerShell adds a time when it writes JSON again.
+        default -> new Release(name, null, LocalDate.parse(end.split("T", 2)[0]));
+      };
+    } catch (DateTimeParseException noDate) {
+      throw new IOException(
+          "%s ends the support of %s %s on \"%s\": write a date such as 2026-12-31, true or false"
+              .formatted(file, subject.id(), shortened(name), shortened(end)),
+          noDate);
+    }
+  }
+
+  private static String shortened(String text) {
+    return text.substring(0, Math.min(text.length(), 40)).replaceAll("\\p{Cntrl}", " ");
+  }
+}

@@ -1,0 +1,65 @@
+package dev.usagetelemetry.collector.release;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads a list that a person keeps, and names the lines that it does not understand. */
+final class ListFile {
+
+  /** No list has such a line, and reading it would take long. */
+  private static final int LONGEST_LINE = 10_000;
+
+  private static final int MOST_WARNINGS = 20;
+
+  private static final String UNREAD =
+      "is not a known product with its versions, such as \"kafka 4.4.0\"";
+
+  private static final String AMBIGUOUS =
+      "has an ambiguous date, which is left out: write year, month and day, as in 2026-12-31";
+
+  private ListFile() {}
+
+  static List<Entry> read(Path file, String text, Subjects subjects, Consumer<String> warnings)
+      throws IOException {
+    ReleasedVersions.requireFew(file, text.lines().count(), "lines");
+    var reader = new LineReader(subjects);
+    var all = new ArrayList<Entry>();
+    var problems = new ArrayList<String>();
+    var number = 0;
+    for (var line : text.lines().toList()) {
+      number++;
+      var entries = line.length() > LONGEST_LINE ? null : reader.read(line).orElse(null);
+      if (entries == null || entries.stream().anyMatch(Entry::isAmbiguous)) {
+        problems.add("line %d, %s".formatted(number, entries == null ? UNREAD : AMBIGUOUS));
+      }
+      if (entries != null) {
+        all.addAll(entries);
+        ReleasedVersions.requireFew(file, all.size(), "releases");
+      }
+    }
+    summary(all, problems).forEach(problem -> warnings.accept(file + problem));
+    return all;
+  }
+
+  /** What follows the name of the file in each warning. */
+  private static List<String> summary(List<Entry> entries, List<String> problems) {
+    if (entries.isEmpty() && problems.size() != 1) {
+      return List.of(
+          " has no releases: it is neither a list with lines such as \"tomcat 8.5\" nor JSON from endoflife.date");
+    }
+    var summary = new ArrayList<String>();
+    problems.stream().limit(MOST_WARNINGS).forEach(problem -> summary.add(", " + problem));
+    if (problems.size() > MOST_WARNINGS) {
+      summary.add(" has %d more such lines".formatted(problems.size() - MOST_WARNINGS));
+    }
+    if (entries.stream().anyMatch(Entry::isLineWithOneDate)
+        && entries.stream().allMatch(entry -> entry.release().supportEnds() == null)) {
+      summary.add(
+          " has no end of support: that is the second date, as in \"tomcat 8.5 2016-03-17 2024-03-31\"");
+    }
+    return summary;
+  }
+}

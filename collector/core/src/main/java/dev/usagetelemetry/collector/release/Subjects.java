@@ -1,0 +1,92 @@
+package dev.usagetelemetry.collector.release;
+
+import dev.usagetelemetry.collector.schema.Products;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** What a list may have releases of, by the names that people and endoflife.date use. */
+final class Subjects {
+
+  /**
+   * A product, a component, or Java.
+   *
+   * @param version is found in each of its versions
+   */
+  record Subject(String id, Pattern version) {
+
+    boolean isJava() {
+      return id.equals(ReleasedVersions.JAVA);
+    }
+  }
+
+  private static final Pattern ANY_VERSION = Pattern.compile("^v?\\d+\\.\\d[\\w.+-]*$");
+  private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
+  private static final Pattern DECORATION = Pattern.compile("^(apache|eclipse)|framework$");
+
+  /** The distributions on endoflife.date whose cycles are Java's feature releases. */
+  private static final List<String> JAVAS =
+      List.of(
+          "java",
+          "jdk",
+          "openjdk",
+          "temurin",
+          "alibaba-dragonwell",
+          "dragonwell",
+          "amazon-corretto",
+          "corretto",
+          "azul-zulu",
+          "zulu",
+          "bellsoft-liberica",
+          "liberica",
+          "graalvm-ce",
+          "ibm-semeru",
+          "ibm-semeru-runtime",
+          "semeru",
+          "microsoft-build-of-openjdk",
+          "openjdk-builds-from-oracle",
+          "oracle-graalvm",
+          "oracle-jdk",
+          "redhat-build-of-openjdk",
+          "sapmachine");
+
+  private final Map<String, Subject> byName = new HashMap<>();
+
+  /** If two have the same name, an id wins over a name, and a product over all else. */
+  Subjects(Products products) {
+    var java = new Subject(ReleasedVersions.JAVA, ANY_VERSION);
+    JAVAS.forEach(name -> byName.put(letters(name), java));
+    products.components().forEach((id, name) -> add(new Subject(id, ANY_VERSION), name, id));
+    var ids = new HashMap<String, Subject>();
+    for (var product : products.all()) {
+      var pattern = product.document().at("/properties/version/pattern").asString("");
+      var subject = new Subject(product.id(), Pattern.compile(pattern));
+      add(subject, product.name());
+      ids.put(letters(product.id()), subject);
+    }
+    byName.putAll(ids);
+  }
+
+  private void add(Subject subject, String... names) {
+    for (var name : names) {
+      byName.put(letters(name), subject);
+      byName.putIfAbsent(undecorated(name), subject);
+    }
+  }
+
+  /** {@code Apache Kafka}, {@code apache-kafka} and {@code kafka} are one. */
+  Optional<Subject> named(String name) {
+    return Optional.ofNullable(byName.getOrDefault(letters(name), byName.get(undecorated(name))));
+  }
+
+  private static String undecorated(String name) {
+    return DECORATION.matcher(letters(name)).replaceAll("");
+  }
+
+  private static String letters(String name) {
+    return NO_LETTER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+  }
+}
