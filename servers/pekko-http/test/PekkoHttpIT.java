@@ -60,8 +60,7 @@ class PekkoHttpIT extends ServerTrial<EmbeddedProgram> {
         Artifacts.folder(
             "pekko-http-scala-3-" + run.version(),
             "org.apache.pekko:pekko-http_3:" + run.version(),
-            "org.apache.pekko:pekko-stream_3:1.1.3",
-            "org.apache.pekko:pekko-remote_3:1.1.3");
+            "org.apache.pekko:pekko-stream_3:1.1.3");
     return new EmbeddedProgram(ID, run, directory, libraries, true);
   }
 }
