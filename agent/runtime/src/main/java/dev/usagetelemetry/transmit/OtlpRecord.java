@@ -58,12 +58,12 @@ final class OtlpRecord {
     out.writeNumberProperty("severityNumber", SEVERITY_INFO);
     out.writeStringProperty("severityText", "INFO");
     out.writeStringProperty("eventName", event);
-    writeOnlyAttribute("log.record.uid", key.toString(), out);
     out.writeName("body");
     try (var in = new JsonFactory().createParser(ObjectReadContext.empty(), message)) {
       in.nextToken();
       writeValue(in, out);
     }
+    writeOnlyAttribute("log.record.uid", key.toString(), out);
     out.writeEndObject();
   }
 
