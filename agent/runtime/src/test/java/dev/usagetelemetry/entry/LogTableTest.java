@@ -138,7 +138,9 @@ class LogTableTest {
       case SENDING_FAILED ->
           inLog(
               "all attempts of this cycle failed, or one got a status that a retry would not "
-                  + "change (a redirect, or 400 to 499 except 408, 425 and 429). The next cycle "
+                  + "change (a redirect, or 400 to 499 except 408, 409, 425 and 429). After the"
+                  + " status, it says if the collector does not know this product, or if the URL is"
+                  + " for another one. The next cycle "
                   + "sends a new message");
       case UNCLEAR_OPT_OUT -> inLog("correct the value of that variable or setting");
       case REPORT_FAILED -> inLog("an unexpected error; the agent tries again in the next cycle");
