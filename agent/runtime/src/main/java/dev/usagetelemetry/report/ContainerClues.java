@@ -4,6 +4,7 @@ import dev.usagetelemetry.file.SystemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
@@ -44,15 +45,39 @@ final class ContainerClues {
     return isSet("KUBERNETES_SERVICE_HOST") || exists("var/run/secrets/kubernetes.io");
   }
 
-  /** OSHI comes last, since it fails without {@code /proc}, where the other clues still tell. */
+  /**
+   * One clue is enough for a yes, even if another fails, as OSHI does without {@code /proc}.
+   *
+   * @throws IOException if none says yes and one has failed
+   */
   boolean isContainer() throws IOException {
-    return isKubernetes()
-        || isSet(MARKER_VARIABLE)
-        || namesAManager("run/systemd/container")
-        || namesAManager("run/host/container-manager")
-        || groups.areOfAContainer()
-        || (hasOwnProcesses() && !isSeparatedByItsSystem())
-        || (!groups.areOnlyNamedLikeAContainer() && oshi.getAsBoolean());
+    List<Clue> clues =
+        List.of(
+            this::isKubernetes,
+            () -> isSet(MARKER_VARIABLE),
+            () -> namesAManager("run/systemd/container"),
+            () -> namesAManager("run/host/container-manager"),
+            groups::areOfAContainer,
+            () -> hasOwnProcesses() && !isSeparatedByItsSystem(),
+            () -> !groups.areOnlyNamedLikeAContainer() && oshi.getAsBoolean());
+    Throwable failure = null;
+    for (var clue : clues) {
+      try {
+        if (clue.saysYes()) {
+          return true;
+        }
+      } catch (IOException | RuntimeException | LinkageError unknown) {
+        failure = unknown;
+      }
+    }
+    if (failure != null) {
+      throw new IOException(failure);
+    }
+    return false;
+  }
+
+  private interface Clue {
+    boolean saysYes() throws IOException;
   }
 
   /**

@@ -40,8 +40,12 @@ final class ControlGroups {
   }
 
   /** Whether one of them has the name of a container runtime, but no container's id. */
-  boolean areOnlyNamedLikeAContainer() throws IOException {
-    return LIKE_A_CONTAINER.matcher(list()).find();
+  boolean areOnlyNamedLikeAContainer() {
+    try {
+      return LIKE_A_CONTAINER.matcher(list()).find();
+    } catch (IOException unreadable) {
+      return false; // Then OSHI has not seen their names either.
+    }
   }
 
   /** Whether systemd has started the process as a service. */
@@ -52,7 +56,7 @@ final class ControlGroups {
   /** The smallest memory limit in bytes, or {@link Oshi#NO_LIMIT}. */
   long memoryAbove() throws IOException {
     var smallest = Oshi.NO_LIMIT;
-    for (var group : above("memory")) {
+    for (var group : folders("memory", false)) {
       smallest = Math.min(smallest, positive(text(group, "memory.max")));
       smallest = Math.min(smallest, positive(text(group, "memory.limit_in_bytes")));
     }
@@ -62,7 +66,7 @@ final class ControlGroups {
   /** The smallest quota, rounded up to whole processors, or {@link Oshi#NO_LIMIT}. */
   long processorsAbove() throws IOException {
     var smallest = Oshi.NO_LIMIT;
-    for (var group : above("cpu")) {
+    for (var group : folders("cpu", false)) {
       var both = text(group, "cpu.max").split(" ", 2);
       smallest =
           Math.min(
@@ -74,14 +78,31 @@ final class ControlGroups {
     return smallest;
   }
 
+  /** Whether the process's group, or one above it, has another weight than the default. */
+  boolean haveAWeight() {
+    try {
+      return folders("cpu", true).stream()
+          .anyMatch(
+              group ->
+                  !List.of("", "1024").contains(text(group, "cpu.shares"))
+                      || !List.of("", "100").contains(text(group, "cpu.weight")));
+    } catch (IOException | RuntimeException unknown) {
+      return false;
+    }
+  }
+
   private static long processors(String quota, String period) {
     return positive(quota) == Oshi.NO_LIMIT || positive(period) == Oshi.NO_LIMIT
         ? Oshi.NO_LIMIT
         : (long) Math.ceil((double) positive(quota) / positive(period));
   }
 
-  /** The folders of the groups above the process's own, in either version of control groups. */
-  private List<Path> above(String controller) throws IOException {
+  /**
+   * The folders of the groups above the process's own, in either version of control groups.
+   *
+   * @param withOwn whether to add its own even if OSHI reads it
+   */
+  private List<Path> folders(String controller, boolean withOwn) throws IOException {
     var folders = new ArrayList<Path>();
     var lines = list().lines().toList();
     for (var line : lines) {
@@ -92,10 +113,10 @@ final class ControlGroups {
       }
       if (parts[1].isEmpty()) {
         // Beside any other line, OSHI overlooks a group of version 2.
-        addFolders("", parts[2], lines.size() > 1, folders);
+        addFolders("", parts[2], withOwn || lines.size() > 1, folders);
       } else if (List.of(parts[1].split(",", -1)).contains(controller)) {
         // OSHI finds a hierarchy with several controllers only under all their names.
-        addFolders(controller, parts[2], !parts[1].equals(controller), folders);
+        addFolders(controller, parts[2], withOwn || !parts[1].equals(controller), folders);
       }
     }
     return folders;

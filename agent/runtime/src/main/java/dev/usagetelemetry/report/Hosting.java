@@ -42,6 +42,21 @@ final class Hosting {
           .with("HyperV", "Microsoft Corporation Virtual Machine")
           .with("Nitro", "Amazon EC2");
 
+  /** Platforms that put their own name in place of QEMU's. Some can also run another hypervisor. */
+  private static final TokenTable BUILT_ON_KVM =
+      new TokenTable()
+          .with(
+              "Kvm",
+              "OpenStack",
+              "KubeVirt",
+              "oVirt",
+              "RHEV",
+              "Nutanix AHV",
+              "DigitalOcean",
+              "Hetzner",
+              "Scaleway",
+              "Alibaba Cloud ECS");
+
   static final List<String> CLOUD_TOKENS = CLOUDS.tokensAnd(NONE);
   static final List<String> HYPERVISOR_TOKENS = HYPERVISORS.tokensAnd(TokenTable.OTHER, NONE);
 
@@ -61,10 +76,14 @@ final class Hosting {
     var firmware = Oshi.firmware();
     if (flags != null) {
       return List.of(flags.split(" ", -1)).contains("hypervisor")
-          ? HYPERVISORS.find(firmware).or(() -> Optional.of(TokenTable.OTHER))
+          ? named(firmware).or(() -> Optional.of(TokenTable.OTHER))
           : Optional.of(NONE);
     }
     // Clouds rent out whole machines too, with the same firmware: c7g.metal.
-    return firmware.contains("metal") ? Optional.empty() : HYPERVISORS.find(firmware);
+    return firmware.contains("metal") ? Optional.empty() : named(firmware);
+  }
+
+  private static Optional<String> named(String firmware) {
+    return HYPERVISORS.find(firmware).or(() -> BUILT_ON_KVM.find(firmware));
   }
 }

@@ -32,6 +32,7 @@ final class JavaVendor {
 
   /** The token for a value of the system property {@code java.vendor}. */
   static Optional<String> of(String vendor) {
-    return VENDORS.findOrOther(vendor);
+    // So say Ubuntu's packages of Java 8, and its older ones of 11 and 17.
+    return VENDORS.findOrOther(vendor.equals("Private Build") ? "Ubuntu" : vendor);
   }
 }

@@ -1,11 +1,8 @@
 package dev.usagetelemetry.report;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.usagetelemetry.model.Fact;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -57,12 +54,12 @@ final class MachineFacts {
     var clues = new ContainerClues(environment, root, Oshi::isContainerized);
     var data = new File(dataDirectory == null ? "" : dataDirectory).getAbsoluteFile();
     var facts = new MachineFacts();
-    facts.add("coreCount", () -> count(processors(groups)));
+    facts.add("coreCount", () -> count(Limits.processors(groups)));
     facts.add("isContainer", () -> new Value.Flag(clues.isContainer()));
     facts.add("isKubernetes", () -> new Value.Flag(clues.isKubernetes()));
     facts.add("processorArchitecture", () -> architecture(System.getProperty("os.arch")));
-    facts.add("totalDiskSpace", () -> count(Files.getFileStore(data.toPath()).getTotalSpace()));
-    facts.add("totalMemory", () -> count(memory(groups)));
+    facts.add("totalDiskSpace", () -> diskSpace(data));
+    facts.add("totalMemory", () -> count(Limits.memory(groups)));
     facts.add("javaVersion", () -> count(Runtime.version().feature()));
     facts.add("operatingSystem", () -> operatingSystem(Oshi.platform()));
     for (var fact : asked) {
@@ -108,33 +105,14 @@ final class MachineFacts {
       if (value != null) {
         fields.put(key, value);
       }
-    } catch (IOException | RuntimeException | LinkageError unknown) {
+    } catch (IOException | RuntimeException | LinkageError | InternalError unknown) {
       // The other facts stay.
     }
   }
 
-  /** The JVM knows to which processors it is pinned, but may not know the quotas. */
-  private static long processors(ControlGroups groups) throws IOException {
-    var quota = Math.min(Oshi.groupProcessors(), groups.processorsAbove());
-    return Math.min(quota, Runtime.getRuntime().availableProcessors());
-  }
-
-  /** The memory that the process can use: the smallest limit, else the machine's memory. */
-  private static long memory(ControlGroups groups) throws IOException {
-    var smallest =
-        Math.min(
-            Math.min(Oshi.machineMemory(), Oshi.groupMemory()),
-            Math.min(groups.memoryAbove(), memoryOfTheJvm()));
-    return smallest == Oshi.NO_LIMIT ? 0 : smallest;
-  }
-
-  /** The only answer on other systems than Linux. A JVM with few modules tells nothing. */
-  private static long memoryOfTheJvm() {
-    try {
-      return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    } catch (LinkageError noManagement) {
-      return Oshi.NO_LIMIT;
-    }
+  /** Not from a {@code FileStore}, which needs a mount point: a chroot may have none. */
+  private static @Nullable Value diskSpace(File data) {
+    return data.exists() ? count(data.getTotalSpace()) : null;
   }
 
   /** Messages tell four apart. */

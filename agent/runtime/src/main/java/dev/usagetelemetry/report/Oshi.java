@@ -14,6 +14,7 @@ import oshi.hardware.common.platform.linux.LinuxGlobalMemory;
 import oshi.software.common.os.linux.LinuxCgroupInfo;
 import oshi.util.FileUtil;
 import oshi.util.GlobalConfig;
+import oshi.util.ParseUtil;
 import oshi.util.PlatformEnum;
 import oshi.util.driver.linux.Sysfs;
 import oshi.util.driver.linux.proc.UpTime;
@@ -64,6 +65,23 @@ final class Oshi {
   /** The quota of the process's own control group, rounded up to whole processors. */
   static long groupProcessors() {
     return limit(() -> (long) Math.ceil(new LinuxCgroupInfo().getEffectiveCpus()));
+  }
+
+  /** The processors that a cpuset or {@code taskset} leaves to the process. */
+  static long allowedProcessors() {
+    return limit(
+        () -> {
+          var status = FileUtil.getKeyValueMapFromFile(ProcPath.PROC + "/self/status", ":");
+          // The first list may have processors that are offline, or not plugged in yet.
+          return Math.min(
+              size(status.getOrDefault("Cpus_allowed_list", "")),
+              size(FileUtil.getStringFromFile(SysPath.CPU + "online")));
+        });
+  }
+
+  /** Of a list such as {@code 0-3,8}. */
+  private static long size(String list) {
+    return ParseUtil.parseHyphenatedIntList(list.strip().replace(',', ' ')).size();
   }
 
   /** Whether there is a marker file of Docker or Podman, or a group named after a runtime. */

@@ -64,6 +64,8 @@ class AskedFactsTest {
     "'Red Hat, Inc.', RedHat",
     "SAP SE, Sap",
     "Sapling Bank, Other",
+    "Private Build, Ubuntu",
+    "Sapling Bank Private Build, Other",
     "' ', "
   })
   void the_maker_of_a_jvm_is_a_listed_token(String vendor, String token) {

@@ -1,11 +1,14 @@
 package dev.usagetelemetry.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +93,14 @@ class ContainerCluesTest {
     var clues = new ContainerClues(environment, root, () -> row.startsWith("oshi"));
     assertThat(clues.isContainer()).isEqualTo(!where.equals("machine"));
     assertThat(clues.isKubernetes()).isEqualTo(where.equals("pod"));
+  }
+
+  @Test
+  void a_clue_that_fails_leaves_a_yes_standing_and_makes_a_no_unknown() throws IOException {
+    Files.createDirectories(root.resolve("proc/self/cgroup")); // It exists, and cannot be read.
+    assertThatIOException()
+        .isThrownBy(new ContainerClues(Map.of(), root, () -> false)::isContainer);
+    assertThat(new ContainerClues(Map.of(), root, () -> true).isContainer()).isTrue();
   }
 
   private void write(String path, String text) throws IOException {

@@ -64,6 +64,44 @@ class OshiTest {
     assertThat(facts("Linux")).contains("\"coreCount\":8,", "\"totalMemory\":" + 96 * MIB + ",");
   }
 
+  /** The JVM is told that it has 8. */
+  @ParameterizedTest
+  @CsvSource({"'0-1,4,6-7', 0-15, 5", "3, 0-15, 1", "0-127, 0-3, 4", "0-15, 0-15, 8"})
+  void only_processors_that_are_allowed_and_online_count(String allowed, String online, int count)
+      throws Exception {
+    write("proc/self/status", "Name:\tjava\nCpus_allowed_list:\t" + allowed + "\n");
+    write("sys/devices/system/cpu/online", online + "\n");
+
+    assertThat(facts("Linux")).contains("\"coreCount\":" + count + ",");
+  }
+
+  /** The JVM of the probe counts fewer than 4096, as an old one does because of the weight. */
+  @ParameterizedTest
+  @CsvSource({
+    "'1:cpu,cpuacct:/pod', cpu/pod/cpu.shares, 102, -XX:+UseSerialGC, 4096",
+    "1:cpu:/on/the/host, cpu/cpu.shares, 2048, -XX:ActiveProcessorCount=-1, 4096",
+    "0::/pod, pod/cpu.weight, 4, -XX:+UseSerialGC, 4096",
+    "0::/pod, pod/cpu.weight, 4, -XX:ActiveProcessorCount=3, 3"
+  })
+  void a_weight_is_no_limit_but_a_stated_count_is(
+      String group, String file, int weight, String option, int count) throws Exception {
+    manyProcessors();
+    write("nothing/proc/self/cgroup", group + "\n");
+    write("nothing/sys/fs/cgroup/" + file, weight + "\n");
+
+    assertThat(facts("Linux", option)).contains("\"coreCount\":" + count + ",");
+  }
+
+  @Test
+  void with_the_default_weight_the_jvm_may_know_a_limit_that_nobody_else_sees() throws Exception {
+    manyProcessors();
+    write("nothing/proc/self/cgroup", "0::/pod\n");
+    write("nothing/sys/fs/cgroup/pod/cpu.weight", "100\n");
+
+    assertThat(facts("Linux", "-XX:+UseSerialGC"))
+        .contains("\"coreCount\":" + Runtime.getRuntime().availableProcessors() + ",");
+  }
+
   @Test
   void without_proc_the_jvm_still_tells_processors_and_memory() throws Exception {
     assertThat(facts("Linux")).contains("\"coreCount\":8,", "\"totalMemory\":", "\"Linux\"");
@@ -101,6 +139,15 @@ class OshiTest {
     "Microsoft Corporation, Virtual Machine, 7783-7084-3265-9085-8269-3286-77, flags : hypervisor, Azure, HyperV",
     "Microsoft Corporation, Virtual Machine, 1234-5678, flags : hypervisor, None, HyperV",
     "Google, Google Compute Engine, '', flags : fpu hypervisor sse, Google, Kvm",
+    "OpenStack Foundation, OpenStack Nova, '', flags : hypervisor, OpenStack, Kvm",
+    "OpenStack Foundation, OpenStack Nova, '', CPU implementer : 0x41, OpenStack, Kvm",
+    "VMware Inc., VMware Virtual Platform, OpenStack Nova, flags : hypervisor, OpenStack, Vmware",
+    "KubeVirt, None, '', flags : hypervisor, None, Kvm",
+    "DigitalOcean, Droplet, '', flags : hypervisor, DigitalOcean, Kvm",
+    "Hetzner, vServer, '', CPU implementer : 0x41, Hetzner, Kvm",
+    "Hetzner, B450, '', flags : fpu, Hetzner, None",
+    "Scaleway, SCW-DEV1-S, '', flags : hypervisor, Scaleway, Kvm",
+    "Nutanix, AHV, '', flags : hypervisor, None, Kvm",
     "Example Bank, Rack 7, Ledger, flags : hypervisor, None, Other",
   })
   void the_cloud_and_the_hypervisor_come_from_the_firmware(
@@ -133,13 +180,22 @@ class OshiTest {
     write("proc/self/cgroup", "0::" + group + "\n");
   }
 
+  private void manyProcessors() throws IOException {
+    write("proc/self/status", "Cpus_allowed_list:\t0-4095\n");
+    write("sys/devices/system/cpu/online", "0-4095\n");
+  }
+
   private String facts(String osName) throws IOException {
+    return facts(osName, "-XX:ActiveProcessorCount=8");
+  }
+
+  private String facts(String osName, String option) throws IOException {
     var process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-XX:ActiveProcessorCount=8",
+                option,
                 "-cp",
                 System.getProperty("java.class.path"),
                 Probe.class.getName(),
