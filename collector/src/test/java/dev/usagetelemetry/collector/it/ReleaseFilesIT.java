@@ -62,7 +62,7 @@ class ReleaseFilesIT {
   static Stream<Supplier<String>> largest() {
     var link = "x".repeat(110);
     return Stream.of(
-        () -> releases("tomcat 8.5.%d 2024-03-25 2024-03-31"::formatted, "\n"),
+        () -> releases("tomcat 8.5.1.%d 2024-03-25 2024-03-31"::formatted, "\n"),
         () ->
             "["
                 + releases(
