@@ -62,6 +62,7 @@ class ReleaseLinesTest {
     "HikariCP 5, hikaricp, 5.1.0, 5.x",
     "neo4j 2025.01, neo4j, 2025.01.0, 2025.1.x",
     "java 1.8, java, 8, 8.x",
+    "java 17.0, java, 17, 17.x",
     "java 1, java, 17,",
     "kafka 1, kafka, 1abcdef,"
   })
@@ -141,8 +142,9 @@ class ReleaseLinesTest {
   void the_earlier_api_has_its_product_in_the_name_of_the_file(String name) throws IOException {
     var cycles =
         """
+        // Saved by hand
         [{"cycle":"4.0","eol":false,"lts":false}, {"cycle":3.10,"eol":true},
-         {"cycle":"3.9","eol":"2026-12-27"}, {"cycle":"3.8","eol":"2026-12-26"}, {"cycle":"3.7"}]
+         {"cycle":"3.9","eol":"2026-12-27"}, {"cycle":"3.8","eol":"26 Dec 2026"}, {"cycle":"3.7"},]
         """;
     var lists = read(Files.writeString(folder.resolve(name), cycles, UTF_16));
     assertThat(List.of("4.0.1", "3.10.0", "3.9.1", "3.8.1", "3.7.1", "3.1.0"))

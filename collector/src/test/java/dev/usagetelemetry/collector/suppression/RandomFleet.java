@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
@@ -67,11 +68,11 @@ final class RandomFleet {
     this.random = random;
     this.days =
         HISTORIES.get(random.nextInt(HISTORIES.size())).stream().map(LAST::minusDays).toList();
-    var fields = fields();
-    var isTest = chance(0.3);
-    var isClient = chance(0.09);
-    var clusterSize = oneOf(List.of(1, 2, 3));
-    var isGone = chance(0.05);
+    var fields = fields(groupSize);
+    var isTest = chance(random, 0.3);
+    var isClient = chance(random, 0.09);
+    var clusterSize = oneOf(random, List.of(1, 2, 3));
+    var isGone = chance(random, 0.05);
     var badVersion = VERSIONS.get(random.nextInt(VERSIONS.size()));
     var size = groupSize * (1 + random.nextInt(40));
     while (nodes < size) {
@@ -87,22 +88,24 @@ final class RandomFleet {
   }
 
   /** In a fixed order, so that a seed always gives the same fleet. */
-  private Map<String, Supplier<Optional<?>>> fields() {
+  private Map<String, Supplier<Optional<?>>> fields(int groupSize) {
     var fields = new LinkedHashMap<String, Supplier<Optional<?>>>();
-    fields.put("version", orAbsent(VERSIONS));
+    fields.put("version", orAbsent(random, VERSIONS));
     fields.put(STATE, () -> Optional.of("Single"));
-    fields.put("configuration.webSocketTls", orAbsent(List.of(true, false)));
-    fields.put("configuration.sessionExpiry", orAbsent(List.of(0, 1, 30, 60, 900)));
-    fields.put("environment.javaVersion", orAbsent(List.of(8, 11, 17, 21)));
-    fields.put("environment.linuxDistribution", orAbsent(List.of("Debian", "Ubuntu")));
+    fields.put("configuration.webSocketTls", orAbsent(random, List.of(true, false)));
+    fields.put("configuration.sessionExpiry", orAbsent(random, List.of(0, 1, 30, 60, 900)));
+    fields.put("environment.javaVersion", orAbsent(random, List.of(8, 11, 17, 21)));
+    fields.put("environment.linuxDistribution", orAbsent(random, List.of("Debian", "Ubuntu")));
     fields.put("queues.count", rare(5));
     fields.put("deliveries", rare(20));
     fields.put("backups", rare(1));
     for (var client : CLIENTS) {
       fields.put("clients/" + client, rare(2));
     }
-    fields.put(INSECURE, orAbsent(List.of(true, false)));
-    fields.put("components/tomcat", orAbsent(COMPONENT_VERSIONS));
+    // Another generator, so that the seeds that have found leaks keep their fleets.
+    var later = new Random(new SplittableRandom(groupSize).nextLong());
+    fields.put(INSECURE, orAbsent(later, List.of(true, false)));
+    fields.put("components/tomcat", orAbsent(later, COMPONENT_VERSIONS));
     return fields;
   }
 
@@ -122,25 +125,25 @@ final class RandomFleet {
     }
   }
 
-  private Supplier<Boolean> chance(double highest) {
+  private static Supplier<Boolean> chance(Random random, double highest) {
     var chance = highest * random.nextDouble();
     return () -> random.nextDouble() < chance;
   }
 
   /** Zero for most nodes. */
   private Supplier<Optional<?>> rare(int value) {
-    var isUsed = chance(Math.pow(random.nextDouble(), 2));
+    var isUsed = chance(random, Math.pow(random.nextDouble(), 2));
     return () -> Optional.of(isUsed.get() ? value : 0);
   }
 
-  private Supplier<Optional<?>> orAbsent(List<?> values) {
-    var value = oneOf(values);
-    var isAbsent = chance(random.nextBoolean() ? 0 : 0.2);
+  private static Supplier<Optional<?>> orAbsent(Random random, List<?> values) {
+    var value = oneOf(random, values);
+    var isAbsent = chance(random, random.nextBoolean() ? 0 : 0.2);
     return () -> isAbsent.get() ? Optional.empty() : Optional.of(value.get());
   }
 
   /** Some values are common, and some are rare. */
-  private <T> Supplier<T> oneOf(List<T> values) {
+  private static <T> Supplier<T> oneOf(Random random, List<T> values) {
     var urn = new ArrayList<T>();
     values.forEach(value -> urn.addAll(Collections.nCopies(1 << random.nextInt(6), value)));
     return () -> urn.get(random.nextInt(urn.size()));

@@ -3,8 +3,6 @@ package dev.usagetelemetry.collector.release;
 import dev.usagetelemetry.collector.release.Subjects.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,6 +18,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -29,7 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class EndOfLifeFile {
 
-  private static final Pattern JSON = Pattern.compile("\\s*+(\\{|\\[\\s*+([\\[{\\]\"]|$))");
+  private static final Pattern JSON =
+      Pattern.compile("(?:\\s*+(?://|#).*+){0,9}\\s*+(\\{|\\[\\s*+([\\[{\\]\"]|$))");
 
   /** What browsers and people add to the name of a download. */
   private static final Pattern AROUND_NAME =
@@ -44,6 +44,10 @@ final class EndOfLifeFile {
   private static final JsonMapper MAPPER =
       new JsonMapper(
           JsonFactory.builder()
+              .enable(
+                  JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                  JsonReadFeature.ALLOW_YAML_COMMENTS,
+                  JsonReadFeature.ALLOW_TRAILING_COMMA)
               .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(1024).build())
               .build());
 
@@ -206,20 +210,19 @@ final class EndOfLifeFile {
 
   /** In place of a date, "true" says that support has ended, and "false" that no end is set. */
   private Release line(Subject subject, String name, String end) throws IOException {
-    try {
-      return switch (end) {
-        case "" -> Release.unlisted(name);
-        case "true" -> new Release(name, null, null, Support.ENDED);
-        case "false" -> new Release(name, null, null, Support.SUPPORTED);
-        // PowerShell adds a time when it writes JSON again.
-        default -> new Release(name, null, LocalDate.parse(end.split("T", 2)[0]));
-      };
-    } catch (DateTimeParseException noDate) {
-      throw new IOException(
-          "%s ends the support of %s %s on \"%s\": write a date such as 2026-12-31, true or false"
-              .formatted(file, subject.id(), shortened(name), shortened(end)),
-          noDate);
-    }
+    return switch (end) {
+      case "" -> Release.unlisted(name);
+      case "true" -> new Release(name, null, null, Support.ENDED);
+      case "false" -> new Release(name, null, null, Support.SUPPORTED);
+      default -> {
+        if (Dates.read(Dates.asWords(end), false).orElse(null) instanceof WrittenDate.Clear date) {
+          yield new Release(name, null, date.day());
+        }
+        throw new IOException(
+            "%s ends the support of %s %s on \"%s\": write a date such as 2026-12-31, true or false"
+                .formatted(file, subject.id(), shortened(name), shortened(end)));
+      }
+    };
   }
 
   private static String shortened(String text) {

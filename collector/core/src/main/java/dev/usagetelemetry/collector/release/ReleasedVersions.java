@@ -106,7 +106,7 @@ public final class ReleasedVersions {
   /** The day on which a line began is not that of its versions, so it is left out. */
   private void addLine(String product, Release release) {
     var version = release.version();
-    var name = product.equals(JAVA) ? version.replaceFirst("^1\\.(?=[5-8])", "") : version;
+    var name = product.equals(JAVA) ? version.replaceFirst("^1\\.(?=[5-8])|\\.0$", "") : version;
     var lines = products.computeIfAbsent(product, none -> new Listed()).lines();
     for (var numbers : VersionNumbers.lines(name).stream().limit(1).toList()) {
       var line = new Release(numbers + ANY_PATCH, null, release.supportEnds(), release.undated());
