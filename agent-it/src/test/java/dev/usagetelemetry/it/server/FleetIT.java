@@ -58,7 +58,12 @@ class FleetIT {
     var old = ZooKeeper.alone(new Run("3.5.9", 11, OldJava.jdk(11)), folder());
     zooKeeper = guide.inImage(old.command()).keepingLedger().start();
     var first =
-        new FleetMember("ZooKeeper", 11, (folder, jdk) -> old.command(), "zookeeper", FleetMember.insecure("3.5.9"));
+        new FleetMember(
+            "ZooKeeper",
+            11,
+            (folder, jdk) -> old.command(),
+            "zookeeper",
+            FleetMember.insecure("3.5.9"));
     assertReported(first, zooKeeper);
 
     var tests = new ArrayList<DynamicTest>();
@@ -111,7 +116,10 @@ class FleetIT {
         .filteredOn(line -> line.startsWith("telemetry_messages_total{") && !line.endsWith(" 0.0"))
         .containsExactlyInAnyOrderElementsOf(
             expected.entrySet().stream()
-                .map(each -> "telemetry_messages_total{product=\"%s\"} %d.0".formatted(each.getKey(), each.getValue()))
+                .map(
+                    each ->
+                        "telemetry_messages_total{product=\"%s\"} %d.0"
+                            .formatted(each.getKey(), each.getValue()))
                 .toList());
     // For whoever wants to look at it.
     Files.writeString(Built.target().resolve("fleet.html"), guide.get(""));
@@ -123,7 +131,8 @@ class FleetIT {
     var gradle = Conda.environment("gradle", "9.3.1").resolve("bin/gradle");
     var home = project.resolve("home").toString();
     try {
-      assertSilent(new JavaCommand(project).program(gradle, "--offline", "--daemon", "-g", home, "help"));
+      assertSilent(
+          new JavaCommand(project).program(gradle, "--offline", "--daemon", "-g", home, "help"));
       Wait.pause(OVER_A_MINUTE);
     } finally {
       var stopped = assertSilent(new JavaCommand(project).program(gradle, "-g", home, "--stop"));
@@ -138,10 +147,12 @@ class FleetIT {
   }
 
   private Void runJshell() throws IOException {
-    var script = "Thread.sleep(%d); System.out.println(6 * 7)\n/exit\n".formatted(OVER_A_MINUTE.toMillis());
+    var script =
+        "Thread.sleep(%d); System.out.println(6 * 7)\n/exit\n".formatted(OVER_A_MINUTE.toMillis());
     var file = Files.writeString(folder().resolve("script.jsh"), script);
     var jshell = OldJava.jdk(21).resolve("bin/jshell");
-    assertThat(assertSilent(new JavaCommand(folder()).program(jshell, file.toString()))).contains("42");
+    assertThat(assertSilent(new JavaCommand(folder()).program(jshell, file.toString())))
+        .contains("42");
     return null;
   }
 
@@ -153,7 +164,9 @@ class FleetIT {
 
   private Void runKotlinc() throws IOException {
     var compiler =
-        FleetMember.main("org.jetbrains.kotlin.cli.jvm.K2JVMCompiler -version", "org.jetbrains.kotlin:kotlin-compiler:2.3.20");
+        FleetMember.main(
+            "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler -version",
+            "org.jetbrains.kotlin:kotlin-compiler:2.3.20");
     assertSilent(compiler.in(folder(), OldJava.jdk(21)));
     return null;
   }
