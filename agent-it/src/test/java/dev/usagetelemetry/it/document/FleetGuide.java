@@ -45,6 +45,8 @@ public final class FleetGuide implements AutoCloseable {
         .argument("-storepass", Certificate.PASSWORD)
         .succeed();
     Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + HOST + "\n");
+    var samples = Built.collector().resolveSibling("../src/test/resources/endoflife");
+    Files.copy(samples.resolve("full.json"), directory.resolve("support.json"));
     Files.createSymbolicLink(directory.resolve("usage-telemetry-collector.jar"), Built.collector());
     var command =
         new JavaCommand(directory).program(Path.of("/bin/sh"), "-c", "exec env " + block("sh"));
