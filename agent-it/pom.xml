@@ -240,8 +240,43 @@
 
   <profiles>
     <profile>
+      <!-- These tests start the collector's jar, as do those of the servers and the demo, so they
+           wait for its build. Those of a plain mvn verify run beside it. -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.usagetelemetry</groupId>
+          <artifactId>usage-telemetry-collector</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- mvn verify -Pservers: every server with a profile. -->
       <id>servers</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.usagetelemetry</groupId>
+          <artifactId>usage-telemetry-collector</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <properties>
         <it.tests>dev/usagetelemetry/it/server/*IT.java</it.tests>
         <!-- These servers are larger, and some may take a minute to start. -->
@@ -370,6 +405,21 @@
     <profile>
       <!-- mvn -Pdemo verify: a real broker with the agent, to look at. -->
       <id>demo</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.usagetelemetry</groupId>
+          <artifactId>usage-telemetry-collector</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
