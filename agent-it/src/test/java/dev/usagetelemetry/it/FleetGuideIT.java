@@ -42,7 +42,8 @@ class FleetGuideIT {
                       .contains("telemetry_messages_total{product=\"tomcat\"} 2")
                       .contains("telemetry_messages_total{product=\"jvm\"} 2"));
 
-      assertThat(guide.get("")).contains("All products", "Apache Tomcat", "Java server", "out of support");
+      assertThat(guide.get(""))
+          .contains("All products", "Apache Tomcat", "Java server", "out of support");
       assertThat(tomcat.console()).contains("Your platform team collects usage data");
       assertThat(redirectedTomcat.console()).contains("Your organization collects usage data");
       for (var server : List.of(unknown, redirectedUnknown, tomcat, redirectedTomcat)) {

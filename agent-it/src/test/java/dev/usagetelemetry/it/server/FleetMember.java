@@ -105,7 +105,7 @@ record FleetMember(String name, int java, Launch launch, String product, String 
             program(
                 "fleet/JettyServer.java", "", "org.eclipse.jetty:jetty-server:9.4.30.v20200611"),
             "jetty",
-            insecure("9.4.30")),
+            insecure("9.4.30.v20200611")),
         new FleetMember(
             "Javalin",
             17,

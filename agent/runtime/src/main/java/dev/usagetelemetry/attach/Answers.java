@@ -134,7 +134,8 @@ public final class Answers {
     var others = new TreeMap<String, String>();
     for (var server : context.servers().values()) {
       var header = context.profiles().header(server.profile());
-      if (server != chosen && header.rank() != Profile.Rank.UNKNOWN) {
+      var isThere = server.isAtWork() || server.hasEverStarted();
+      if (server != chosen && isThere && header.rank() != Profile.Rank.UNKNOWN) {
         var rank = lower(header.rank());
         others.put(
             server.profile(),

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * woven but that product has not started yet, it gets a minute after the part's start. Nothing is
  * disclosed in that time.
  *
- * <p>Some servers are only a guess: a JVM that listens, and a container such as Netty that other
- * containers are built on. They report only if they still listen after a while, never in a tool,
+ * <p>Some servers are only a guess: a JVM that listens, and a container such as Netty that runs
+ * inside other containers. They report only if they still listen after a while, never in a tool,
  * and they wait longer for a higher server.
  */
 public final class Precedence {
@@ -181,7 +181,7 @@ public final class Precedence {
   }
 
   /** The launcher's command begins with a class, with {@code MODULE/CLASS}, or with a jar. */
-  private String mainClass() {
+  String mainClass() {
     var command = process.property("sun.java.command");
     if (command == null) {
       return "";
@@ -200,7 +200,7 @@ public final class Precedence {
   public Optional<String> brandedAndSeen() throws IOException {
     for (var id : brandedFor) {
       var server = servers.get(id);
-      if (server != null && mayReport(server)) {
+      if (server != null && server.isAtWork() && mayReport(server)) {
         return Optional.of(header(server).product());
       }
     }
@@ -226,7 +226,15 @@ public final class Precedence {
 
   /** Of two containers, the one that is only a guess gives way. */
   private boolean outranks(ProfileHeader one, ProfileHeader other) throws IOException {
+    if (isNamedBesideCustom(one, other) || isNamedBesideCustom(other, one)) {
+      return one.rank().compareTo(other.rank()) < 0;
+    }
     return one.outranks(other) || (!other.outranks(one) && isGuess(other) && !isGuess(one));
+  }
+
+  /** The parts of a named server are built-in profiles, not an operator's of the same id. */
+  private boolean isNamedBesideCustom(ProfileHeader named, ProfileHeader other) {
+    return named.id().equals(NamedServer.ID) && profiles.customIds().contains(other.id());
   }
 
   private @Nullable Server highest(boolean onlyStarted) throws IOException {

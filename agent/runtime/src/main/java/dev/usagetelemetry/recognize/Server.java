@@ -85,9 +85,24 @@ public final class Server {
     return signalsStart(missed) && !signalsStart(placed);
   }
 
+  /** Whether a loaded class lacks the method that would signal its start. */
+  boolean lacksStartMethod() {
+    return signalsStart(missed);
+  }
+
   /** Whether a hook is in place that would signal its start. */
   boolean awaitsStart() {
-    return signalsStart(placed);
+    for (var hook : placed) {
+      if (hook.meaning() == Hook.Meaning.STARTED && couldBeDue(hook)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A hook with {@code after} is in a library, and says nothing without the one before it. */
+  boolean couldBeDue(Hook hook) {
+    return hook.requiredSlot().isEmpty() || haveSlot(placed, hook.requiredSlot());
   }
 
   /** False once all the ports that have made it a server are closed again. */

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.instrument.HookSite;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * neither is another process of a version that has such a method.
  */
 public final class UnfollowedVersions {
+
+  private static final String APACHE = "org.apache.";
 
   private final Precedence precedence;
   private final Profiles profiles;
@@ -43,10 +46,15 @@ public final class UnfollowedVersions {
     if (rank != Rank.PRODUCT) {
       for (var product : precedence.withoutStartHook()) {
         var server = servers.get(product.id());
-        var lacksMethod = server != null && server.cannotDetectStart();
+        var starts = profiles.index().startsOf(product.id());
+        var isAtWork = server != null && server.isAtWork();
+        var lacksMethod = server != null && server.lacksStartMethod();
         var loader = loaderOf(server);
-        if ((lacksMethod || (rank == Rank.UNKNOWN && seesAllOfAProduct(loader)))
-            && !couldStart(product, loader)) {
+        var lacksClass =
+            rank == Rank.UNKNOWN
+                && seesAllOfAProduct(loader)
+                && (isAtWork || isOfOneProject(precedence.mainClass(), starts));
+        if ((lacksMethod || lacksClass) && !couldStart(starts, server, loader)) {
           products.add(product.product());
         }
       }
@@ -54,14 +62,27 @@ public final class UnfollowedVersions {
     return products;
   }
 
+  /** A product may own code that also runs without it, as Pulsar does BookKeeper's. */
+  private static boolean isOfOneProject(String mainClass, List<Hook> starts) {
+    var names = mainClass.startsWith(APACHE) ? APACHE.length() : 0;
+    var project = mainClass.substring(0, mainClass.indexOf('.', names) + 1);
+    for (var hook : starts) {
+      if (hook.className().startsWith(project)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** In a system of modules, the class of the start may be where this loader cannot see it. */
   private static boolean seesAllOfAProduct(@Nullable ClassLoader loader) {
     return loader == ClassLoader.getSystemClassLoader() || loader instanceof URLClassLoader;
   }
 
-  private boolean couldStart(ProfileHeader product, @Nullable ClassLoader loader) {
-    for (var hook : profiles.index().startsOf(product.id())) {
-      if (HookSite.exists(hook, loader)) {
+  private static boolean couldStart(
+      List<Hook> starts, @Nullable Server server, @Nullable ClassLoader loader) {
+    for (var hook : starts) {
+      if ((server == null || server.couldBeDue(hook)) && HookSite.exists(hook, loader)) {
         return true;
       }
     }

@@ -209,6 +209,21 @@ class PrecedenceTest {
   }
 
   @Test
+  void a_named_server_gives_way_to_the_operators_own_profile_of_such_an_id() throws Exception {
+    write("netty", "product", "");
+    listen(NamedServer.ID);
+    addServer("netty").started();
+    assertThat(chosen()).isEqualTo("netty");
+  }
+
+  @Test
+  void pekko_in_a_web_application_waits_for_the_container_around_it() throws Exception {
+    listen("pekko-http");
+    ticker.at(MINUTE.multipliedBy(2), addServer("jetty")::started);
+    assertThat(chosen()).isEqualTo("jetty");
+  }
+
+  @Test
   void a_guess_whose_port_is_closed_again_does_not_report() throws Exception {
     var netty = listen("netty");
     var closing = Profiles.read(List.of()).get("netty").hooks().get(5);

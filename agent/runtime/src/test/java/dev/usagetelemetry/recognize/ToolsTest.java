@@ -26,6 +26,7 @@ class ToolsTest {
       strings = {
         "",
         "com.example.Main org.gradle.wrapper /opt/sbt-launch.jar",
+        "gradle-demo.jar",
         "/opt/gradle-cache/server.jar",
         "jdk.httpserver/sun.net.httpserver.simpleserver.JWebServer -p 8000",
         "jdk.compiler/com.sun.tools.javac.launcher.Main Server.java"
