@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * text if the configuration has only parts that it understands.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
+@Tag("full")
 class LogConfigurationsTest {
 
   static final String TEXT =

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import oshi.util.GlobalConfig;
  * else. OSHI keeps its paths and the system's name in constants, so each case needs its own JVM.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "OSHI's code for Linux")
+@Tag("full")
 class OshiTest {
 
   private static final long MIB = 1 << 20;

@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Checks that extreme values do not break the page: anybody can send what the schema allows. */
+@Tag("full")
 class ExtremeValuesTest {
 
   /** Together, they have every kind of field. */

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends as a relay does, with the exporter of OpenTelemetry's SDK, which speaks Protobuf. */
+@Tag("full")
 class RelayIT {
 
   private static final String SCOPE = "dev.usagetelemetry";
