@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import org.junit.jupiter.api.Tag;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the page says about a month: what has changed, and nothing that chance explains. */
+@Tag("full")
 class ChangesTest {
 
   private static final Division FLAG =

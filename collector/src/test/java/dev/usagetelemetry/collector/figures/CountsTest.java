@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the page makes of uses, peaks, totals, tallies and lists, from few messages. */
+@Tag("full")
 class CountsTest {
 
   private static final LocalDate DAY = JobMq.TODAY.minusDays(1);

@@ -71,7 +71,6 @@ class ExtremeValuesTest {
   }
 
   @Test
-  @Tag("full")
   void showsTheFirstAndTheCommonFieldsOfAVeryWideSchema() throws Exception {
     var schema = JsonMapper.shared().createObjectNode();
     var message = schema.deepCopy();

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests what a platform team reads about a mixed fleet, and what others may read of it. */
+@Tag("full")
 class InventoryTest {
 
   private static final LocalDate TODAY = LocalDate.of(2026, 12, 26);

@@ -68,7 +68,8 @@ class TestRunsTest {
   }
 
   private static List<Headline> headlines(DataFolder data, Products products) throws Exception {
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
+    // With 1, it would be a fleet of one's own, which has no headline of the latest versions.
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(2), null));
     var figures = new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
     return figures.products().get(0).headlines();
   }

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks what clients of all kinds get from the built jar: Java's own, curl, monitors, bad ones.
  */
+@Tag("full")
 class HttpIT {
 
   @TempDir static Path temporary;

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
@@ -63,6 +64,7 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("full")
   void a_day_holds_more_messages_of_clusters_than_fit_in_memory(@TempDir Path folder)
       throws Exception {
     try (var day = OpenDay.open(DataFolder.in(folder), TODAY)) {

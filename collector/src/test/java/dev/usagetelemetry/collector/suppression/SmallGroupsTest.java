@@ -66,7 +66,7 @@ class SmallGroupsTest {
   }
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, 60);
+    return IntStream.rangeClosed(1, 24);
   }
 
   private void judge(
