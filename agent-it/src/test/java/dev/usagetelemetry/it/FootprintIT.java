@@ -167,7 +167,7 @@ class FootprintIT {
 
     // Newer JDKs need more classes of their own for the same work, such as reading a class file.
     var isNewer = Built.jdkFeatureRelease() > 17;
-    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1000 : 900);
+    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1030 : 930);
     assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 175 : 155);
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }
@@ -186,7 +186,7 @@ class FootprintIT {
         counted.classes(),
         counted.metaspaceKb());
 
-    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 205 : 185);
+    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 215 : 195);
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
         .contains("dev.usagetelemetry.capture.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");

@@ -44,7 +44,7 @@ public record FencedBlock(Path document, int line, String heading, String langua
   }
 
   public boolean isCommand() {
-    return language.equals("sh") || COMMAND.matcher(text).find();
+    return language.equals("sh") || (!language.equals("text") && COMMAND.matcher(text).find());
   }
 
   /** Whether at most one line of prose stands between another block and this one. */
