@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SpringBootOthersIT {
 
+  private static final String OLD = "OldApplication";
   private static final String STARTER = "org.springframework.boot:spring-boot-starter";
 
   @TempDir Path directory;
@@ -42,7 +43,7 @@ class SpringBootOthersIT {
       throws IOException {
     var jars = Artifacts.classPath(name(version, Shape.WEB), STARTER + "-web:" + version);
     try (var receiver = new Receiver();
-        var process = start(version, jars, receiver, "--server.port=0")) {
+        var process = start(OLD, version, jars, receiver, "--server.port=0")) {
       var message =
           receiver.awaitNext(
               """
@@ -69,7 +70,7 @@ class SpringBootOthersIT {
   void an_old_worker_is_no_web_application(String version) throws IOException {
     var jars = Artifacts.classPath(name(version, Shape.WORKER), STARTER + ":" + version);
     try (var receiver = new Receiver();
-        var process = start(version, jars, receiver, "--spring.profiles.active=a,b")) {
+        var process = start(OLD, version, jars, receiver, "--spring.profiles.active=a,b")) {
       var message = receiver.awaitNext("{configuration: {web: 'None', activeProfileCount: 2}}");
       assertThat(message.at("/configuration").has("insecure")).isFalse();
       assertThat(OurLines.complaints(process.console())).isEmpty();
@@ -99,6 +100,7 @@ class SpringBootOthersIT {
     try (var receiver = new Receiver();
         var process =
             start(
+                "ArmeriaApplication",
                 "3",
                 jars,
                 receiver,
@@ -117,16 +119,17 @@ class SpringBootOthersIT {
     return "shop-spring-boot-" + version + "-" + shape;
   }
 
-  private JavaProcess start(String version, String jars, Receiver receiver, String... arguments)
+  private JavaProcess start(
+      String main, String version, String jars, Receiver receiver, String... arguments)
       throws IOException {
     var jdk = version.compareTo("3") < 0 ? OldJava.jdk(8) : Built.jdk();
-    var source = "spring-boot/OldApplication.java";
+    var source = "spring-boot/" + main + ".java";
     var classes = ClientSources.compile(jdk, jars, source, directory.resolve("classes"));
     var process =
         new JavaCommand(directory)
             .on(jdk)
             .option("-Xmx200m")
-            .main(classes + File.pathSeparator + jars, "planted.OldApplication", arguments)
+            .main(classes + File.pathSeparator + jars, "planted." + main, arguments)
             .argument("--server.address=127.0.0.1")
             .agent(QuickSettings.reportingTo(receiver))
             .start();
