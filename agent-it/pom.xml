@@ -442,6 +442,10 @@
                       <value>${project.basedir}/../agent/target/usage-telemetry-agent.jar</value>
                     </systemProperty>
                     <systemProperty>
+                      <key>it.module</key>
+                      <value>${project.basedir}</value>
+                    </systemProperty>
+                    <systemProperty>
                       <key>it.target</key>
                       <value>${project.build.directory}</value>
                     </systemProperty>
