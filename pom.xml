@@ -55,8 +55,7 @@
     <tests.groups/>
     <tests.excluded>full | footprint | processor-time</tests.excluded>
     <!-- For JVMs that end within a minute. The optimizing compiler costs them more than it saves:
-         compiling the agent took 84 s of processor time with it and takes 40 without, its unit
-         tests 90 and 54. -->
+         the agent's unit tests took 90 s of processor time with it, and 54 without. -->
     <quick-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick-jvm>
     <!-- -DargLine=... adds JVM options. -->
     <argLine/>

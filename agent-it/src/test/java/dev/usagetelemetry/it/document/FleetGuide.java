@@ -12,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Sets up what docs/fleet.md says, from its own blocks. All runs in a network with only loopback,
@@ -101,10 +99,6 @@ public final class FleetGuide implements AutoCloseable {
             .program(Path.of("curl"), "--silent", "--fail", "--noproxy", "*")
             .argument("--cacert", "authority.pem", "https://" + HOST + ":8321/" + path);
     return inNetwork(curl).succeed().out();
-  }
-
-  public JsonNode figures() throws IOException {
-    return JsonMapper.shared().readTree(get("figures.json"));
   }
 
   @Override

@@ -59,8 +59,9 @@ public final class Answers {
     var server = status == null ? context.precedence().highestKnown() : status.server();
     answer.writeStringProperty("state", state(server, status).token());
     var unfollowed =
-        context.unfollowed(
-            status == null ? null : context.profiles().header(status.server().profile()));
+        context
+            .unfollowed()
+            .beside(status == null ? null : context.profiles().header(status.server().profile()));
     if (!unfollowed.isEmpty()) {
       answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
     }

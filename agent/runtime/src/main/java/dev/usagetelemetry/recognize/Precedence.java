@@ -103,38 +103,6 @@ public final class Precedence {
     }
   }
 
-  /**
-   * The products that are in this JVM, by a hooked class or by the main class, but have no hook in
-   * place that would signal their start.
-   */
-  public List<ProfileHeader> withoutStartHook() throws IOException {
-    var products = new ArrayList<ProfileHeader>(0);
-    var mainClass = mainClass();
-    for (var product : profiles.known()) {
-      var server = servers.get(product.id());
-      if (isCertain(product)
-          && (server == null || !server.awaitsStart())
-          && ((server != null && server.isAtWork()) || product.owns(mainClass))) {
-        products.add(product);
-      }
-    }
-    return products;
-  }
-
-  /** Whether a known product is in this JVM, and no hook at all would wake the agent. */
-  public boolean mayMissTheStart() throws IOException {
-    for (var server : servers.values()) {
-      if (server.awaitsStart() && isCertain(header(server))) {
-        return false;
-      }
-    }
-    return !withoutStartHook().isEmpty();
-  }
-
-  private static boolean isCertain(ProfileHeader product) {
-    return product.rank() != Rank.COMPONENT && product.rank() != Rank.UNKNOWN;
-  }
-
   private boolean serves() throws IOException {
     for (var server : servers.values()) {
       if (server.stillListens() && header(server).rank() != Rank.COMPONENT) {

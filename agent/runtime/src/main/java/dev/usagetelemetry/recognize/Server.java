@@ -82,7 +82,7 @@ public final class Server {
 
   /** Whether the server's class exists, but not the method that would signal its start. */
   public boolean cannotDetectStart() {
-    return signalsStart(missed) && !signalsStart(placed);
+    return lacksStartMethod() && !signalsStart(placed);
   }
 
   /** Whether a loaded class lacks the method that would signal its start. */

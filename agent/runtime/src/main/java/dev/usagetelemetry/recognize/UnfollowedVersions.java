@@ -44,7 +44,7 @@ public final class UnfollowedVersions {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();
     var products = new ArrayList<String>(0);
     if (rank != Rank.PRODUCT) {
-      for (var product : precedence.withoutStartHook()) {
+      for (var product : withoutStartHook()) {
         var server = servers.get(product.id());
         var starts = profiles.index().startsOf(product.id());
         var isAtWork = server != null && server.isAtWork();
@@ -60,6 +60,38 @@ public final class UnfollowedVersions {
       }
     }
     return products;
+  }
+
+  /**
+   * The products that are in this JVM, by a hooked class or by the main class, but have no hook in
+   * place that would signal their start.
+   */
+  private List<ProfileHeader> withoutStartHook() throws IOException {
+    var products = new ArrayList<ProfileHeader>(0);
+    var mainClass = precedence.mainClass();
+    for (var product : profiles.known()) {
+      var server = servers.get(product.id());
+      if (reportsAsItself(product)
+          && (server == null || !server.awaitsStart())
+          && ((server != null && server.isAtWork()) || product.owns(mainClass))) {
+        products.add(product);
+      }
+    }
+    return products;
+  }
+
+  /** Whether a known product is in this JVM, and no hook at all would wake the agent. */
+  public boolean mayMissTheStart() throws IOException {
+    for (var server : servers.values()) {
+      if (server.awaitsStart() && reportsAsItself(profiles.header(server.profile()))) {
+        return false;
+      }
+    }
+    return !withoutStartHook().isEmpty();
+  }
+
+  private static boolean reportsAsItself(ProfileHeader product) {
+    return product.rank() != Rank.COMPONENT && product.rank() != Rank.UNKNOWN;
   }
 
   /** A product may own code that also runs without it, as Pulsar does BookKeeper's. */

@@ -57,7 +57,7 @@ final class SignalHandler implements SignalReceiver {
       return false;
     }
     try {
-      return settings.countsUnknownServers() || context.precedence().mayMissTheStart();
+      return settings.countsUnknownServers() || context.unfollowed().mayMissTheStart();
     } catch (IOException unreadableJar) {
       return false;
     }

@@ -11,7 +11,6 @@ import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.UnfollowedVersions;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
-import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.List;
 import java.util.Map;
@@ -81,19 +80,10 @@ public final class AgentContext {
         profiles, servers, settings.brandedFor(), settings.countsUnknownServers(), process);
   }
 
-  /**
-   * The names of the products in this JVM whose version no profile can follow.
-   *
-   * @param reporting the server that reports, if any
-   */
-  public List<String> unfollowed(@Nullable ProfileHeader reporting) throws IOException {
-    var precedence = precedence();
-    // Hardly any start needs the class that looks into class files.
-    return precedence.withoutStartHook().isEmpty()
-        ? List.of()
-        : new UnfollowedVersions(
-                precedence, profiles, servers, new InstrumentedClasses(instrumentation))
-            .beside(reporting);
+  /** Finds the products in this JVM whose version no profile can follow. */
+  public UnfollowedVersions unfollowed() {
+    return new UnfollowedVersions(
+        precedence(), profiles, servers, new InstrumentedClasses(instrumentation));
   }
 
   synchronized ConsentState consent() {

@@ -112,7 +112,7 @@ public final class Telemetry implements Runnable {
   /** A vendor's jar says nothing about the products of others. */
   private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
     if (context.settings().brandedFor().isEmpty()) {
-      for (var product : context.unfollowed(reporting)) {
+      for (var product : context.unfollowed().beside(reporting)) {
         LogLine.VERSION_NOT_FOLLOWED.with(product).print();
       }
     }
