@@ -83,6 +83,7 @@ public final class Answers {
     }
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
+      deprecated(status.reporting(), answer);
     }
     if (question.equals("explain")) {
       Cost.addTo(answer, context.instrumentation(), status);
@@ -167,6 +168,18 @@ public final class Answers {
         .writeStringProperty("nextReport", status.getNextReport())
         .writeStringProperty("lastReport", status.getLastReport())
         .writeStringProperty("lastOutcome", status.getLastOutcome());
+  }
+
+  private static void deprecated(Reporting reporting, JsonGenerator answer) {
+    answer.writeArrayPropertyStart("deprecated");
+    for (var use : reporting.deprecatedInUse()) {
+      answer.writeStartObject().writeStringProperty("feature", use.feature());
+      if (!use.deprecation().removal().isEmpty()) {
+        answer.writeStringProperty("removal", use.deprecation().removal());
+      }
+      answer.writeStringProperty("text", use.describe()).writeEndObject();
+    }
+    answer.writeEndArray();
   }
 
   private static String lower(Enum<?> name) {

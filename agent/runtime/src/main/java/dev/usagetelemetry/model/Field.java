@@ -13,13 +13,20 @@ import org.jspecify.annotations.Nullable;
  * @param about one line that tells people what it means
  * @param span which time a number describes
  * @param unit of a number, for people
+ * @param deprecations of the whole field, or of some tokens; mostly none
  */
-public record Field(FieldKind kind, Source source, String about, Span span, Unit unit)
+public record Field(
+    FieldKind kind,
+    Source source,
+    String about,
+    Span span,
+    Unit unit,
+    List<Deprecation> deprecations)
     implements Profile.Entry {
 
   /** A state without a unit. */
   public Field(FieldKind kind, Source source, String about) {
-    this(kind, source, about, Span.NOW, Unit.NONE);
+    this(kind, source, about, Span.NOW, Unit.NONE, List.of());
   }
 
   /** Which time a number describes. */

@@ -24,6 +24,7 @@ public enum LogLine {
   COLLECTION_ENDED(Form.NOTE, "nothing more is collected, since this collection ended on {DATE}"),
   NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),
   FIELDS_LEFT_OUT(Form.NOTE, "left out because they could not be read: {FIELDS}"),
+  DEPRECATED_IN_USE(Form.NOTE, "this server uses a deprecated feature: {FEATURE}"),
   NO_FURTHER_ATTEMPT(Form.NOTE, "no further attempt is made, {WHY}"),
   SENDING_FAILED(Form.NOTE, "this message could not be sent: {REASON}"),
   UNCLEAR_OPT_OUT(Form.NOTE, "neither true nor false, so it counts as opted out: {SOURCE}"),

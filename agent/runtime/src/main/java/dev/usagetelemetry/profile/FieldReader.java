@@ -1,5 +1,6 @@
 package dev.usagetelemetry.profile;
 
+import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
@@ -64,6 +65,7 @@ final class FieldReader {
           "unit",
           "of",
           "else",
+          "deprecated",
           "about");
 
   private final Set<String> names;
@@ -154,7 +156,10 @@ final class FieldReader {
       throw json.error("\"unit\" works only with a number or a count");
     }
     var span = counters.spanOf(kind, source.expressions(), written);
-    return new Field(kind, source, about == null ? "" : about, span, unit);
+    var marks = keys.get("deprecated");
+    List<Deprecation> deprecations =
+        marks == null ? List.of() : DeprecationReader.read(marks, kind);
+    return new Field(kind, source, about == null ? "" : about, span, unit, deprecations);
   }
 
   /** The key that names the type. A list can also have the keys of what each element has. */

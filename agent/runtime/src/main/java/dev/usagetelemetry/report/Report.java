@@ -2,6 +2,7 @@ package dev.usagetelemetry.report;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -13,9 +14,14 @@ import java.util.function.Predicate;
  * @param leftOut why parts and fields could not be read, by their names in the message, such as
  *     {@code queues} or {@code configuration.maxThreads}
  * @param absent why other fields have no value; only if somebody has asked
+ * @param deprecated what is in use, and no earlier message has found; for the log only
  */
 public record Report(
-    Message message, Message withheld, Map<String, String> leftOut, Map<String, String> absent) {
+    Message message,
+    Message withheld,
+    Map<String, String> leftOut,
+    Map<String, String> absent,
+    List<DeprecatedUse> deprecated) {
 
   /** Copies the maps, in their order. */
   public Report {
@@ -25,7 +31,7 @@ public record Report(
 
   /** A message that may be sent as a whole. */
   public Report(Message message, Map<String, String> leftOut, Map<String, String> absent) {
-    this(message, new Message(Map.of()), leftOut, absent);
+    this(message, new Message(Map.of()), leftOut, absent, List.of());
   }
 
   /**
@@ -39,13 +45,18 @@ public record Report(
         message.with((key, part) -> mayLeave.test(key) ? part : null),
         message.with((key, part) -> mayLeave.test(key) ? null : part),
         leftOut,
-        absent);
+        absent,
+        deprecated);
   }
 
   /** The same report, which also names what else is missing. */
   public Report alsoLeavingOut(Map<String, String> more) {
     var all = new LinkedHashMap<>(leftOut);
     all.putAll(more);
-    return new Report(message, withheld, all, absent);
+    return new Report(message, withheld, all, absent, deprecated);
+  }
+
+  Report naming(List<DeprecatedUse> uses) {
+    return new Report(message, withheld, leftOut, absent, uses);
   }
 }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -63,6 +64,9 @@ public final class Reporter {
   private final ReadingRunner runner;
   private final ReadingRunner slowRunner;
   private final SwallowedErrors swallowed;
+
+  /** By feature. Sorted and concurrent, since {@code status} reads it during a report. */
+  private final Map<String, DeprecatedUse> deprecated = new ConcurrentSkipListMap<>();
 
   /**
    * A reporter for the server that a profile has recognized.
@@ -148,8 +152,27 @@ public final class Reporter {
       if (detail.hasReceipt()) {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
-      return new Report(detail.of(new Message(parts)), leftOut, absent);
+      var report = new Report(detail.of(new Message(parts)), leftOut, absent);
+      return occasion == Occasion.MESSAGE ? report.naming(newlyDeprecated(parts, others)) : report;
     }
+  }
+
+  /** The deprecated features that any message so far has found in use. */
+  public List<DeprecatedUse> deprecatedInUse() {
+    return List.copyOf(deprecated.values());
+  }
+
+  private List<DeprecatedUse> newlyDeprecated(
+      Map<String, MessagePart> parts, List<Embedded> others) {
+    var entries = new LinkedHashMap<>(profile.message());
+    for (var other : others) {
+      if (other.profile().rank() == Rank.COMPONENT) {
+        other.profile().additionsTo(profile).forEach(entries::putIfAbsent);
+      }
+    }
+    var found = DeprecatedUse.in(entries, parts);
+    found.removeIf(use -> deprecated.putIfAbsent(use.feature(), use) != null);
+    return found;
   }
 
   /** The results in the order of the readings, although the slow ones are read last. */

@@ -89,6 +89,9 @@ final class Cycle {
     if (!report.leftOut().isEmpty()) {
       log.info(LogLine.FIELDS_LEFT_OUT.with(reasons(report)));
     }
+    for (var use : report.deprecated()) {
+      log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
+    }
     var ending = sendIfAllowed(consent, disclosed && shown, report, payload, pause);
     notifyListeners(listener -> listener.ended(report, ending, consent));
   }

@@ -4,6 +4,7 @@ import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
@@ -13,6 +14,7 @@ import dev.usagetelemetry.transmit.Payload;
 import dev.usagetelemetry.transmit.Transmission;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,11 @@ public final class Reporting implements MessageSender {
   @Override
   public Report report() throws IOException {
     return reporter().report(Reporter.Occasion.MESSAGE).alsoLeavingOut(server.missingCaptures());
+  }
+
+  /** The deprecated features that any message so far has found in use. */
+  public synchronized List<DeprecatedUse> deprecatedInUse() {
+    return reporter == null ? List.of() : reporter.deprecatedInUse();
   }
 
   /** Name of the set of all fields that may be sent; empty if the jar is gone. */

@@ -128,6 +128,9 @@ class LogTableTest {
               "the agent could not write to the ledger. The lines above say whether it sent "
                   + "the message. It logs `the file is not a ledger` once, and does not touch the "
                   + "file");
+      case DEPRECATED_IN_USE ->
+          inLog(
+              "its makers plan to remove it. Logged once for each feature, also after an opt-out");
       case FIELDS_LEFT_OUT ->
           inLog(
               "the message above lacks these fields or sections. Each comes with the step of "

@@ -47,6 +47,7 @@ class ProfileSchemaTest {
     assertThat(keys("")).containsExactlyInAnyOrderElementsOf(ProfileReader.KEYS);
     assertThat(keys("/$defs/capture")).containsExactlyInAnyOrderElementsOf(CaptureReader.KEYS);
     assertThat(keys("/$defs/field")).containsExactlyInAnyOrderElementsOf(FieldReader.KEYS);
+    assertThat(keys("/$defs/deprecation")).isEqualTo(DeprecationReader.KEYS);
     assertThat(keys("/properties/optOut")).containsExactlyInAnyOrderElementsOf(OptOutReader.KEYS);
     assertThat(words("/$defs/field/properties/unit/enum")).isEqualTo(FieldReader.UNITS);
     assertThat(words("/properties/rank/enum")).isEqualTo(ProfileReader.RANKS);

@@ -12,6 +12,8 @@ import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.logging.Reach;
 import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.ConsoleMode;
+import dev.usagetelemetry.model.Deprecation;
+import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
@@ -71,6 +73,7 @@ class TelemetryLoopTest {
   private final Deque<Runnable> mishaps = new ArrayDeque<>();
 
   private Map<String, String> leftOut = Map.of();
+  private List<DeprecatedUse> deprecated = List.of();
 
   /** Which texts the log accepts; standard error accepts nothing. */
   private Predicate<String> logTakes = text -> true;
@@ -103,7 +106,8 @@ class TelemetryLoopTest {
         public Report report() {
           reported.add(ticker.now());
           Optional.ofNullable(mishaps.poll()).ifPresent(Runnable::run);
-          return new Report(new Message(Map.of("a", new Value.Count(1))), leftOut, Map.of());
+          var message = new Message(Map.of("a", new Value.Count(1)));
+          return new Report(message, new Message(Map.of()), leftOut, Map.of(), deprecated);
         }
 
         @Override
@@ -224,6 +228,18 @@ class TelemetryLoopTest {
         .containsOnlyOnce(
             "Usage telemetry: neither true nor false, so it counts as opted out: the environment"
                 + " variable KAFKA_TELEMETRY_OPTOUT");
+  }
+
+  @Test
+  void tells_of_a_deprecated_feature_also_after_an_opt_out() {
+    deprecated = List.of(new DeprecatedUse("a", "", new Deprecation("", "5.0", "Use b.")));
+
+    run(consent(Map.of("DO_NOT_TRACK", "1"), true), Duration.ofHours(2));
+
+    assertThat(sent).isEmpty();
+    assertThat(log)
+        .contains(
+            "Usage telemetry: this server uses a deprecated feature: a. To be removed in 5.0. Use b.");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Documents;
+import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.FieldType;
@@ -33,12 +34,33 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
    * @param sample a value that it might have
    * @param about what it means
    * @param why what it is collected for; empty if the profile does not say
+   * @param deprecations of the whole field, or of some tokens
    */
   public record Entry(
-      String key, FieldType fieldType, Field.Unit unit, String sample, String about, String why) {
+      String key,
+      FieldType fieldType,
+      Field.Unit unit,
+      String sample,
+      String about,
+      String why,
+      List<Deprecation> deprecations) {
     /** What it is, in words. */
     String type() {
       return TypeDescriptions.of(fieldType, unit);
+    }
+
+    /** What it means, and what of it is deprecated. */
+    String meaning() {
+      var sentences = new ArrayList<String>();
+      if (!about.isEmpty()) {
+        sentences.add(deprecations.isEmpty() || about.endsWith(".") ? about : about + ".");
+      }
+      for (var each : deprecations) {
+        var subject = each.token().isEmpty() ? "Deprecated." : each.token() + " is deprecated.";
+        var sentence = (subject + " " + each.advice()).strip();
+        sentences.add(sentence.endsWith(".") ? sentence : sentence + ".");
+      }
+      return String.join(" ", sentences);
     }
 
     /** For HTML: a narrow page may break it after each dot. */
@@ -62,7 +84,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
               Field.Unit.NONE,
               text.get("sample").asString(),
               text.get("about").asString(),
-              text.get("why").asString()));
+              text.get("why").asString(),
+              List.of()));
     }
     var components = new ArrayList<Dictionary>();
     for (var each : BuiltIn.components()) {
@@ -128,7 +151,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
               field.unit(),
               field.kind().accept(new Sample(key)),
               field.about(),
-              profile.purposeOf(key)));
+              profile.purposeOf(key),
+              field.deprecations()));
     } else {
       for (Map.Entry<String, Field> each : ((Profile.Section) entry).fields().entrySet()) {
         add(profile, key + "." + each.getKey(), each.getValue(), to);

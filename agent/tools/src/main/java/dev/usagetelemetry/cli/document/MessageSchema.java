@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.document.Dictionary.Entry;
+import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Plain;
@@ -68,6 +69,7 @@ public final class MessageSchema {
     if (!entry.about().isEmpty()) {
       schema.put("description", entry.about());
     }
+    deprecate(schema, entry.deprecations());
     var dot = entry.key().indexOf('.');
     if (dot < 0) {
       properties.set(entry.key(), schema);
@@ -78,6 +80,30 @@ public final class MessageSchema {
       }
       ((ObjectNode) properties.at("/" + section + "/properties"))
           .set(entry.key().substring(dot + 1), schema);
+    }
+  }
+
+  /** A token of a list gets an alternative of its own, and the last one accepts all others. */
+  private static void deprecate(ObjectNode field, List<Deprecation> deprecations) {
+    for (var each : deprecations) {
+      var marked = field;
+      if (field.has("enum")) {
+        marked = field.withArrayProperty("anyOf").addObject().put("const", each.token());
+      } else if (!each.token().isEmpty()) {
+        marked = field.withObjectProperty("properties").withObjectProperty(each.token());
+      }
+      marked.put("deprecated", true);
+      define(marked, "removal", each.removal());
+      define(marked, "instead", each.instead());
+    }
+    if (field.has("anyOf")) {
+      field.withArrayProperty("anyOf").addObject();
+    }
+  }
+
+  private static void define(ObjectNode schema, String key, String value) {
+    if (!value.isEmpty()) {
+      schema.withObjectProperty("$defs").putObject(key).put("const", value);
     }
   }
 
@@ -132,7 +158,7 @@ public final class MessageSchema {
    */
   private static ObjectNode note(ObjectNode schema, String pair) {
     var parts = pair.split("=", 2);
-    schema.withObjectProperty("$defs").putObject(parts[0]).put("const", parts[1]);
+    define(schema, parts[0], parts[1]);
     return schema.put("$comment", (schema.path("$comment").asString("") + " " + pair).strip());
   }
 

@@ -28,6 +28,7 @@ public final class StatusCommand extends AskingCommand {
     var last = answer.at("/lastReport").asString();
     line("Last", last.isEmpty() ? "none yet" : last + ", " + answer.at("/lastOutcome").asString());
     line("Next", orNone(answer.at("/nextReport").asString()));
+    answer.path("deprecated").forEach(use -> line("Deprecated", use.path("text").asString()));
     if (!answer.at("/optedOut").asBoolean(false)) {
       // The agent of an earlier release does not name its variable.
       var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");

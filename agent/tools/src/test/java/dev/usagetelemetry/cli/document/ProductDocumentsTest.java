@@ -93,6 +93,39 @@ class ProductDocumentsTest {
   }
 
   @Test
+  void a_deprecation_is_in_the_dictionary_and_the_schema_but_changes_no_set_of_fields()
+      throws Exception {
+    var fields =
+        """
+        "xml": { "flag": "server.xml", "about": "XML", "deprecated": { "removal": "5.0", "instead": "Use <b>unit=bytes" } },
+        "mode": { "token": "server.mode", "of": ["Fast", "Safe"], "deprecated": { "Fast": {} } },
+        "kinds": { "tally": "jobs.kind", "of": ["Cron", "At"], "deprecated": { "At": {} } },
+        """;
+    var unmarked = NamedProfile.read(withFields(fields.replaceAll(", \"deprecated.* }", " }")));
+    var file = withFields(fields);
+    var profile = NamedProfile.read(file);
+    var text = MessageSchema.of(profile);
+    var properties = JsonMapper.shared().readTree(text).path("properties");
+    var schema =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(text);
+
+    assertThat(CommandRun.of("dictionary", file).out())
+        .contains("| XML. Deprecated. To be removed in 5.0. Use \\<b\\>unit=bytes. |")
+        .contains("| Fast is deprecated. |");
+    assertThat(properties.path("xml"))
+        .hasToString(
+            "{\"type\":\"boolean\",\"description\":\"XML\",\"deprecated\":true,\"$defs\":{\"removal\":"
+                + "{\"const\":\"5.0\"},\"instead\":{\"const\":\"Use <b>unit=bytes\"}}}");
+    assertThat(properties.at("/mode/anyOf/0"))
+        .hasToString("{\"const\":\"Fast\",\"deprecated\":true}");
+    assertThat(properties.at("/kinds/properties/At/deprecated").asBoolean()).isTrue();
+    assertThat(schema.validate("{\"mode\": \"Safe\"}", InputFormat.JSON)).isEmpty();
+    assertThat(schema.validate("{\"mode\": \"Slow\"}", InputFormat.JSON)).hasSize(1);
+    assertThat(Processing.of(profile, VENDOR, VendorFacts.NONE).fields())
+        .isEqualTo(Processing.of(unmarked, VENDOR, VendorFacts.NONE).fields());
+  }
+
+  @Test
   void the_schema_of_every_built_in_profile_contains_its_fields() {
     for (var id : BuiltIn.ids()) {
       var profile = NamedProfile.read(id);
@@ -167,6 +200,12 @@ class ProductDocumentsTest {
         }
         """
             .formatted(text));
+  }
+
+  private String withFields(String fields) throws IOException {
+    var file = profile("Jobs");
+    var text = Files.readString(file).replace("\"message\": {", "\"message\": {" + fields);
+    return Files.writeString(file, text).toString();
   }
 
   /** From the library of the specification, so that nothing is fetched. */
