@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** A Tomcat from the distribution, with its own base directory. */
@@ -206,6 +207,9 @@ public final class Tomcat implements RealServer {
       var copy = base.resolve("conf").resolve(file);
       if (!Files.exists(copy)) {
         Files.copy(home.resolve("conf").resolve(file), copy);
+        if (file.equals("logging.properties")) {
+          Files.writeString(copy, NO_WARNING_BY_CHANCE, StandardOpenOption.APPEND);
+        }
       }
     }
     Files.writeString(
@@ -221,6 +225,10 @@ public final class Tomcat implements RealServer {
   }
 
   private static final String HEAP = "-Xmx256m";
+
+  /** Tomcat warns if a SecureRandom takes 100 ms, so two runs on a busy machine would differ. */
+  private static final String NO_WARNING_BY_CHANCE =
+      "\norg.apache.catalina.util.SessionIdGeneratorBase.level = SEVERE\n";
 
   private static final String SERVER =
       """
