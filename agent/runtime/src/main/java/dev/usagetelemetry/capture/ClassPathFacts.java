@@ -1,5 +1,7 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.file.NamedFile;
+import dev.usagetelemetry.file.UnusableFile;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.net.URL;
 import java.util.Properties;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads properties files and manifests in a server's jars. */
@@ -16,6 +19,15 @@ final class ClassPathFacts {
 
   /** In bytes. A longer file is something else, and might fill the host's heap. */
   private static final int LONGEST = 1 << 20;
+
+  /**
+   * Where an application's own classes are, after its jar, war or folder. They have no manifest
+   * beside them. Spring Boot before 3.2 separates the two with {@code !/}, later ones with {@code
+   * /!}, and Tomcat with a star.
+   */
+  private static final Pattern APPLICATION =
+      Pattern.compile(
+          "(?:jar:file|jar:nested|war:file|file):(.+?)(?:!/|/!|\\*/|/)(?:BOOT|WEB)-INF/classes/?(?:!/)?");
 
   private ClassPathFacts() {}
 
@@ -41,7 +53,7 @@ final class ClassPathFacts {
     }
   }
 
-  /** A main attribute in the manifest of the jar that a class came from. */
+  /** A main attribute in the manifest of the jar or the application that a class came from. */
   static @Nullable String manifest(Class<?> of, String key) {
     var source = of.getProtectionDomain().getCodeSource();
     if (source == null || source.getLocation() == null) {
@@ -56,12 +68,33 @@ final class ClassPathFacts {
   }
 
   private static @Nullable Manifest manifest(URL jar) throws IOException, URISyntaxException {
+    var application = APPLICATION.matcher(jar.toString());
+    if (application.matches()) {
+      return ofApplication(new File(new URI("file:" + application.group(1))));
+    }
     var address = file(jar.toURI());
     if (address.getScheme().equals("jar")) {
       return nested(jar);
     }
-    try (var file = new JarFile(new File(address), false)) {
+    return ofJar(new File(address));
+  }
+
+  private static @Nullable Manifest ofJar(File jar) throws IOException {
+    try (var file = new JarFile(jar, false)) {
       return file.getManifest();
+    }
+  }
+
+  /** Containers unpack a war, and images often an executable jar. */
+  private static @Nullable Manifest ofApplication(File root) throws IOException {
+    if (root.isFile()) {
+      return ofJar(root);
+    }
+    try {
+      var content = NamedFile.bytes(new File(root, JarFile.MANIFEST_NAME), LONGEST);
+      return new Manifest(new ByteArrayInputStream(content));
+    } catch (UnusableFile missing) {
+      return null;
     }
   }
 

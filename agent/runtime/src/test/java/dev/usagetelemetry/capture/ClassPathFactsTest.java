@@ -7,6 +7,7 @@ import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.Jars;
 import dev.usagetelemetry.transmit.ScriptedServer;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,19 @@ class ClassPathFactsTest {
     assertThat(manifest(location.formatted(jar.toUri()), "Other")).isNull();
   }
 
+  /** {@code ExecutableJarIT} has Spring Boot's own URLs. */
+  @ParameterizedTest
+  @ValueSource(strings = {"BOOT-INF/classes/", "WEB-INF/classes/"})
+  void reads_the_manifest_of_an_unpacked_application(String classes, @TempDir Path folder)
+      throws Exception {
+    var root =
+        Files.createDirectories(folder.resolve("my shop/META-INF")).resolve("..").normalize();
+    assertThat(manifest(root.toUri() + classes, "Build-Tag")).isNull();
+    Files.writeString(root.resolve("META-INF/MANIFEST.MF"), "Build-Tag: v1.2\n");
+    assertThat(manifest(root.toUri() + classes, "Build-Tag")).isEqualTo("v1.2");
+    assertThat(manifest(root.toUri() + "WEB-INF/lib/a.jar", "Build-Tag")).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -49,6 +63,7 @@ class ClassPathFactsTest {
     try (var server = ScriptedServer.answering("")) {
       assertThat(manifest(server.url() + "a.jar", "Build-Tag")).isNull();
       assertThat(manifest("jar:" + server.url() + "a.jar!/", "Build-Tag")).isNull();
+      assertThat(manifest("jar:" + server.url() + "a.jar!/BOOT-INF/classes!/", "Tag")).isNull();
       assertThat(server.connections).isEmpty();
     }
   }
