@@ -22,7 +22,12 @@ record Beginning(ClassShape main, ClassShape server, LifeCycle life, boolean isR
     return isReturned || !main.name().equals(server.name());
   }
 
-  /** Finds it; empty if no method looks like a start. */
+  /** Whether no method starts it, but its constructor. */
+  boolean isConstruction() {
+    return life.starts().isEmpty();
+  }
+
+  /** Finds it; empty if neither a method nor the constructor looks like a start. */
   static Optional<Beginning> of(ClassShape main, ClassFiles classes) {
     var own = LifeCycle.of(main, classes);
     if (!own.starts().isEmpty()) {
@@ -30,7 +35,12 @@ record Beginning(ClassShape main, ClassShape server, LifeCycle life, boolean isR
     }
     return MainMethod.of(main.name(), classes).started().entrySet().stream()
         .flatMap(call -> called(main, call, classes).stream())
-        .findFirst();
+        .findFirst()
+        .or(
+            () ->
+                ConstructorStart.isIn(main, classes)
+                    ? Optional.of(new Beginning(main, main, own, false))
+                    : Optional.empty());
   }
 
   private static Optional<Beginning> called(

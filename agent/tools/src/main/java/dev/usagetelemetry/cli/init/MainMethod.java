@@ -2,15 +2,9 @@ package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.LifeCycle;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the {@code main} of a class calls, to find the server of a program whose main class has no
@@ -23,46 +17,11 @@ record MainMethod(Map<String, String> started, List<String> used) {
 
   /** Reads it; empty if the class has none. */
   static MainMethod of(String className, ClassFiles classes) {
-    var main = new MainMethod(new LinkedHashMap<>(), new ArrayList<>());
-    classes
-        .classFile(className)
-        .ifPresent(file -> new ClassReader(file).accept(main.new Body(), ClassReader.SKIP_DEBUG));
-    return main;
-  }
-
-  private final class Body extends ClassVisitor {
-
-    Body() {
-      super(Opcodes.ASM9);
-    }
-
-    @Override
-    public @Nullable MethodVisitor visitMethod(
-        int access,
-        String name,
-        String descriptor,
-        @Nullable String signature,
-        String @Nullable [] exceptions) {
-      return name.equals("main") ? new Calls() : null;
-    }
-  }
-
-  private final class Calls extends MethodVisitor {
-
-    Calls() {
-      super(Opcodes.ASM9);
-    }
-
-    @Override
-    public void visitMethodInsn(
-        int opcode, String owner, String called, String descriptor, boolean isInterface) {
-      var className = owner.replace('/', '.');
-      if (!used.contains(className)) {
-        used.add(className);
-      }
-      if (LifeCycle.STARTS.contains(called)) {
-        started.putIfAbsent(className, called);
-      }
-    }
+    var calls = Calls.in(className, "main", classes);
+    var started = new LinkedHashMap<String, String>();
+    calls.stream()
+        .filter(call -> LifeCycle.STARTS.contains(call.method()))
+        .forEach(call -> started.putIfAbsent(call.className(), call.method()));
+    return new MainMethod(started, calls.stream().map(Calls.Call::className).distinct().toList());
   }
 }

@@ -41,6 +41,9 @@ public final class ProfileDraft {
   private static final String THREAD =
       "    // the body of a thread returns at the end: prefer a method that runs once it is up%s\n";
 
+  private static final String CONSTRUCTED =
+      "    // no method starts it: is the server up once its constructor returns?\n";
+
   private static final String LATER =
       "    // it returns a future, and the server is up when that completes\n";
 
@@ -95,16 +98,18 @@ public final class ProfileDraft {
    * one that has a start.
    */
   private static String candidate(String className, ClassFiles classes) {
+    var candidates =
+        Stream.concat(
+                classes.subtypesOf(className).stream().sorted(),
+                MainMethod.of(className, classes).used().stream())
+            .filter(name -> !classes.isJdk(name))
+            .flatMap(name -> classes.find(name).stream())
+            .toList();
     return Stream.concat(
-            classes.subtypesOf(className).stream().sorted(),
-            MainMethod.of(className, classes).used().stream())
-        .filter(name -> !classes.isJdk(name))
-        .filter(
-            name ->
-                classes.find(name).stream()
-                    .anyMatch(shape -> !LifeCycle.of(shape, classes).starts().isEmpty()))
+            candidates.stream().filter(shape -> !LifeCycle.of(shape, classes).starts().isEmpty()),
+            candidates.stream().filter(shape -> ConstructorStart.isIn(shape, classes)))
         .findFirst()
-        .map(name -> ", such as " + name)
+        .map(shape -> ", such as " + shape.name())
         .orElse("");
   }
 
@@ -116,7 +121,10 @@ public final class ProfileDraft {
       more += "\"after\": \"main\", ";
     }
     String start;
-    if (LifeCycle.isThreadBody(life.starts().get(0), classes)) {
+    if (beginning.isConstruction()) {
+      var constructors = List.of(beginning.server().name() + "(..)");
+      start = CONSTRUCTED + hook("server", "construction", constructors, more, "started");
+    } else if (LifeCycle.isThreadBody(life.starts().get(0), classes)) {
       var marks = LifeCycle.marks(beginning.server());
       start =
           THREAD.formatted(marks.isEmpty() ? "" : ", such as " + String.join(", ", marks))

@@ -135,6 +135,34 @@ class ProfileDraftTest {
         .contains(EmbeddedHarbor.class.getName() + " calls only this one");
   }
 
+  @Test
+  void a_class_that_can_be_closed_or_starts_something_may_start_in_its_constructor()
+      throws Exception {
+    for (var server : List.of(ClosingEngine.class, StartingEngine.class)) {
+      var first = ProfileDraft.of(server.getName(), List.of(CLASSES));
+      assertThat(first)
+          .contains("\"construction of " + server.getName() + "(..)\", \"means\": \"started\"");
+      assertResolves(first, CLASSES);
+    }
+    assertThatThrownBy(() -> ProfileDraft.of(Engine.class.getName(), List.of(CLASSES)))
+        .hasMessageEndingWith("such as " + ClosingEngine.class.getName());
+  }
+
+  interface Engine {
+    void close();
+  }
+
+  static final class ClosingEngine implements Engine {
+    @Override
+    public void close() {}
+  }
+
+  static final class StartingEngine {
+    StartingEngine(Thread worker) {
+      worker.start();
+    }
+  }
+
   static final class EmbeddedHarbor {
     void open() {
       new Harbor().startInstance();
