@@ -21,7 +21,10 @@ public final class BrandMojo extends TelemetryMojo {
   /** The settings to bake in, such as {@code company}, {@code endpoint} or {@code consent}. */
   @Parameter private Map<String, @Nullable String> settings = Map.of();
 
-  /** More products that the jar reports: files, or ids of built-in profiles. */
+  /**
+   * More products that the jar reports, and components that add to them: files, or ids of built-in
+   * profiles.
+   */
   @Parameter private List<String> otherProfiles = List.of();
 
   /** A JSON file that says who is responsible for the data, what it is for, and so on. */

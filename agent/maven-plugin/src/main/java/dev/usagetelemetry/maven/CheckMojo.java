@@ -1,6 +1,8 @@
 package dev.usagetelemetry.maven;
 
 import java.io.File;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
@@ -9,6 +11,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.eclipse.aether.artifact.Artifact;
 
 /**
  * Checks the profile against the project's classes and dependencies, and fails the build if a hook
@@ -35,11 +38,31 @@ public final class CheckMojo extends TelemetryMojo {
       if (name == null) {
         throw new MojoExecutionException("Each olderVersion needs an artifact");
       }
-      var classPath = repositories().classPath(name);
+      var classPath = classPath(repositories().classPath(name));
       check.option("--release", name + "=" + String.join(File.pathSeparator, classPath));
       older.lacks.forEach(field -> check.option("--accept", field.strip() + "@" + name));
     }
     return check;
+  }
+
+  /**
+   * Adds what this build calls {@code provided}, since a published POM may not say so: Gradle's
+   * never does. If the server itself is provided, its new classes must not stand in for old ones.
+   */
+  private List<String> classPath(List<Artifact> older) {
+    var places = new ArrayList<>(older.stream().map(each -> each.getFile().getPath()).toList());
+    var provided = new LinkedHashMap<String, String>();
+    for (var each : project.getArtifacts()) {
+      if (List.of("provided", "system").contains(each.getScope())) {
+        provided.put(each.getGroupId() + ":" + each.getArtifactId(), each.getFile().getPath());
+      }
+    }
+    var names = older.stream().map(each -> each.getGroupId() + ":" + each.getArtifactId()).toList();
+    if (!provided.containsKey(names.get(0))) {
+      names.forEach(provided::remove);
+      places.addAll(provided.values());
+    }
+    return places;
   }
 
   /** A module that only assembles a distribution has no folder of classes. */

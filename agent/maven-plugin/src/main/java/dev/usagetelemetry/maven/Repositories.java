@@ -1,6 +1,7 @@
 package dev.usagetelemetry.maven;
 
 import java.io.File;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.eclipse.aether.RepositorySystem;
@@ -10,10 +11,14 @@ import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.repository.RemoteRepository;
+import org.eclipse.aether.resolution.ArtifactDescriptorException;
+import org.eclipse.aether.resolution.ArtifactDescriptorRequest;
 import org.eclipse.aether.resolution.ArtifactRequest;
 import org.eclipse.aether.resolution.ArtifactResolutionException;
+import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
+import org.eclipse.aether.resolution.DependencyResult;
 
 /** Fetches jars by their coordinates: {@code GROUP:ARTIFACT[:EXTENSION[:CLASSIFIER]]:VERSION}. */
 final class Repositories {
@@ -38,17 +43,48 @@ final class Repositories {
     }
   }
 
-  /** The jar and those that it needs to run. */
-  List<String> classPath(String coordinates) throws MojoExecutionException {
-    var wanted = List.of(new Dependency(artifact(coordinates), "runtime"));
-    var request = new DependencyRequest(new CollectRequest(wanted, List.of(), remote), null);
+  /**
+   * What a module was compiled against and needs to run: its own jar first. Maven leaves out the
+   * {@code provided} and {@code optional} dependencies of a dependency, so they are asked for here.
+   */
+  List<Artifact> classPath(String coordinates) throws MojoExecutionException {
+    var module = new Dependency(artifact(coordinates), "runtime");
     try {
-      return system.resolveDependencies(session, request).getArtifactResults().stream()
-          .map(result -> result.getArtifact().getFile().getPath())
-          .toList();
-    } catch (DependencyResolutionException missing) {
+      var all = new LinkedHashSet<>(artifacts(resolve(List.of(module), List.of())));
+      var request = new ArtifactDescriptorRequest(module.getArtifact(), remote, null);
+      var pom = system.readArtifactDescriptor(session, request);
+      for (var declared : pom.getDependencies()) {
+        var scope = declared.getScope();
+        if (scope.equals("provided") || (declared.isOptional() && !scope.equals("test"))) {
+          all.addAll(available(declared, pom.getManagedDependencies()));
+        }
+      }
+      return List.copyOf(all);
+    } catch (DependencyResolutionException | ArtifactDescriptorException missing) {
       throw new MojoExecutionException(missing.getMessage(), missing);
     }
+  }
+
+  /** A platform's jar may be in no repository any more, and most profiles never read from it. */
+  private List<Artifact> available(Dependency declared, List<Dependency> managed) {
+    try {
+      return artifacts(resolve(List.of(declared.setScope("runtime").setOptional(false)), managed));
+    } catch (DependencyResolutionException missing) {
+      return artifacts(missing.getResult());
+    }
+  }
+
+  private DependencyResult resolve(List<Dependency> wanted, List<Dependency> managed)
+      throws DependencyResolutionException {
+    var request = new DependencyRequest(new CollectRequest(wanted, managed, remote), null);
+    return system.resolveDependencies(session, request);
+  }
+
+  private static List<Artifact> artifacts(DependencyResult result) {
+    return result.getArtifactResults().stream()
+        .filter(ArtifactResult::isResolved)
+        .map(ArtifactResult::getArtifact)
+        .toList();
   }
 
   private static Artifact artifact(String coordinates) throws MojoExecutionException {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** What all goals share. */
 public abstract class TelemetryMojo extends AbstractMojo {
 
-  /** The profile: a file, or the id of a built-in one. */
-  @Parameter(property = "usage-telemetry.profile", required = true)
-  private String profile;
+  /** The profile: a file, or the id of a built-in one. Required unless the goal is skipped. */
+  @Parameter(property = "usage-telemetry.profile")
+  private @Nullable String profile;
 
   /** Your own agent jar, which {@code brand} writes. */
   @Parameter(defaultValue = "${project.build.directory}/usage-telemetry/telemetry.jar")
@@ -76,7 +76,11 @@ public abstract class TelemetryMojo extends AbstractMojo {
     return new Repositories(system, session, project.getRemoteProjectRepositories());
   }
 
-  final String profile() {
+  final String profile() throws MojoExecutionException {
+    if (profile == null) {
+      throw new MojoExecutionException(
+          "The parameter profile is missing. In a module without a server, set skip to true");
+    }
     return idOrFile(profile);
   }
 
