@@ -2,6 +2,7 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.tools.attach.VirtualMachine;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EmbeddedServer;
@@ -156,6 +157,21 @@ class ConsentIT {
             .doesNotContain("---------");
         assertThat(receiver.bodies()).isEmpty();
       }
+    }
+  }
+
+  @Test
+  void a_copy_that_a_program_loads_is_not_blamed_on_an_option() throws Exception {
+    var server = new EmbeddedServer(directory);
+    try (var process = server.start(server.command(""))) {
+      var jvm = VirtualMachine.attach(process.pidOfJvm());
+      try {
+        jvm.loadAgent(Built.agent().toString());
+      } finally {
+        jvm.detach();
+      }
+      process.awaitOnConsole("this second copy stays off. A program has loaded it at run time");
+      assertThat(process.err()).doesNotContain("Remove one");
     }
   }
 

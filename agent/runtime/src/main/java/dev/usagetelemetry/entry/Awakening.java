@@ -77,10 +77,8 @@ final class Awakening implements PrivilegedExceptionAction<ClassFileTransformer>
     BiFunction<Instrumentation, Object[], Optional<ClassFileTransformer>> start =
         (BiFunction<Instrumentation, Object[], Optional<ClassFileTransformer>>)
             loader.loadClass(START).getConstructor().newInstance();
-    ClassFileTransformer watcher =
-        start
-            .apply(instrumentation, new Object[] {dormant, arguments, allArguments, properties})
-            .orElse(null);
+    Object[] given = {dormant, arguments, allArguments, properties, Premain.LOADED_AT_RUN_TIME};
+    ClassFileTransformer watcher = start.apply(instrumentation, given).orElse(null);
     String refusal = ((Supplier<String>) start).get();
     if (!refusal.isEmpty()) {
       RefusalReasons.add(refusal);

@@ -45,6 +45,9 @@ public final class Premain {
    */
   private static final List<String> ALL_ARGUMENTS = new CopyOnWriteArrayList<>();
 
+  /** The same for the copies that a program has loaded at run time, without an option. */
+  static final List<String> LOADED_AT_RUN_TIME = new CopyOnWriteArrayList<>();
+
   private Premain() {}
 
   /** Called by the JVM for {@code -javaagent}, before the application's main method. */
@@ -56,6 +59,7 @@ public final class Premain {
   public static void agentmain(String arguments, Instrumentation instrumentation) {
     // Asked here, since the class may be gone: somebody may have overwritten the jar.
     if (arguments == null || !arguments.startsWith("?")) {
+      LOADED_AT_RUN_TIME.add(arguments == null ? "" : arguments);
       enter(arguments, instrumentation);
       return;
     }
@@ -88,7 +92,8 @@ public final class Premain {
       return false;
     }
     if (isAttachedAlready()) {
-      SteppingAside.ATTACHED_ALREADY.print();
+      (LOADED_AT_RUN_TIME.isEmpty() ? SteppingAside.ATTACHED_ALREADY : SteppingAside.LOADED_ALREADY)
+          .print();
       return false;
     }
     return true;

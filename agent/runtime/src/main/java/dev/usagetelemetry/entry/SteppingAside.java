@@ -31,6 +31,10 @@ enum SteppingAside {
           + Premain.DISABLED
           + "=true to disable both."),
 
+  /** The same if no option has attached the second. */
+  LOADED_ALREADY(
+      "Usage telemetry is already attached to this JVM: this second copy stays off."
+          + " A program has loaded it at run time, and a JVM can have only one."),
   /** {@link PackedJar} prints it itself, since this class may be gone by then. */
   JAR_OVERWRITTEN(PackedJar.OVERWRITTEN);
 

@@ -67,6 +67,11 @@ public interface SignalReceiver {
     return false;
   }
 
+  /** Whether a program has loaded a copy of the agent, for which there is no option to remove. */
+  default boolean isAnyCopyLoadedAtRunTime() {
+    return false;
+  }
+
   /** Reports an error that the agent caught and that the host must not see. */
   default void recordError(String where, Throwable failure) {}
 }

@@ -138,7 +138,8 @@ public final class Watcher implements ClassFileTransformer, Runnable {
   /** Another copy of the agent was first. */
   private void stepAside() {
     leave();
-    LogLine.ATTACHED_TWICE.with().print();
+    var line = receiver.isAnyCopyLoadedAtRunTime() ? LogLine.LOADED_TWICE : LogLine.ATTACHED_TWICE;
+    line.with().print();
   }
 
   private synchronized void leaveWith(Throwable failure) {

@@ -57,7 +57,11 @@ public enum LogLine {
   ATTACHED_TWICE(
       Form.PLAIN,
       "Usage telemetry is attached to this JVM twice: this second copy stays off. Remove "
-          + "one -javaagent option.");
+          + "one -javaagent option."),
+  LOADED_TWICE(
+      Form.PLAIN,
+      "Usage telemetry is attached to this JVM twice: this second copy stays off. A program has "
+          + "loaded one of them at run time, and a JVM can have only one.");
 
   /** The words around the body of a line. */
   enum Form {

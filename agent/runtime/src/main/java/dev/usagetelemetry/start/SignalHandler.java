@@ -26,12 +26,19 @@ import org.jspecify.annotations.Nullable;
 final class SignalHandler implements SignalReceiver {
 
   private final AgentContext context;
+  private final List<String> loadedAtRunTime;
 
   private @Nullable Thread thread;
   private volatile @Nullable Telemetry telemetry;
 
-  SignalHandler(AgentContext context) {
+  SignalHandler(AgentContext context, List<String> loadedAtRunTime) {
     this.context = context;
+    this.loadedAtRunTime = loadedAtRunTime;
+  }
+
+  @Override
+  public boolean isAnyCopyLoadedAtRunTime() {
+    return !loadedAtRunTime.isEmpty();
   }
 
   @Override

@@ -44,9 +44,10 @@ public final class Start
   /**
    * Starts the agent.
    *
-   * @param given four things: the transformer to which the JVM passes each class; the agent's
+   * @param given five things: the transformer to which the JVM passes each class; the agent's
    *     arguments, or null; the growing list of the arguments of every copy of the agent in this
-   *     JVM; the agent's system properties, as they were in premain
+   *     JVM; the agent's system properties, as they were in premain; the growing list of the copies
+   *     that were loaded at run time
    * @return the watcher, or a transformer that keeps other copies off; empty if there is neither
    */
   @Override
@@ -77,7 +78,10 @@ public final class Start
         refusal = "the policy of your organization switches it off";
         return Optional.empty();
       }
-      return Optional.of(watcher(settings, instrumentation, registered, (List<String>) given[2]));
+      var context = context(settings, instrumentation, (List<String>) given[2]);
+      var handler = new SignalHandler(context, (List<String>) given[4]);
+      return Optional.of(
+          new Watcher(context.profiles().index(), instrumentation, registered, handler));
     } catch (BadSetting unusable) {
       refusal = String.valueOf(unusable.getMessage());
       unusable.line().print();
@@ -89,22 +93,16 @@ public final class Start
     }
   }
 
-  private static Watcher watcher(
-      Settings settings,
-      Instrumentation instrumentation,
-      ClassFileTransformer registered,
-      List<String> allArguments)
+  private static AgentContext context(
+      Settings settings, Instrumentation instrumentation, List<String> allArguments)
       throws BadSetting, IOException {
-    var profiles = Profiles.read(settings.profiles(), named(settings), settings.version());
-    var context =
-        new AgentContext(
-            settings,
-            profiles,
-            instrumentation,
-            ProcessValues.ofThisProcess(),
-            allArguments,
-            swallowed(settings));
-    return new Watcher(profiles.index(), instrumentation, registered, new SignalHandler(context));
+    return new AgentContext(
+        settings,
+        Profiles.read(settings.profiles(), named(settings), settings.version()),
+        instrumentation,
+        ProcessValues.ofThisProcess(),
+        allArguments,
+        swallowed(settings));
   }
 
   /** Hardly anybody names a server, so the classes for it are loaded only then. */

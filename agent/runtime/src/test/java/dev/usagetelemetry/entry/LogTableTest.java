@@ -181,14 +181,14 @@ class LogTableTest {
                   + "that would signal its start. A container in it may report instead, or "
                   + "[`jvm`](servers/jvm.md)");
       case EARLY_CLASS_NOT_HOOKED -> onStandardError("the agent may not recognize that server");
-      case ATTACHED_TWICE -> onStandardError("one copy works");
+      case ATTACHED_TWICE, LOADED_TWICE -> onStandardError("one copy works");
     };
   }
 
   private static Meaning meaning(SteppingAside line) {
     return switch (line) {
       case START_FAILED -> meaning(LogLine.START_FAILED);
-      case ATTACHED_ALREADY -> meaning(LogLine.ATTACHED_TWICE);
+      case ATTACHED_ALREADY, LOADED_ALREADY -> meaning(LogLine.ATTACHED_TWICE);
       case TOO_OLD -> onStandardError("this JVM is too old");
       case FORBIDDEN -> onStandardError("grant the jar that permission");
       case JAR_OVERWRITTEN ->
