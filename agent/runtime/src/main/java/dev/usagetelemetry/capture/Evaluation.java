@@ -4,6 +4,7 @@ import static dev.usagetelemetry.capture.Comparing.text;
 
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Expr.Quantifier;
+import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.DerivedFromText;
 import java.util.ArrayList;
 import java.util.List;
@@ -352,6 +353,12 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   public @Nullable Object numberIn(Expr.NumberIn expr, @Nullable Object it) {
     return several.step(
         value(expr.of(), it), text -> TextValue.number(text, expr.min(), expr.max()));
+  }
+
+  @Override
+  public @Nullable Object versionAfter(Expr.VersionAfter expr, @Nullable Object it) {
+    return several.step(
+        value(expr.of(), it), each -> VersionText.after(expr.name(), text(each)).orElse(null));
   }
 
   @Override

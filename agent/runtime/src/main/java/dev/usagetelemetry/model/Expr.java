@@ -58,6 +58,8 @@ public sealed interface Expr {
         return binary(binary, it);
       } else if (expr instanceof NumberIn numberIn) {
         return numberIn(numberIn, it);
+      } else if (expr instanceof VersionAfter versionAfter) {
+        return versionAfter(versionAfter, it);
       } else if (expr instanceof Choice choice) {
         return choice(choice, it);
       } else if (expr instanceof Is question) {
@@ -101,6 +103,8 @@ public sealed interface Expr {
     @Nullable R binary(Binary expr, @Nullable I it);
 
     @Nullable R numberIn(NumberIn expr, @Nullable I it);
+
+    @Nullable R versionAfter(VersionAfter expr, @Nullable I it);
 
     @Nullable R choice(Choice expr, @Nullable I it);
 
@@ -240,6 +244,9 @@ public sealed interface Expr {
     /** The widest range: with more possible numbers, a value could identify one installation. */
     public static final int MAX_RANGE = 1_000_000;
   }
+
+  /** {@code versionAfter(a, 'Apache Tomcat/')}: the version in a text that begins with a name. */
+  record VersionAfter(Expr of, String name) implements Step {}
 
   /**
    * {@code a if condition else b}; without {@code else}, it is absent if the condition is false.

@@ -13,7 +13,8 @@ import java.util.Set;
  *
  * @param header what a start needs of it
  * @param hooks where objects are captured
- * @param lets named intermediate values, each a list of alternative expressions
+ * @param lets named intermediate values, each a list of alternative expressions, and each after
+ *     those that it uses
  * @param pseudonymKey the cluster's own random id, empty if it has none
  * @param dataDirectory the directory whose volume is measured, empty if there is none
  * @param facts what {@code environment} has besides the facts of every message

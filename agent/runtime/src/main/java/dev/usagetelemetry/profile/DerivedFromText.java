@@ -57,8 +57,12 @@ public final class DerivedFromText {
   }
 
   private boolean derives(Expr step) {
+    var takesPart =
+        step instanceof Expr.Call
+            || step instanceof Expr.NumberIn
+            || step instanceof Expr.VersionAfter;
     return (step instanceof Expr.Call call && calls.contains(call))
-        || ((step instanceof Expr.Call || step instanceof Expr.NumberIn) && isFromVariable(step));
+        || (takesPart && isFromVariable(step));
   }
 
   private static boolean isVariable(Expr step) {

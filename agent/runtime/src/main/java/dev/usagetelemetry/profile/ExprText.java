@@ -148,6 +148,11 @@ public final class ExprText implements Expr.Visitor<ExprText.Level, String> {
   }
 
   @Override
+  public String versionAfter(Expr.VersionAfter expr, @Nullable Level place) {
+    return "versionAfter(" + of(expr.of()) + ", '" + expr.name() + "')";
+  }
+
+  @Override
   public String unary(Expr.Unary expr, @Nullable Level place) {
     return switch (expr.question()) {
       case NOT -> bracketed(Level.NOT, place, "not " + at(Level.NOT, expr.of()));

@@ -235,7 +235,7 @@ final class FieldReader {
   }
 
   private Source source(Jsonc json) throws ProfileException {
-    if (!(json instanceof Jsonc.Obj cases)) {
+    if (!(Keys.joined(json) instanceof Jsonc.Obj cases)) {
       return new Alternatives(expressions(json));
     }
     var all = new ArrayList<Case>();

@@ -31,6 +31,7 @@ final class FunctionReader {
           "distinct",
           "simpleName",
           "number",
+          "versionAfter",
           "flag");
 
   private final Tokens tokens;
@@ -62,6 +63,7 @@ final class FunctionReader {
           case "count", "sum", "min", "max", "first", "union", "distinct", "simpleName" ->
               aggregate(name);
           case "number" -> numberIn();
+          case "versionAfter" -> versionAfter();
           case "flag" -> new Expr.Unary(Expr.Question.FLAG, operand.read());
           default ->
               throw tokens.error(
@@ -102,6 +104,17 @@ final class FunctionReader {
               + " apart");
     }
     return new Expr.NumberIn(text, min, max);
+  }
+
+  /** With a name such as {@code '10.'}, the rest of an address would pass for a version. */
+  private Expr versionAfter() throws ProfileException {
+    var text = operand.read();
+    var name = second();
+    if (!name.matches("\\p{L}.*") || name.matches(".*[0-9]\\.?")) {
+      throw tokens.refused(
+          "the name in versionAfter(text, name) begins with a letter, and does not end in a number");
+    }
+    return new Expr.VersionAfter(text, name);
   }
 
   private int whole() throws ProfileException {

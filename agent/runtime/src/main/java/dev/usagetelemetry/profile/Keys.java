@@ -1,6 +1,7 @@
 package dev.usagetelemetry.profile;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,6 +41,27 @@ final class Keys {
       return object.members();
     }
     throw json.error("expected an object in braces");
+  }
+
+  /**
+   * Joins an array of objects into one object, and leaves any other value as it is. Where the order
+   * of keys matters, such an array keeps it from a formatter that sorts them.
+   */
+  static Jsonc joined(Jsonc json) throws ProfileException {
+    if (!(json instanceof Jsonc.Arr array)
+        || array.items().isEmpty()
+        || !(array.items().get(0) instanceof Jsonc.Obj)) {
+      return json;
+    }
+    var members = new LinkedHashMap<String, Jsonc>();
+    for (var item : array.items()) {
+      for (var member : object(item).entrySet()) {
+        if (members.put(member.getKey(), member.getValue()) != null) {
+          throw item.error("\"" + member.getKey() + "\" appears twice in one array");
+        }
+      }
+    }
+    return new Jsonc.Obj(array.line(), members);
   }
 
   static Jsonc.Str string(Jsonc json) throws ProfileException {

@@ -48,9 +48,6 @@ public final class ProfileReader {
   static final List<String> RANKS =
       List.of("product", "framework", "container", "unknown", "component");
 
-  /** Premain reads an operator's profiles before the host starts, so they have to be short. */
-  private static final int MAX_LETS = 200;
-
   private static final int LONGEST_NAME = 40;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9]{0,39}");
@@ -103,7 +100,7 @@ public final class ProfileReader {
     for (var capture : Keys.object(captures).entrySet()) {
       names.add(name(capture.getKey(), capture.getValue()));
     }
-    var lets = lets(keys, names);
+    var lets = LetReader.read(keys.get("let"), names);
     var hooks = new CaptureReader(id).read(captures);
     var fields = new FieldReader(names);
     var message = fields.message(keys.require("message"), hooks, lets);
@@ -252,27 +249,8 @@ public final class ProfileReader {
     return page;
   }
 
-  /** A let may use the captures and the lets before it, so there are no cycles. */
-  private static Map<String, List<Expr>> lets(Keys keys, Set<String> names)
-      throws ProfileException {
-    var lets = new LinkedHashMap<String, List<Expr>>();
-    var json = keys.get("let");
-    if (json != null) {
-      if (Keys.object(json).size() > MAX_LETS) {
-        throw json.error("a profile has at most " + MAX_LETS + " lets");
-      }
-      for (var let : Keys.object(json).entrySet()) {
-        lets.put(let.getKey(), new FieldReader(Set.copyOf(names)).expressions(let.getValue()));
-        if (!names.add(name(let.getKey(), let.getValue()))) {
-          throw let.getValue().error("\"" + let.getKey() + "\" is already the name of a capture");
-        }
-      }
-    }
-    return lets;
-  }
-
   /** A name that an expression can start with. It is also a field in the index of hooks. */
-  private static String name(String name, Jsonc at) throws ProfileException {
+  static String name(String name, Jsonc at) throws ProfileException {
     requireShort(name, at.line());
     if (!NAME.matcher(name).matches() || ExprParser.WORDS.contains(name)) {
       throw at.error(
@@ -320,7 +298,9 @@ public final class ProfileReader {
   static void requireShort(String name, int line) throws ProfileException {
     if (name.length() > LONGEST_NAME) {
       throw new ProfileException(
-          line, "a name has at most %d characters, not %d".formatted(LONGEST_NAME, name.length()));
+          line,
+          "a name has at most %d characters, not %d: \"%s\""
+              .formatted(LONGEST_NAME, name.length(), ShownText.shortened(name)));
     }
   }
 

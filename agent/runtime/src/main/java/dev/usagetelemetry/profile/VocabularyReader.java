@@ -21,7 +21,7 @@ final class VocabularyReader {
    */
   static Vocabulary read(Keys keys, Jsonc source, boolean states) throws ProfileException {
     var tokens = new LinkedHashMap<String, String>();
-    if (source instanceof Jsonc.Obj cases) {
+    if (Keys.joined(source) instanceof Jsonc.Obj cases) {
       for (var json : cases.members().values()) {
         var token = token(Keys.string(json), states);
         tokens.put(token, token);
@@ -52,7 +52,10 @@ final class VocabularyReader {
     var token = json.text();
     ProfileReader.requireShort(token, json.line());
     if (!StringShape.TOKEN.fits(token)) {
-      throw json.error("a token starts with a capital letter and has letters and digits only");
+      throw json.error(
+          "a token starts with a capital letter and has letters and digits only: \""
+              + token
+              + "\"");
     }
     if (states && !Field.STATES.contains(token)) {
       throw json.error("\"" + token + "\" is not a state" + NearestKey.hint(token, Field.STATES));

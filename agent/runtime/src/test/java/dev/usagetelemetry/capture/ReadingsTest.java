@@ -62,6 +62,7 @@ class ReadingsTest {
         new AtomicReference<>(Optional.of("inside"));
     private final AtomicInteger counter = new AtomicInteger(7);
     private final String threads = " 16 ";
+    private final String banner = "Shop/1.2.3 (db.example.com)";
     private final String tls = "Yes";
     private final java.time.Duration timeout = java.time.Duration.ofSeconds(90);
     private final @Nullable String missing = null;
@@ -237,6 +238,8 @@ class ReadingsTest {
           server.counter if server.mode = 'UP' else 3                   | 3
           server.counter if server.missing = 'x' else 3                 | absent
           count(distinct(server.queues[*].open()))                      | 2
+          versionAfter(server.banner, 'Shop/')                          | 1.2.3
+          versionAfter(server.banner, 'Mall/')                          | absent
           number(server.threads, 1, 100)                                | 16
           number(server.threads, 1, 10)                                 | absent
           number(server.inherited, 1, 10)                               | absent

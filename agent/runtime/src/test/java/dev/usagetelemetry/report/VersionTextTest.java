@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.model.VersionText;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,15 @@ class VersionTextTest {
           oss-v23.6.0-91-g2091bb932-dirty           | oss-v23.6.0-91-g2091bb932
           17.0.15+6-Ubuntu-0ubuntu122               | 17.0.15+6
 
+          # remarks
+          2.3.232 (2024-08-11)                      | 2.3.232
+          15.18 (Debian 15.18-0+deb12u1)            | 15.18
+          1.2.3 beta                                | 1.2.3
+          1.0 (built by alice)                      | 1.0
+          1.2.3-RC1(build 7)                        | 1.2.3-RC1
+          1.2.3-acme [db.example.com:5432]          | 1.2.3
+          1.2.3, built at /home/alice               | 1.2.3
+          ' 483 '                                   | 483
           # addresses, paths, names and other numbers
           10.0.0.7:9092                             | none
           10.0.0.7/24                               | none
@@ -76,8 +86,12 @@ class VersionTextTest {
           alice@example.com                         | none
           /var/lib/kafka/1.0                        | none
           C:\\data\\1.0                             | none
-          1.0 (built by alice)                      | none
-          1.2.3 johndoe                             | none
+          10.0.0.7 node-1                           | none
+          10.0.0.7.9092 (listening)                 | none
+          404 Not Found                             | none
+          deadbeef is the password                  | none
+          1.234,56                                  | none
+          Apache Tomcat/10.1.48                     | none
           1.2.3@example.com                         | none
           johndoe-v1.2.3                            | none
           orders                                    | none
@@ -109,6 +123,26 @@ class VersionTextTest {
   }
 
   @Test
+  void a_remark_can_be_long_and_have_several_lines() {
+    assertThat(VersionText.find("1.2.3\r\n" + "built by alice\n".repeat(50))).contains("1.2.3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Apache Tomcat/, Apache Tomcat/10.1.48, 10.1.48",
+    "Apache Tomcat/, Apache Tomcat/9.0.70 (Debian), 9.0.70",
+    "PostgreSQL, PostgreSQL 15.18 on x86_64, 15.18",
+    "Apache Tomcat/, jetty/12.0.16,",
+    "Apache Tomcat/, Apache Tomcat/10.0.0.7,",
+    "Apache Tomcat/, Apache Tomcat/johndoe,",
+    "node-, node-4711,",
+    "key, key 2091bb932,"
+  })
+  void finds_the_version_after_a_name(String name, String text, @Nullable String version) {
+    assertThat(VersionText.after(name, text).orElse(null)).isEqualTo(version);
+  }
+
+  @Test
   void a_version_has_at_most_64_characters_and_one_line() {
     var longest = "123456789." + "123456789.".repeat(4) + "123456789-RC12";
     assertThat(StringShape.VERSION.fits(longest)).isTrue();
@@ -119,6 +153,7 @@ class VersionTextTest {
   @Test
   void four_short_numbers_may_be_an_address() {
     assertThat(VersionText.mayBeAddress("10.0.0.7")).isTrue();
+    assertThat(VersionText.beginsWithAddress(" 10.0.0.7")).isTrue();
     assertThat(VersionText.mayBeAddress("23.10.0.0")).isTrue();
     assertThat(VersionText.mayBeAddress("6.2025.10")).isFalse();
     assertThat(VersionText.mayBeAddress("1.2.3.4-SNAPSHOT")).isFalse();

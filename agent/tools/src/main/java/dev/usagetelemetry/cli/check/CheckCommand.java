@@ -7,6 +7,7 @@ import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.cli.classfile.ClassPath;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.profile.Jsonc;
 import dev.usagetelemetry.profile.JsoncReader;
 import dev.usagetelemetry.profile.NearestKey;
 import dev.usagetelemetry.profile.ProfileException;
@@ -79,6 +80,8 @@ public final class CheckCommand extends Command {
     var findings = new ArrayList<>(KnownDifference.accept(known, check.findings()));
     findings.addAll(check.uncheckedNames());
     findings.addAll(unknownParts(read));
+    findings.addAll(IdKeys.notes(read));
+    findings.addAll(SortedCases.notes(json(named)));
     Progress.done();
     if (json) {
       print(findings, check, versions);
@@ -115,9 +118,13 @@ public final class CheckCommand extends Command {
     if (named.isBuiltIn()) {
       return finding -> "";
     }
+    var lines = json(named);
+    return finding -> profile + ":" + lines.lineOf(finding.where()) + ": ";
+  }
+
+  private static Jsonc json(NamedProfile named) {
     try {
-      var lines = JsoncReader.read(named.text());
-      return finding -> profile + ":" + lines.lineOf(finding.where()) + ": ";
+      return JsoncReader.read(named.text());
     } catch (ProfileException impossible) {
       throw new IllegalStateException("a profile that was read is not JSON", impossible);
     }

@@ -170,6 +170,8 @@ public final class ProfileCheck {
       checked++;
       checkSteps(where, alternatives.size() > 1, notes(alternative));
       unchecked.collect(where, alternative);
+      ForeignManifest.note(where, alternative, profile, versions.classes())
+          .ifPresent(findings::add);
       if (alternative instanceof Expr.Unary unary
           && unary.question() == Expr.Question.EXISTS
           && !isLet(where)) {

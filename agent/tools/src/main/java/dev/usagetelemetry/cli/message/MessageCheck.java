@@ -51,7 +51,7 @@ final class MessageCheck {
     for (var field : object.properties()) {
       if (field.getValue().isString()
           && !StringShape.fitsAnyValue(field.getValue().stringValue())) {
-        VersionText.find(field.getValue().stringValue())
+        VersionText.inWord(field.getValue().stringValue())
             .ifPresent(version -> object.put(field.getKey(), version));
       }
     }

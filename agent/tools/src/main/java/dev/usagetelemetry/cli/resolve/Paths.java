@@ -297,6 +297,11 @@ public final class Paths extends ConditionCheck {
   }
 
   @Override
+  public ResolvedType versionAfter(Expr.VersionAfter expr, @Nullable ResolvedType it) {
+    return ofText(expr.of(), it, JavaType.STRING);
+  }
+
+  @Override
   public ResolvedType choice(Expr.Choice expr, @Nullable ResolvedType it) {
     if (condition(expr.condition(), it) instanceof Missing missing) {
       return missing;

@@ -1,16 +1,23 @@
 package dev.usagetelemetry.cli.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.Jars;
 import dev.usagetelemetry.cli.CommandRun;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 class CheckCommandTest {
 
@@ -143,6 +150,60 @@ class CheckCommandTest {
         .contains("not checked: 'shpo.json'", "not checked: 'frist'")
         .contains("not checked: the attribute Cuont of the MBean a:type=B")
         .doesNotContain("'shop.json'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "installationId, message.cluster.installationId: the collector tells nodes apart by cluster.nodeId",
+    "clusterId, message.cluster.clusterId: the collector tells nodes apart",
+    "nodeId siteId, message.cluster.siteId: the collector tells installations apart by cluster.clusterId",
+    "nodeId leaderId, The profile is valid",
+    "nodeId clusterId siteId, The profile is valid"
+  })
+  void notes_an_id_that_the_collector_does_not_count_by(
+      String keys, String note, @TempDir Path folder) throws Exception {
+    var ids = keys.replace(" ", ", ").replaceAll("\\w+", "\"$0\": { \"id\": \"shop.id\" }");
+    var profile = shop(folder, "");
+    Files.writeString(
+        profile,
+        Files.readString(profile).replace("things", "cluster").replace("\"x\": {  }", ids));
+    var checked = CommandRun.of("check", profile);
+    assertThat(checked.exit()).as(checked.err()).isZero();
+    assertThat(checked.out().lines().findFirst().orElseThrow()).contains(note);
+  }
+
+  @Test
+  void notes_cases_only_in_a_profile_that_a_formatter_has_sorted(@TempDir Path folder)
+      throws Exception {
+    var profile = shop(folder, "'token': { 'shop.a': 'A', 'shop.b': 'B' }");
+    assertThat(CommandRun.of("check", profile).out()).doesNotContain("note");
+    var sorting =
+        JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+    sorting.writeValue(profile, sorting.readValue(profile, Object.class));
+    assertThat(CommandRun.of("check", profile).out())
+        .contains("note     message.things.x: the keys of this profile are sorted");
+  }
+
+  @Test
+  void notes_that_the_manifest_is_that_of_the_framework(@TempDir Path folder) throws Exception {
+    for (var type : List.of(Shop.class, Turnstile.class)) {
+      var manifest = "Implementation-Version: " + type.getSimpleName() + "\n";
+      Jars.write(
+          folder.resolve(type.getSimpleName() + ".jar"),
+          Map.of(
+              "META-INF/MANIFEST.MF",
+              manifest.getBytes(UTF_8),
+              type.getName().replace('.', '/') + ".class",
+              CopyingLoader.classFile(type)));
+    }
+    var profile = shop(folder, "'version': 'manifest(`Implementation-Version`)'");
+    assertThat(CommandRun.of("check", profile, "--classpath", folder).out()).doesNotContain("note");
+    var own = "\"own\": { \"on\": \"exit of %s.start()\" }, \"shop\": { \"after\": \"own\",";
+    Files.writeString(
+        profile,
+        Files.readString(profile).replace("\"shop\": {", own.formatted(Turnstile.class.getName())));
+    assertThat(CommandRun.of("check", profile, "--classpath", folder).out())
+        .contains("for your own, write manifest(class(" + Turnstile.class.getName() + "), ");
   }
 
   private static Path shop(Path folder, String field) throws IOException {

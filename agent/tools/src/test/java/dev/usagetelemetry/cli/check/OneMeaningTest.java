@@ -115,6 +115,7 @@ class OneMeaningTest {
           "X[0]",
           "X['a']",
           "number(X, 0, 100)",
+          "versionAfter(X, 'a')",
           "flag(X)",
           "manifest(X, 'Title')",
           "class(" + KINDS + ")",

@@ -1,0 +1,45 @@
+package dev.usagetelemetry.cli.check;
+
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Profile;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Notes a {@code manifest} without a class in a product that a framework starts: it gives the
+ * framework's version, which looks as good as the product's own.
+ */
+final class ForeignManifest {
+
+  private ForeignManifest() {}
+
+  static Optional<Finding> note(
+      String where, Expr expression, Profile profile, List<ClassFiles> versions) {
+    if (!(expression instanceof Expr.Manifest manifest) || manifest.of() != null) {
+      return Optional.empty();
+    }
+    for (var start : profile.hooks()) {
+      for (var own : profile.hooks()) {
+        if (start.meaning() == Hook.Meaning.STARTED
+            && start.requiredSlot().equals(own.slot())
+            && versions.stream().anyMatch(classes -> areInTwoJars(start, own, classes))) {
+          var what = "reads the manifest of %s; for your own, write manifest(class(%s), '%s')";
+          return Optional.of(
+              Finding.note(
+                  where, what.formatted(start.className(), own.className(), manifest.key())));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean areInTwoJars(Hook one, Hook other, ClassFiles classes) {
+    var path = classes.path();
+    return path.classes().containsKey(one.className())
+        && path.classes().containsKey(other.className())
+        && !path.manifestOf(one.className()).equals(path.manifestOf(other.className()));
+  }
+}

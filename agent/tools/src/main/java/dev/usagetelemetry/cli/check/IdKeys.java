@@ -1,0 +1,57 @@
+package dev.usagetelemetry.cli.check;
+
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
+import dev.usagetelemetry.model.Profile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Notes ids that the collector does not count by, since it knows them by their keys alone. */
+final class IdKeys {
+
+  private static final String NODE = "cluster.nodeId";
+  private static final String LEADER = "cluster.leaderId";
+
+  /** The second is EventStoreDB's. */
+  private static final List<String> INSTALLATION =
+      List.of("cluster.clusterId", "database.firstEpochId");
+
+  private IdKeys() {}
+
+  static List<Finding> notes(Profile profile) {
+    var ids = new ArrayList<String>();
+    profile.message().forEach((key, entry) -> add(key, entry, ids));
+    if (ids.isEmpty() || profile.rank() == Profile.Rank.COMPONENT) {
+      return List.of();
+    } else if (!ids.contains(NODE)) {
+      return note(
+          ids.get(0),
+          "nodes apart by %s, and installations by %s; without the first, each message is a node"
+              .formatted(NODE, INSTALLATION.get(0)));
+    } else if (!Collections.disjoint(ids, INSTALLATION)) {
+      return List.of();
+    }
+    ids.removeAll(List.of(NODE, LEADER));
+    return ids.isEmpty()
+        ? List.of()
+        : note(
+            ids.get(0),
+            "installations apart by "
+                + INSTALLATION.get(0)
+                + "; if all nodes share this id, use that key");
+  }
+
+  private static List<Finding> note(String key, String what) {
+    return List.of(Finding.note("message." + key, "the collector tells " + what));
+  }
+
+  private static void add(String key, Profile.Entry entry, List<String> ids) {
+    if (entry instanceof Profile.Section section) {
+      section.fields().forEach((name, field) -> add(key + "." + name, field, ids));
+    } else if (entry instanceof Field field && field.kind() instanceof FieldKind.Id) {
+      ids.add(key);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.usagetelemetry.cli.check;
+
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.profile.Jsonc;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Notes cases whose order a formatter may have changed. Nobody writes a profile with sorted keys,
+ * which has {@code capture} before {@code id}, and {@code product} after {@code message}.
+ */
+final class SortedCases {
+
+  private static final String NOTE =
+      "the keys of this profile are sorted, and the first true condition counts; to keep their"
+          + " order, write [{ CONDITION: TOKEN }, { CONDITION: TOKEN }]";
+
+  private SortedCases() {}
+
+  static List<Finding> notes(Jsonc profile) {
+    var notes = new ArrayList<Finding>();
+    if (profile instanceof Jsonc.Obj root
+        && isSorted(root)
+        && root.members().get("message") instanceof Jsonc.Obj message) {
+      search("message", message, notes);
+    }
+    return notes;
+  }
+
+  private static void search(String where, Jsonc.Obj object, List<Finding> notes) {
+    object
+        .members()
+        .forEach(
+            (key, value) -> {
+              if (value instanceof Jsonc.Obj inner && !key.equals("of")) {
+                if (List.of("token", "state").contains(key) && isCases(inner)) {
+                  notes.add(Finding.note(where, NOTE));
+                } else {
+                  search(where + "." + key, inner, notes);
+                }
+              }
+            });
+  }
+
+  /** A field may be called {@code state} too; its values are not all tokens. */
+  private static boolean isCases(Jsonc.Obj object) {
+    return object.members().size() > 1
+        && isSorted(object)
+        && object.members().values().stream()
+            .allMatch(each -> each instanceof Jsonc.Str text && text.text().matches("[A-Z]\\w*"));
+  }
+
+  /** Some formatters ignore case. */
+  private static boolean isSorted(Jsonc.Obj object) {
+    var keys = List.copyOf(object.members().keySet());
+    return keys.equals(keys.stream().sorted().toList())
+        || keys.equals(keys.stream().sorted(String.CASE_INSENSITIVE_ORDER).toList());
+  }
+}
