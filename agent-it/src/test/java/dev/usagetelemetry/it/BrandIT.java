@@ -3,8 +3,10 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A vendor's own jar needs one path in the image and no settings. */
 @Tag("full")
@@ -49,6 +52,72 @@ class BrandIT {
             .contains("Example Inc. collects usage data about My Store to improve your experience.")
             .contains("MY_STORE_TELEMETRY_OPTOUT to true");
       }
+    }
+  }
+
+  @Test
+  void a_component_adds_its_section_only_if_the_vendor_names_it() throws Exception {
+    var part =
+        Files.writeString(
+            directory.resolve("part.json"),
+            """
+            {
+              "id": "part", "product": "Part", "rank": "component",
+              "capture": { "node": { "on": "construction of com.example.eventstore.Node(..)", "means": "started" } },
+              "message": { "parts": { "count": { "count": "7" } } }
+            }
+            """);
+    tool.succeed(
+        "brand %s --set endpoint=https://example.com/ --profile %s --profile %s",
+        jar, EventStore.profile(), part);
+    assertThat(messageThatTheDocumentsDescribe(jar).at("/parts/count").asInt()).isEqualTo(7);
+
+    var without = directory.resolve("without.jar");
+    new AgentTool(directory, jar).succeed("brand %s --profile event-store", without);
+    assertThat(messageThatTheDocumentsDescribe(without).has("parts")).isFalse();
+    var removed =
+        new AgentTool(directory, without)
+            .run("dictionary", "event-store", "--diff", jar.toString(), "--fail-on", "removed");
+    assertThat(removed.err()).contains("parts.count was removed");
+    tool.succeed("dictionary %s --diff %s --fail-on added", EventStore.profile(), without);
+  }
+
+  private JsonNode messageThatTheDocumentsDescribe(Path branded) throws Exception {
+    var own = new AgentTool(directory, branded);
+    var folder = Path.of(branded + ".documents");
+    own.succeed("dictionary event-store --to %s", folder);
+    try (var receiver = new Receiver();
+        var file = new JarFile(branded.toFile())) {
+      var command =
+          new JavaCommand(directory).agent(branded, "first-report=PT1S,endpoint=" + receiver.url());
+      try (var process = new EventStore(directory).start(command)) {
+        receiver.awaitAny();
+        assertThat(OurLines.complaints(process.console())).isEmpty();
+      }
+      var message = receiver.awaitAny();
+      for (var name : List.of("TELEMETRY.md", "dictionary.md", "schema/event-store.json")) {
+        var text = Files.readString(folder.resolve(name));
+        assertThat(text).doesNotContain("hikariPools");
+        assertThat(text.contains("parts")).as(name).isEqualTo(message.has("parts"));
+      }
+      assertThat(file.getInputStream(file.getEntry("META-INF/sbom/usage-telemetry.cdx.json")))
+          .hasContent(own.succeed("manifest event-store"));
+      return message;
+    }
+  }
+
+  @Test
+  void the_command_in_the_disclosure_works_in_the_folder_of_the_jar() throws Exception {
+    var folder = Files.createDirectory(directory.resolve("PLANTED-folder"));
+    var named = folder.resolve("Jo's $agent (1).jar");
+    tool.succeed("brand %s --profile tomcat", named);
+    var command = new JavaCommand(directory).agent(named, "");
+    try (var process = new EmbeddedServer(directory).start(command)) {
+      process.awaitOnConsole("dictionary tomcat");
+      var typed = process.err().replaceFirst("(?s).*see what is collected: ([^\n]*).*", "$1");
+      assertThat(typed).doesNotContain("PLANTED");
+      assertThat(new JavaCommand(folder).program(Path.of("/bin/sh"), "-c", typed).succeed().out())
+          .startsWith("## What is collected");
     }
   }
 

@@ -76,7 +76,7 @@ public final class Disclosure {
   /** Without a page of the vendor, the jar itself tells. Its path is not shown, like any path. */
   private static String more(Identity identity) {
     return identity.moreInformation().isEmpty()
-        ? "what is collected: java -jar usage-telemetry-agent.jar " + identity.command()
+        ? "what is collected: java -jar " + identity.jar() + " " + identity.command()
         : identity.moreInformation();
   }
 

@@ -1,10 +1,14 @@
 package dev.usagetelemetry.consent;
 
+import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.profile.ShownText;
 import dev.usagetelemetry.settings.Settings;
+import java.io.File;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 
 /**
@@ -34,6 +38,11 @@ public record Identity(
     String optOutSetting,
     boolean isAnonymous,
     String promise) {
+
+  private static final String STOCK_JAR = "usage-telemetry-agent.jar";
+
+  /** In the manifest of the agent's jar, whatever a vendor has baked in. */
+  private static final String TITLE = "Usage Telemetry Agent";
 
   /** Who collects the data if a policy redirects the messages. */
   static final String YOUR_ORGANIZATION = "your organization";
@@ -86,6 +95,46 @@ public record Identity(
     return settings.until().isPresent()
         ? (promise + " This ends on " + settings.until().get() + ".").strip()
         : promise;
+  }
+
+  /** The name of the agent's jar, without its path, as one word for the shell. */
+  public String jar() {
+    try {
+      var source = Identity.class.getProtectionDomain().getCodeSource();
+      // Merged into an application's jar, the agent has no commands: that jar starts the server.
+      return source != null && TITLE.equals(Typed.class.getPackage().getImplementationTitle())
+          ? shellWord(
+              new File(source.getLocation().toURI().getPath()).getName(), File.separatorChar)
+          : STOCK_JAR;
+    } catch (URISyntaxException | RuntimeException unknown) {
+      return STOCK_JAR;
+    }
+  }
+
+  /**
+   * A file's name as {@code java -jar} takes it.
+   *
+   * @param separator of paths, which tells Windows, where only double quotes work
+   */
+  static String shellWord(String name, char separator) {
+    var isPlain = true;
+    for (var i = 0; i < name.length(); i++) {
+      var c = name.charAt(i);
+      // A backtick would end a document's code span, and Windows expands the others in quotes too.
+      if (c == '`' || (separator == '\\' && (c == '%' || c == '$'))) {
+        return STOCK_JAR;
+      }
+      isPlain &= c < 128 && (Character.isLetterOrDigit(c) || "._+-".indexOf(c) >= 0);
+    }
+    if (!isPlain && !ShownText.isPrintable(name)) {
+      return STOCK_JAR;
+    }
+    // The launcher would take these for an option, or for a file of arguments.
+    var word = name.startsWith("-") || name.startsWith("@") ? "." + separator + name : name;
+    if (isPlain) {
+      return word;
+    }
+    return separator == '\\' ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Whether the product has a setting of its own that opts out. */

@@ -168,7 +168,10 @@ public final class Precedence {
   public Optional<String> brandedAndSeen() throws IOException {
     for (var id : brandedFor) {
       var server = servers.get(id);
-      if (server != null && server.isAtWork() && mayReport(server)) {
+      if (server != null
+          && server.isAtWork()
+          && header(server).rank() != Rank.COMPONENT
+          && mayReport(server)) {
         return Optional.of(header(server).product());
       }
     }

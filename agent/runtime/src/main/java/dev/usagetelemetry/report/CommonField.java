@@ -7,6 +7,7 @@ import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,14 +55,18 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField("components", Plain.COMPONENTS),
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
-  /** Those of every profile, the facts that this one asks for, and the time of its counts. */
-  public static List<CommonField> of(Profile profile) {
+  /**
+   * Those of every profile, the facts that this one asks for, and the time of the counts.
+   *
+   * @param components profiles that add fields, and may count too
+   */
+  public static List<CommonField> of(Profile profile, Collection<Profile> components) {
     var fields = new ArrayList<>(ALL);
     var last = ALL.stream().filter(field -> field.key.startsWith(ENVIRONMENT)).reduce((a, b) -> b);
     fields.addAll(
         ALL.indexOf(last.orElseThrow()) + 1,
         profile.facts().stream().map(CommonField::of).toList());
-    if (profile.hasCounters()) {
+    if (profile.hasCounters() || components.stream().anyMatch(Profile::hasCounters)) {
       fields.add(1, new CommonField(Profile.COUNTED_FOR, Plain.TIME_SPAN));
     }
     return fields;

@@ -46,11 +46,8 @@ public record FieldSet(Map<String, SentType> fields) {
     for (var component : components) {
       component.additionsTo(profile).forEach((key, entry) -> add(key, entry, fields));
     }
-    for (var common : CommonField.of(profile)) {
+    for (var common : CommonField.of(profile, components)) {
       fields.put(common.key(), new SentType(common.type(), Reduction.NONE));
-    }
-    if (components.stream().anyMatch(Profile::hasCounters)) {
-      fields.put(Profile.COUNTED_FOR, new SentType(FieldType.Plain.TIME_SPAN, Reduction.NONE));
     }
     return new FieldSet(fields).under(precision, ids);
   }

@@ -9,7 +9,6 @@ import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.time.Clock;
 import java.time.Duration;
@@ -106,8 +105,12 @@ public final class Reporter {
     PREVIEW
   }
 
-  /** Another product that runs inside the server and has a profile, such as a servlet container. */
-  public record Embedded(Profile profile, Readings readings) {}
+  /**
+   * Another product that runs inside the server and has a profile, such as a servlet container.
+   *
+   * @param addsSections whether the message has more of it than its version
+   */
+  public record Embedded(Profile profile, Readings readings, boolean addsSections) {}
 
   /**
    * One part of the message.
@@ -202,7 +205,7 @@ public final class Reporter {
   private static PartResult countedFor(Readings own, List<Embedded> others) {
     var ofComponents =
         others.stream()
-            .filter(other -> other.profile().rank() == Rank.COMPONENT)
+            .filter(Embedded::addsSections)
             .flatMap(other -> other.readings().countedFor().stream());
     var span = own.countedFor().or(ofComponents::findFirst).map(TimeSpan::of);
     return new PartResult(span.map(Value.Uptime::new), Map.of(), Map.of());
@@ -240,7 +243,7 @@ public final class Reporter {
     var own = new Gate(readings, pseudonyms);
     profile.message().forEach((key, entry) -> all.put(key, () -> part(key, entry, own, absence)));
     for (var other : others) {
-      if (other.profile().rank() == Rank.COMPONENT) {
+      if (other.addsSections()) {
         var gate = new Gate(other.readings(), pseudonyms);
         other
             .profile()

@@ -73,6 +73,16 @@ public final class Brand {
   }
 
   /**
+   * Whether a built-in component adds its sections to messages. A vendor answers for every field,
+   * so a jar for named products has only those of the components that are named too.
+   *
+   * @param named what {@link #productsOf} gives
+   */
+  public static boolean includes(List<String> named, String component) {
+    return named.isEmpty() || named.contains(component);
+  }
+
+  /**
    * Whether this brand is for servers that no profile knows, and so decides what a server is. Then
    * the agent has to read it in every JVM.
    */

@@ -4,11 +4,13 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.ConsentState;
 import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Precedence;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.UnfollowedVersions;
+import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import java.lang.instrument.Instrumentation;
@@ -72,6 +74,13 @@ public final class AgentContext {
   /** By the id of their profile; present as soon as one of their classes was woven. */
   public Map<String, Server> servers() {
     return servers;
+  }
+
+  /** Whether a profile adds its sections to the messages of the server that it runs in. */
+  boolean addsSections(Profile profile) {
+    return profile.rank() == Profile.Rank.COMPONENT
+        && (Brand.includes(settings.brandedFor(), profile.id())
+            || profiles.customIds().contains(profile.id()));
   }
 
   /** Decides which of the servers reports for this JVM. */

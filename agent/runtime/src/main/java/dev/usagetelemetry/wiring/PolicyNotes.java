@@ -33,7 +33,7 @@ final class PolicyNotes {
   /** Reads every profile if there is none, which only a policy with a mistake costs. */
   private static boolean hasSection(String name, AgentContext context) throws IOException {
     for (var id : context.profiles().ids()) {
-      for (var field : new ProductFields(context, id).all().fields().keySet()) {
+      for (var field : new ProductFields(context, id).withEveryComponent().fields().keySet()) {
         if (field.split("\\.", 2)[0].equalsIgnoreCase(name)) {
           return true;
         }

@@ -1,11 +1,14 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.consent.OptIn;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.report.ReleasedFields;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** All fields that a product may send under the settings of this JVM. */
 final class ProductFields implements OptIn.Fields {
@@ -27,11 +30,20 @@ final class ProductFields implements OptIn.Fields {
 
   /** None if somebody has overwritten the jar; then nobody can name them any more. */
   FieldSet all() {
+    return with(context::addsSections);
+  }
+
+  /** The same if a vendor's jar had the sections of all components, as up to 1.0.0-rc.2. */
+  FieldSet withEveryComponent() {
+    return with(component -> true);
+  }
+
+  private FieldSet with(Predicate<Profile> isIncluded) {
     var profiles = context.profiles();
     var settings = context.settings();
     try {
-      return FieldSet.of(
-          profiles.get(profile), profiles.components(), settings.precision(), settings.ids());
+      var components = profiles.components().stream().filter(isIncluded).toList();
+      return FieldSet.of(profiles.get(profile), components, settings.precision(), settings.ids());
     } catch (IOException unreadableJar) {
       return new FieldSet(Map.of());
     }
@@ -48,7 +60,14 @@ final class ProductFields implements OptIn.Fields {
     return FieldSet.find(earlier, context.profiles().history())
         .or(() -> ReleasedFields.find(profile, earlier))
         .or(() -> fields.before(earlier))
+        .or(() -> ofEarlierJar(earlier))
         .map(fields::coveredBy)
         .orElse(Set.of());
+  }
+
+  /** A vendor who has not changed the profile has had no reason for {@code brand --since}. */
+  private Optional<FieldSet> ofEarlierJar(String name) {
+    var fields = withEveryComponent();
+    return fields.name().equals(name) ? Optional.of(fields) : fields.before(name);
   }
 }

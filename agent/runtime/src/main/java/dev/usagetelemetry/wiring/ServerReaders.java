@@ -84,8 +84,8 @@ final class ServerReaders {
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {
             var readers = new ServerReaders(context, other);
-            embedded.add(
-                new Embedded(profile, readers.readings(profile, occasion == Occasion.MESSAGE)));
+            var readings = readers.readings(profile, occasion == Occasion.MESSAGE);
+            embedded.add(new Embedded(profile, readings, context.addsSections(profile)));
           }
         } catch (IOException gone) {
           // Somebody has replaced the jar while we run.

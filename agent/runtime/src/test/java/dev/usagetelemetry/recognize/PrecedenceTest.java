@@ -159,6 +159,15 @@ class PrecedenceTest {
   }
 
   @Test
+  void a_component_that_a_vendor_has_named_is_not_expected_to_start() throws Exception {
+    brandedFor = List.of("a-component", "a-product");
+    addServer("a-component").started();
+    ticker.at(MINUTE.plusSeconds(1), () -> addServer("a-product").started());
+    assertThat(chosen()).isEqualTo("a-product");
+    assertThat(told).isEmpty();
+  }
+
+  @Test
   void a_jvm_that_only_listens_reports_after_a_minute_if_that_is_asked_for() throws Exception {
     countsUnknownServers = true;
     listen("jvm");

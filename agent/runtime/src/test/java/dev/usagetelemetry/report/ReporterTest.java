@@ -168,7 +168,7 @@ class ReporterTest {
             }
             """
                 .formatted(id, rank, message.formatted("{ \"count\": { \"count\": \"7\" } }")));
-    return new Embedded(profile, OneServer.readings(profile, profile));
+    return new Embedded(profile, OneServer.readings(profile, profile), rank.equals("component"));
   }
 
   private static String compact(Reporter reporter) {

@@ -2,6 +2,8 @@ package dev.usagetelemetry.cli;
 
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.Brand;
 import java.util.List;
 import java.util.Objects;
 
@@ -28,5 +30,28 @@ public final class BuiltIn {
         .map(NamedProfile::read)
         .filter(profile -> profile.rank() == Rank.COMPONENT)
         .toList();
+  }
+
+  /** The components whose sections this jar sends. */
+  public static List<Profile> includedComponents() {
+    return includedComponents(named());
+  }
+
+  /**
+   * The same for a jar that is made from this one.
+   *
+   * @param named the ids that it is branded for
+   */
+  public static List<Profile> includedComponents(List<String> named) {
+    return components().stream().filter(each -> Brand.includes(named, each.id())).toList();
+  }
+
+  /** The ids that this jar is branded for; empty if it is for all. */
+  public static List<String> named() {
+    try {
+      return Brand.productsOf(Brand.read());
+    } catch (BadSetting damaged) {
+      throw new Command.Failed(String.valueOf(damaged.getMessage()), damaged);
+    }
   }
 }

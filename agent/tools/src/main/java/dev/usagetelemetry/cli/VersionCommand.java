@@ -2,6 +2,7 @@ package dev.usagetelemetry.cli;
 
 import dev.usagetelemetry.cli.document.Processing;
 import dev.usagetelemetry.cli.document.VendorFacts;
+import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import java.io.IOException;
@@ -27,8 +28,11 @@ final class VersionCommand extends Command {
       throw new Failed("the jar's manifest cannot be read", unreadable);
     }
     for (var id : Brand.productsOf(Brand.read())) {
-      var processing = Processing.of(NamedProfile.read(id), VendorFacts.NONE);
-      out().printf("%s: fields %s%n", processing.product(), processing.fields().name());
+      var profile = NamedProfile.read(id);
+      if (profile.rank() != Rank.COMPONENT) {
+        var processing = Processing.of(profile, VendorFacts.NONE);
+        out().printf("%s: fields %s%n", processing.product(), processing.fields().name());
+      }
     }
     return SUCCESS;
   }

@@ -10,6 +10,8 @@ import dev.usagetelemetry.cli.document.OldFields;
 import dev.usagetelemetry.cli.document.Processing;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.entry.Typed;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
@@ -65,7 +67,8 @@ public final class BrandCommand extends Command {
       paramLabel = "FILE|ID",
       description = {
         "Bakes in a profile: a file, which replaces a built-in profile with the same id, or the"
-            + " id of a built-in one. The jar then reports only these products."
+            + " id of a built-in one. The jar then reports only these products, and has the sections"
+            + " of only these components, such as hikaricp."
       })
   private List<String> profiles = List.of();
 
@@ -150,26 +153,44 @@ public final class BrandCommand extends Command {
     brand.remove(Brand.PROFILES_OF_THE_BRAND);
     out().println(jar + ": " + account(brand.keySet(), added.values(), signer));
     if (!added.isEmpty()) {
-      reportSilentServers(added.keySet());
+      reportSilentServers(added.values());
     }
     return SUCCESS;
   }
 
   /** A vendor may not expect that a jar for one product knows no other. */
-  private void reportSilentServers(Set<String> included) {
+  private void reportSilentServers(Collection<NamedProfile> included) {
+    var reporting = products(included).stream().map(Profile::id).toList();
+    if (reporting.isEmpty()) {
+      err().println("brand: this jar reports nothing: a component needs a product. Add --profile.");
+      return;
+    }
     var silent = new ArrayList<>(BuiltIn.ids());
-    silent.removeAll(included);
-    BuiltIn.components().forEach(component -> silent.remove(component.id()));
+    included.forEach(each -> silent.remove(each.profile().id()));
     err()
         .printf(
             "brand: with this jar, only %s reports. These stay silent: %s. To include one, add"
                 + " --profile ID.%n",
-            String.join(", ", included), String.join(", ", silent));
+            String.join(", ", reporting), String.join(", ", silent));
+  }
+
+  private static List<Profile> products(Collection<NamedProfile> named) {
+    return named.stream()
+        .map(NamedProfile::profile)
+        .filter(each -> each.rank() != Rank.COMPONENT)
+        .toList();
+  }
+
+  private static List<Profile> components(Collection<NamedProfile> named) {
+    return named.stream()
+        .map(NamedProfile::profile)
+        .filter(each -> each.rank() == Rank.COMPONENT)
+        .toList();
   }
 
   /** Adds documents about the jar, for people and machines. */
   private void addDocuments(
-      BrandedJar branded, Map<String, String> brand, Collection<NamedProfile> products)
+      BrandedJar branded, Map<String, String> brand, Collection<NamedProfile> named)
       throws BadSetting, IOException {
     var known = facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts);
     if (!known.isEmpty()) {
@@ -181,14 +202,14 @@ public final class BrandCommand extends Command {
                   + " it is for or when it is deleted.");
     }
     var processings = new ArrayList<Processing>();
-    for (var product : products) {
-      processings.add(Processing.of(product.profile(), brand, known));
+    for (var product : products(named)) {
+      processings.add(Processing.of(product, components(named), brand, known));
     }
     branded.add(SERVICES, ManifestCommand.services(processings));
     if (since != null) {
       branded.add(
           OldFields.HISTORY,
-          OldFields.history(since, products.stream().map(each -> each.profile().id()).toList()));
+          OldFields.history(since, products(named).stream().map(Profile::id).toList()));
     }
   }
 

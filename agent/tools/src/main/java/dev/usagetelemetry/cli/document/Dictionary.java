@@ -72,10 +72,16 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   /** A method that the agent watches. */
   record HookedMethod(String method, String at, String purpose) {}
 
+  /** For a profile in this jar. */
   public static Dictionary of(Profile profile) {
+    return of(profile, BuiltIn.includedComponents());
+  }
+
+  /** For a profile in a jar that sends the sections of these components. */
+  static Dictionary of(Profile profile, List<Profile> included) {
     var entries = entries(profile, profile.message());
     var texts = JsonMapper.shared().readTree(Documents.read("common-fields.json"));
-    for (var common : CommonField.of(profile)) {
+    for (var common : CommonField.of(profile, included)) {
       var text = texts.get(common.key());
       entries.add(
           new Entry(
@@ -88,7 +94,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
               List.of()));
     }
     var components = new ArrayList<Dictionary>();
-    for (var each : BuiltIn.components()) {
+    for (var each : included) {
       components.add(new Dictionary(each, entries(each, each.additionsTo(profile)), List.of()));
     }
     return new Dictionary(profile, entries, components);
@@ -103,6 +109,10 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
             .map(component -> component.limitedTo(fields))
             .filter(component -> !component.entries.isEmpty())
             .toList());
+  }
+
+  boolean hasComponents() {
+    return !components.isEmpty();
   }
 
   /** How many fields the server itself may send. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -109,16 +110,16 @@ public final class DictionaryCommand extends Command {
     } else {
       out().print(document(format, processing, changed));
     }
-    if (changes != null) {
-      requireAllowed(changes);
+    if (old != null && changes != null && !forbidden.isEmpty()) {
+      requireAllowed(changes, OldFields.unasked(old, processing.dictionary().profile()));
     }
     return SUCCESS;
   }
 
-  private void requireAllowed(FieldChanges changes) {
+  private void requireAllowed(FieldChanges changes, Set<String> unasked) {
     var found =
         changes.all().stream()
-            .filter(change -> forbidden.contains(change.kind()))
+            .filter(change -> forbidden.contains(change.kind()) && !unasked.contains(change.key()))
             .map(change -> change.key() + " was " + change.kind())
             .toList();
     if (!found.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.document;
 
+import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.document.Dictionary.Entry;
 import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.Field;
@@ -27,12 +28,13 @@ public final class MessageSchema {
 
   /** The schema for a profile, with what components may add. */
   public static String of(Profile profile) {
-    var dictionary = Dictionary.of(profile);
+    var components = BuiltIn.includedComponents();
+    var dictionary = Dictionary.of(profile, components);
     var schema = new MessageSchema();
     Dictionary.entries(profile, profile.message()).forEach(schema::add);
     dictionary.components().forEach(component -> component.entries().forEach(schema::add));
     schema.properties.set("uptime", schema(Plain.TIME_SPAN));
-    if (profile.hasCounters()) {
+    if (profile.hasCounters() || components.stream().anyMatch(Profile::hasCounters)) {
       schema.properties.set(Profile.COUNTED_FOR, schema(Plain.TIME_SPAN));
     }
     dictionary.entries().stream()

@@ -12,10 +12,17 @@ import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.report.FieldSet;
+import dev.usagetelemetry.settings.Brand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
@@ -40,10 +47,45 @@ public final class OldFields {
    */
   static FieldSet in(File file, String id) {
     if (!file.getName().endsWith(".jar")) {
-      return FieldSet.of(
-          NamedProfile.read(file.getPath()), BuiltIn.components(), Precision.EXACT, Ids.PERIOD);
+      return exact(NamedProfile.read(file.getPath()), BuiltIn.includedComponents());
     }
     return FieldSet.of(line(file, id));
+  }
+
+  /**
+   * The keys that components add without a vendor's asking, if this jar or the old one is a
+   * vendor's. The stock jar has them, and vendors' jars had them up to 1.0.0-rc.2, so they come and
+   * go although the vendor has changed nothing.
+   */
+  static Set<String> unasked(File old, Profile profile) throws IOException {
+    var named = new ArrayList<>(BuiltIn.named());
+    named.addAll(namedIn(old));
+    var others = new ArrayList<>(BuiltIn.components());
+    others.removeIf(component -> Brand.includes(named, component.id()));
+    var keys = new HashSet<>(exact(profile, others).fields().keySet());
+    keys.removeAll(exact(profile, List.of()).fields().keySet());
+    // The profile itself may have had it.
+    keys.remove(Profile.COUNTED_FOR);
+    return keys;
+  }
+
+  private static List<String> namedIn(File file) throws IOException {
+    if (!file.getName().endsWith(".jar")) {
+      return List.of();
+    }
+    var brand = new Properties();
+    try (var jar = new JarFile(file, false)) {
+      var entry = jar.getEntry("agent" + Brand.RESOURCE);
+      if (entry != null) {
+        brand.load(jar.getInputStream(entry));
+      }
+    }
+    var key = Brand.PROFILES_OF_THE_BRAND;
+    return Brand.productsOf(Map.of(key, brand.getProperty(key, "")));
+  }
+
+  private static FieldSet exact(Profile profile, Collection<Profile> components) {
+    return FieldSet.of(profile, components, Precision.EXACT, Ids.PERIOD);
   }
 
   /**
@@ -103,7 +145,7 @@ public final class OldFields {
       var profile = profiles.get(id);
       if (profile != null) {
         profiles.values().removeIf(each -> each.rank() != Rank.COMPONENT);
-        return FieldSet.of(profile, profiles.values(), Precision.EXACT, Ids.PERIOD);
+        return exact(profile, profiles.values());
       }
     } catch (IOException | ProfileException unreadable) {
       throw new Command.Failed("the profiles in the jar " + jar + " cannot be read", unreadable);

@@ -52,12 +52,19 @@ public record Processing(
   /** For a profile in a jar with these settings baked in. */
   public static Processing of(Profile read, Map<String, String> brand, VendorFacts facts)
       throws BadSetting {
+    return of(read, BuiltIn.includedComponents(Brand.productsOf(brand)), brand, facts);
+  }
+
+  /** The same for a jar that sends the sections of these components. */
+  public static Processing of(
+      Profile read, List<Profile> components, Map<String, String> brand, VendorFacts facts)
+      throws BadSetting {
     var settings = Settings.read(null, NOTHING_SET, brand);
     var profile = read.withVersion(settings.version());
     var identity = Identity.of(profile.header(), settings);
-    var fields = FieldSet.of(profile, BuiltIn.components(), settings.precision(), settings.ids());
+    var fields = FieldSet.of(profile, components, settings.precision(), settings.ids());
     return new Processing(
-        Dictionary.of(profile).limitedTo(fields.fields().keySet()),
+        Dictionary.of(profile, components).limitedTo(fields.fields().keySet()),
         settings,
         identity,
         fields,
