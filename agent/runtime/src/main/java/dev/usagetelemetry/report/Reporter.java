@@ -169,7 +169,7 @@ public final class Reporter {
       Map<String, MessagePart> parts, List<Embedded> others) {
     var entries = new LinkedHashMap<>(profile.message());
     for (var other : others) {
-      if (other.profile().rank() == Rank.COMPONENT) {
+      if (other.addsSections()) {
         other.profile().additionsTo(profile).forEach(entries::putIfAbsent);
       }
     }
