@@ -45,6 +45,23 @@
       <version>${opentelemetry-proto.version}</version>
     </dependency>
     <dependency>
+      <!-- For its order of versions, which needs no other library. -->
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-artifact</artifactId>
+      <version>${maven-artifact.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>us.springett</groupId>
+      <artifactId>cvss-calculator</artifactId>
+      <version>${cvss-calculator.version}</version>
+    </dependency>
+    <dependency>
       <!-- Its script is copied into the page. This scope puts it into the bill of materials. -->
       <groupId>org.mvnpm</groupId>
       <artifactId>echarts</artifactId>

@@ -18,6 +18,8 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
     <duckdb.platform/>
+    <cvss-calculator.version>1.5.1</cvss-calculator.version>
+    <maven-artifact.version>3.9.16</maven-artifact.version>
     <echarts.version>6.0.0</echarts.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <common-protos.version>2.64.1</common-protos.version>

@@ -18,6 +18,12 @@ SELECT product, value AS version, nodes,
   round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1) AS percent, installations
 FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
 
+-- exposure: How many installations run a version with a known vulnerability? It needs --advisories.
+SELECT * FROM exposure
+
+-- advisories: Which advisories affect them, and which versions have the fix? It needs --advisories.
+SELECT * EXCLUDE (summary) FROM advisories
+
 -- java: Which versions of Java do the nodes run?
 SELECT product, value AS java, nodes, installations
 FROM groups WHERE field = 'environment.javaVersion' ORDER BY product, nodes DESC

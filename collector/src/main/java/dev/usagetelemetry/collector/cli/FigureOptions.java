@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** How much the figures tell. */
@@ -14,13 +15,7 @@ final class FigureOptions {
 
   private static final int MOST_CROSSED = 10;
 
-  @Option(
-      names = "--versions",
-      paramLabel = "FILE",
-      description =
-          "Versions or release lines, as in \"kafka 4.4.0\" or \"tomcat 8.5\", or JSON from"
-              + " endoflife.date. Repeatable. Others show as \"other\", except in your own fleet.")
-  private List<Path> versions = new ArrayList<>();
+  @Mixin private ReleaseOptions releases;
 
   @Option(
       names = "--min-group",
@@ -56,6 +51,8 @@ final class FigureOptions {
         throw new IllegalArgumentException("--cross: no product has a field " + field);
       }
     }
-    return PublicationPolicy.of(new Threshold(minGroup), versions, products, crossed, withTests);
+    var lists = releases.read(products);
+    return new PublicationPolicy(
+        new Threshold(minGroup), lists.versions(), lists.advisories(), crossed, withTests);
   }
 }

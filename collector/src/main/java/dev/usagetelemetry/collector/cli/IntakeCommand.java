@@ -35,9 +35,13 @@ final class IntakeCommand implements Callable<Integer> {
 
   @Mixin private ProductChoice choice;
 
+  @Mixin private ReleaseOptions releases;
+
   @Override
   public Integer call() throws Exception {
-    var products = choice.of(known.products());
+    var all = known.products();
+    var products = choice.of(all);
+    var notices = releases.read(all).notices(products);
     var settings = kafka.settings(to);
     TopicCheck.start(settings);
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -46,7 +50,7 @@ final class IntakeCommand implements Callable<Integer> {
         var topic = new TopicWriter(settings, Clock.systemUTC());
         var collector =
             Collector.start(
-                listen.listening(), metrics, reader, topic, new Documents(topic, metrics))) {
+                listen.listening(), metrics, reader, topic, new Documents(topic, metrics).with(notices))) {
       listen.printAddress(collector.port(), products.all().size());
       stopping.await();
     }

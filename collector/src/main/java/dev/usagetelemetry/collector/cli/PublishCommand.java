@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.cli;
 
+import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.alert.Rule;
@@ -66,7 +67,7 @@ final class PublishCommand implements Callable<Integer> {
       required = true,
       paramLabel = "DIR",
       description =
-          "The folder to write index.html, figures.json, figures.txt and what-we-collect to.")
+          "The folder to write index.html, figures.json, figures.txt, what-we-collect and notices to.")
   private Path to;
 
   @Option(
@@ -97,39 +98,36 @@ final class PublishCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     var products = known.products();
+    var policy = figureOptions.policy(products);
     var figures =
         source.folder == null
-            ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products)
-            : ofFolder(source.folder, products);
+            ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
+            : figures(TypedPath.messages(source.folder), products, policy);
     Publication.write(figures, products, to);
+    Publication.writeNotices(ReleaseOptions.Lists.of(policy).notices(choice.of(products)), to);
     System.out.println("Wrote " + to.resolve("index.html"));
     var met = alerts.stream().flatMap(rule -> rule.met(figures).stream()).toList();
     met.forEach(line -> System.err.println("Alert: " + line));
     return met.isEmpty() ? 0 : ALERT;
   }
 
-  private Figures ofFolder(Path folder, Products products)
-      throws IOException, SQLException, InterruptedException {
-    return figures(TypedPath.messages(folder), products);
-  }
-
   /** Makes a copy first, so that the same queries work. */
-  private Figures ofOpenSearch(Cluster cluster, Products products) throws Exception {
+  private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy) throws Exception {
     var folder = Files.createTempDirectory("telemetry");
     try {
       var data = DataFolder.in(folder);
       try (var copy = DayFiles.withoutExpiry(data, products)) {
         new DocumentReader(cluster).copy(copy);
       }
-      return figures(data, products);
+      return figures(data, products, policy);
     } finally {
       Scratch.remove(folder);
     }
   }
 
-  private Figures figures(DataFolder data, Products products)
+  private Figures figures(DataFolder data, Products products, PublicationPolicy policy)
       throws IOException, SQLException, InterruptedException {
-    var maker = new FiguresMaker(data, choice.of(products), figureOptions.policy(products));
+    var maker = new FiguresMaker(data, choice.of(products), policy);
     var today = LocalDate.now(Clock.systemUTC());
     return new Archive(data, products).read(today, null, files -> maker.make(files, today));
   }

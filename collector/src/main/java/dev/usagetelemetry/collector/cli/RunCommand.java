@@ -53,6 +53,7 @@ final class RunCommand implements Callable<Integer> {
     var clock = Clock.systemUTC();
     var policy = figureOptions.policy(all);
     var maker = new FiguresMaker(data, products, policy);
+    var notices = ReleaseOptions.Lists.of(policy).notices(products);
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     try (var stopping = new GracefulShutdown(() -> {});
         var store = MessageStore.open(data, clock)) {
@@ -63,7 +64,7 @@ final class RunCommand implements Callable<Integer> {
               Executors.newSingleThreadExecutor(work -> new Thread(work, "page")),
               clock);
       var reader = new MessageReader(products, new UnknownFields(metrics));
-      var documents = new Documents(store, metrics).with(page, products);
+      var documents = new Documents(store, metrics).with(page, products).with(notices);
       try (var collector = Collector.start(listen.listening(), metrics, reader, store, documents)) {
         listen.printAddress(collector.port(), products.all().size());
         stopping.await();

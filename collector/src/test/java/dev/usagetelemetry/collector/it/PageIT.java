@@ -178,7 +178,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             List.of(),
             List.of(),
             List.of("2.0", "1.0"),
-            Map.of());
+            Map.of(),
+            null);
 
     assertThat(dom(product, COLORS))
         .contains("<title>bars #0072B2,#E69F00; lines 2.0=20,1.0=30 #0072B2,#E69F00</title>");
@@ -208,7 +209,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         List.of(),
         List.of(),
         List.of(),
-        Map.of());
+        Map.of(),
+        null);
   }
 
   /** The page of one product, after a script at its end has run. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.export;
 
+import dev.usagetelemetry.collector.figures.Exposure;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Figures;
@@ -53,6 +54,8 @@ public final class FigureMetrics {
     declare("feature_users_percent", "The same as a share of those that count the feature");
     declare("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
     declare("summed", "The sum of a count over the nodes or installations of that day");
+    declare("exposure", "Installations, or nodes, by the most severe advisory of their version");
+    declare("advisory_affected", "Installations, or nodes, whose version an advisory affects");
     declare("fleet_nodes", "Nodes of all products, by their answer to a question");
     declare("fleet_version_nodes", "Nodes that run a version, by itself or inside another product");
     declare("fleet_insecure_nodes", "Of these, the ones that are insecure or do not tell");
@@ -94,6 +97,19 @@ public final class FigureMetrics {
     }
     product.uses().forEach(use -> use(product.id(), use));
     product.totals().forEach(total -> total(product.id(), total));
+    Optional.ofNullable(product.exposure()).ifPresent(each -> exposure(product.id(), each));
+  }
+
+  private void exposure(String product, Exposure exposure) {
+    var of = List.of("product", product, "among", exposure.among());
+    for (var group : exposure.groups()) {
+      var severity = group.severity() == null ? "" : group.severity().word();
+      put("exposure", group.count(), and(of, "state", group.state().word(), "severity", severity));
+    }
+    for (var each : exposure.advisories()) {
+      var labels = and(of, "advisory", each.id(), "severity", each.severity().word());
+      put("advisory_affected", each.count(), labels);
+    }
   }
 
   private void inventory(Inventory inventory) {

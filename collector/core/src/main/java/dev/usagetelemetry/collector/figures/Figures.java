@@ -40,6 +40,7 @@ public record Figures(
    * @param totals of the counts that have a chart
    * @param versions that are shown, the newest first: the order and the colors of all charts
    * @param sections the heading of each section of a message, by its key
+   * @param exposure null without advisories for the product
    */
   public record ProductFigures(
       String id,
@@ -54,7 +55,8 @@ public record Figures(
       List<Use> uses,
       List<Total> totals,
       List<String> versions,
-      Map<String, String> sections) {}
+      Map<String, String> sections,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure) {}
 
   /**
    * How much a feature is used. A number is null if it is hidden or unknown.

@@ -64,6 +64,14 @@ final class ProductMaker {
         headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
       }
     }
+    Exposure exposure = null;
+    var advisories = policy.advisories().of(product.id()).orElse(null);
+    if (advisories != null) {
+      var known = Optional.of(weight).filter(sql -> !installations.onLastDay().isRange());
+      exposure = new ExposureMaker(charted.nodes(), known, advisories, threshold).exposure();
+      ExposureMaker.headline(exposure).ifPresent(headlines::add);
+      new FixSpread(days.messages(), threshold).chart(advisories).ifPresent(charts::add);
+    }
     charts.addAll(new InstallationCharts(installations, threshold).charts());
     var headings = new Headings(product);
     var fields = new DayFields(charted.nodes(), product, policy, headings);
@@ -101,7 +109,8 @@ final class ProductMaker {
             uses.uses(),
             Stream.concat(totals.of(charts).stream(), tallies.totals().stream()).toList(),
             versions.inOrder(),
-            sections(headings));
+            sections(headings),
+            exposure);
     var census =
         threshold.isOwnFleet()
             ? Census.ofMessages(product, everybody, policy)

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
@@ -22,8 +23,15 @@ import org.jspecify.annotations.Nullable;
 public record PublicationPolicy(
     Threshold threshold,
     @Nullable ReleasedVersions versions,
+    Advisories advisories,
     List<String> crossed,
     boolean withTests) {
+
+  /** Without advisories. */
+  public PublicationPolicy(
+      Threshold threshold, @Nullable ReleasedVersions versions, List<String> crossed, boolean withTests) {
+    this(threshold, versions, Advisories.NONE, crossed, withTests);
+  }
 
   /** Without crossed fields and tests. */
   public PublicationPolicy(Threshold threshold, @Nullable ReleasedVersions versions) {
@@ -47,6 +55,11 @@ public record PublicationPolicy(
         files.isEmpty() ? null : ReleasedVersions.in(files, products),
         crossed,
         withTests);
+  }
+
+  /** The same with these advisories. */
+  public PublicationPolicy with(Advisories known) {
+    return new PublicationPolicy(threshold, versions, known, crossed, withTests);
   }
 
   boolean isCrossed(String field) {

@@ -66,7 +66,7 @@ public final class Collector implements AutoCloseable {
       var budget = new AddressBudget(listening.mostInAMinute(), Clock.systemUTC());
       var senders = new Senders(listening.proxies());
       var counts = new MessageCounts(metrics);
-      var intake = new Intake(engine, budget, senders, reader, store, counts);
+      var intake = new Intake(engine, budget, senders, reader, store, counts, documents.notices());
       return new Collector(engine, listen(engine, listening, new Routes(documents, intake)));
     } catch (IOException | RuntimeException unusable) {
       await(engine.close());

@@ -28,6 +28,8 @@ public final class Documents {
 
   private final Map<String, Function<MultiMap, Future<Reply>>> byPath = new HashMap<>();
 
+  private NoticeReplies notices = new NoticeReplies(Map.of());
+
   /** What every collector tells about itself. */
   public Documents(Destination store, PrometheusMeterRegistry metrics) {
     put("/metrics", () -> Reply.document(200, METRICS, metrics.scrape()));
@@ -48,6 +50,23 @@ public final class Documents {
       }
     }
     return this;
+  }
+
+  /**
+   * Adds the notices, also where {@code publish} puts them.
+   *
+   * @param documents by the id of their product
+   */
+  public Documents with(Map<String, String> documents) {
+    notices = new NoticeReplies(documents);
+    for (var id : documents.keySet()) {
+      put("/notices/" + id + ".json", () -> notices.of(Optional.of(id)));
+    }
+    return this;
+  }
+
+  NoticeReplies notices() {
+    return notices;
   }
 
   /** The first page of a large fleet may take longer than a silent connection lasts. */

@@ -38,6 +38,7 @@ final class Intake {
   private final MessageReader reader;
   private final Destination store;
   private final MessageCounts counts;
+  private final NoticeReplies notices;
   private final AtomicInteger atWork = new AtomicInteger();
   private final AtomicLong bytesAtWork = new AtomicLong();
 
@@ -47,7 +48,8 @@ final class Intake {
       Senders senders,
       MessageReader reader,
       Destination store,
-      MessageCounts counts) {
+      MessageCounts counts,
+      NoticeReplies notices) {
     this.engine = engine;
     this.workers = engine.createSharedWorkerExecutor("intake", WORKERS);
     this.budget = budget;
@@ -55,6 +57,7 @@ final class Intake {
     this.reader = reader;
     this.store = store;
     this.counts = counts;
+    this.notices = notices;
   }
 
   /** Receives messages. A refusal is an answer in the sender's protocol. */
@@ -87,10 +90,15 @@ final class Intake {
 
   private Future<Reply> store(Post post, Buffer body, HeldBytes held) {
     return workers
-        .executeBlocking(() -> store(Batch.read(post, body.getBytes(), reader, held), 0), false)
+        .executeBlocking(() -> store(read(post, body, held), 0), false)
         .compose(stored -> stored)
         .onComplete(done -> held.release())
         .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private Batch read(Post post, Buffer body, HeldBytes held) throws RefusedRequest {
+    var batch = Batch.read(post, body.getBytes(), reader, held);
+    return new Batch(batch.messages(), notices.after(batch, post));
   }
 
   /** Stores a portion, and the next one when that is on disk. Runs on a worker. */
@@ -112,6 +120,11 @@ final class Intake {
     return portion
         .compose(done -> workers.executeBlocking(() -> store(batch, end), false))
         .compose(rest -> rest);
+  }
+
+  /** The notices of the product whose messages would be posted like this. */
+  Reply notices(Post asIfPosted) {
+    return notices.of(reader.productOf(asIfPosted.product(), asIfPosted.named()));
   }
 
   /** Whether it takes messages of a product. */

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.intake;
 
+import java.util.Optional;
+import tools.jackson.databind.node.JsonNodeFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.identity.NodeKey;
@@ -44,6 +46,16 @@ public final class MessageReader {
    */
   public StoredMessage read(String productId, byte[] body) throws RefusedRequest {
     return read(productId, productId, new Delivery("", null, JsonBody.parse(body)));
+  }
+
+  /** The id of the product that a request without a message names; empty if it is not known. */
+  Optional<String> productOf(String inPath, String inHeader) {
+    try {
+      var nothing = new Delivery("", null, JsonNodeFactory.instance.objectNode());
+      return Optional.of(finder.find(inPath, inHeader, nothing).id());
+    } catch (RefusedRequest unknownOrAnother) {
+      return Optional.empty();
+    }
   }
 
   /** Whether it takes messages of a product. */

@@ -25,7 +25,8 @@ record Post(
     String encoding,
     String type,
     @Nullable String key,
-    String source) {
+    String source,
+    boolean asksForNotices) {
 
   /** In bytes, packed or not: as much as OpenTelemetry's Collector takes itself. */
   private static final int LONGEST_OTLP = 20 * 1024 * 1024;
@@ -39,7 +40,8 @@ record Post(
         word(headers, "Content-Encoding"),
         word(headers, "Content-Type"),
         key == null || key.isBlank() ? null : key,
-        word(headers, "ce-source"));
+        word(headers, "ce-source"),
+        NoticeReplies.areAskedFor(headers));
   }
 
   private static String word(MultiMap headers, String name) {

@@ -42,7 +42,12 @@ final class Routes implements Handler<HttpServerRequest> {
     var endpoint = ENDPOINT.matcher(path);
     var isEndpoint = endpoint.matches();
     var product = isEndpoint ? requireNonNullElse(endpoint.group(1), "") : "";
-    if (document.isPresent() && READS.contains(request.method())) {
+    if (isEndpoint
+        && request.method().equals(HttpMethod.GET)
+        && NoticeReplies.areAskedFor(request.headers())
+        && (document.isEmpty() || product.isEmpty())) {
+      return Future.succeededFuture(intake.notices(Post.of(product, false, request.headers())));
+    } else if (document.isPresent() && READS.contains(request.method())) {
       return document.get().apply(request.headers());
     } else if (isEndpoint && request.method().equals(HttpMethod.POST)) {
       return intake.receive(

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
+import dev.usagetelemetry.collector.suppression.Threshold;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
@@ -60,7 +61,7 @@ public final class Page {
       body.append("<a href=\"#%s\">%s</a>".formatted(product.id(), Html.escape(product.name())));
     }
     body.append("</nav>\n");
-    products.forEach(product -> body.append(section(product)));
+    products.forEach(product -> body.append(section(product, figures.threshold())));
     body.append(
         "<footer><p>This page as data: <a href=\"figures.json\">figures.json</a></p></footer>\n");
     body.append(
@@ -84,7 +85,7 @@ public final class Page {
             .formatted(figures.made());
   }
 
-  private static String section(ProductFigures product) {
+  private static String section(ProductFigures product, Threshold threshold) {
     var html = new StringBuilder();
     html.append(
         "<section id=\"%1$s\" data-product=\"%1$s\"><h2>%2$s</h2>\n"
@@ -101,6 +102,7 @@ public final class Page {
       product.changes().forEach(each -> html.append("<li>%s</li>".formatted(Html.escape(each))));
       html.append("</ul>\n");
     }
+    html.append(WhoIsExposed.html(product, threshold));
     for (var topic : Topic.of(product)) {
       html.append(topic(topic));
     }

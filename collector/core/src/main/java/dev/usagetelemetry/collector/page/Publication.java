@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
+import java.util.Map;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.schema.Products;
@@ -25,6 +26,18 @@ public final class Publication {
     replace(to.resolve("figures.json"), Page.json(figures));
     replace(to.resolve("figures.txt"), FigureMetrics.text(figures));
     replace(to.resolve("index.html"), Page.html(figures));
+  }
+
+  /**
+   * Writes {@code notices/ID.json}, for a backend to answer with.
+   *
+   * @param documents by the id of their product
+   */
+  public static void writeNotices(Map<String, String> documents, Path to) throws IOException {
+    for (var each : documents.entrySet()) {
+      var folder = Files.createDirectories(to.resolve("notices"));
+      replace(folder.resolve(each.getKey() + ".json"), each.getValue());
+    }
   }
 
   private static void replace(Path file, String text) throws IOException {

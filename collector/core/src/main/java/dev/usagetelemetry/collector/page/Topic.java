@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
+import dev.usagetelemetry.collector.figures.FixSpread;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Inventory;
@@ -20,7 +21,7 @@ record Topic(String name, List<Chart> charts) {
 
   private static final Set<String> FIRST = Set.of("installations", "version", UseCharts.FEATURES);
   private static final Set<String> OVER_TIME =
-      Set.of("nodes", "installations.weeks", "installations.months", "versions", "versions.spread");
+      Set.of("nodes", "installations.weeks", "installations.months", "versions", "versions.spread", FixSpread.CHART);
 
   private static final String JAVA = "environment.javaVersion";
   private static final String USE = "Use";

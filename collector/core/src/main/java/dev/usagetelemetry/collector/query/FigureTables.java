@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.figures.Exposure;
 import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
@@ -86,6 +87,7 @@ final class FigureTables {
               .with(total.atMost())
               .with(total.overInstallations()));
     }
+    Optional.ofNullable(product.exposure()).ifPresent(each -> exposure(id, each));
     for (var cross : product.crosses()) {
       cross(id, cross);
     }
@@ -99,6 +101,19 @@ final class FigureTables {
             "trends",
             ofChart.withDate(point.since()).withText(point.series()).with(point.figure()));
       }
+    }
+  }
+
+  private void exposure(Row product, Exposure exposure) {
+    for (var group : exposure.groups()) {
+      var severity = group.severity() == null ? null : group.severity().word();
+      var of = product.withText(group.state().word()).withText(severity);
+      insert("exposure", of.withText(exposure.among()).with(group.count()).with(group.percent()));
+    }
+    for (var each : exposure.advisories()) {
+      var of = product.withText(each.id()).withText(each.severity().word());
+      var counted = of.withText(exposure.among()).with(each.count()).with(each.percent());
+      insert("advisories", counted.withText(each.fixed()).withText(each.summary()));
     }
   }
 

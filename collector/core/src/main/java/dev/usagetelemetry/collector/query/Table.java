@@ -102,6 +102,28 @@ record Table(String name, String about, List<Column> columns) {
                   new Column("series", "VARCHAR", "the line, such as a version"),
                   new Column("number", "DOUBLE", ""))),
           new Table(
+              "exposure",
+              "Who runs a version with a known vulnerability, by --advisories",
+              List.of(
+                  PRODUCT,
+                  new Column("state", "VARCHAR", "'affected', 'unaffected' or 'unknown'"),
+                  new Column("severity", "VARCHAR", "of the worst advisory; NULL: all in the state"),
+                  new Column("among", "VARCHAR", "'installations' or 'nodes'"),
+                  new Column("count", "BIGINT", "rounded; NULL if they are too few"),
+                  new Column("percent", "DOUBLE", "the same as a share"))),
+          new Table(
+              "advisories",
+              "The 200 most severe of the advisories that affect enough to be shown",
+              List.of(
+                  PRODUCT,
+                  new Column("id", "VARCHAR", "such as CVE-2025-24813"),
+                  new Column("severity", "VARCHAR", "'critical' to 'low', or 'unknown'"),
+                  new Column("among", "VARCHAR", "'installations' or 'nodes'"),
+                  new Column("count", "BIGINT", "that run an affected version, rounded"),
+                  new Column("percent", "DOUBLE", "the same as a share"),
+                  new Column("fixed", "VARCHAR", "the versions that fix it"),
+                  new Column("summary", "VARCHAR", "from its record"))),
+          new Table(
               "fleet_answers",
               "The numbers at the top of \"All products\"",
               List.of(

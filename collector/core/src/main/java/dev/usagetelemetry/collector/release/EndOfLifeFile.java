@@ -35,7 +35,8 @@ final class EndOfLifeFile {
   private static final Pattern AROUND_NAME =
       Pattern.compile("(?i)^(eol|endoflife)[-_]|([-_]eol)?( ?\\(\\d+\\))?(\\.json)?(\\.txt)?$");
 
-  private static final Set<String> KEYS = Set.of("cycle", "eol", "name", "isEol", "eolFrom");
+  private static final String LATEST = "latest";
+  private static final Set<String> KEYS = Set.of("cycle", "eol", "name", "isEol", "eolFrom", LATEST);
 
   /** Messages name no distribution of Java, so this one counts if a file has several. */
   private static final String USUAL_JAVA = "eclipse-temurin";
@@ -174,6 +175,8 @@ final class EndOfLifeFile {
         if (KEYS.contains(key) && value.isScalarValue() && value != JsonToken.VALUE_NULL) {
           // As it is written: the number 3.10 is not 3.1.
           values.put(key, json.getString().strip());
+        } else if (key.equals(LATEST) && value == JsonToken.START_OBJECT) {
+          values.put(LATEST, nameOfLatest());
         }
         json.skipChildren();
       }
@@ -184,6 +187,18 @@ final class EndOfLifeFile {
       }
     }
     return all;
+  }
+
+  /** The later API has an object for the newest release of a line. */
+  private String nameOfLatest() {
+    var name = "";
+    for (var key = json.nextName(); key != null; key = json.nextName()) {
+      if (json.nextToken() == JsonToken.VALUE_STRING && key.equals("name")) {
+        name = json.getString().strip();
+      }
+      json.skipChildren();
+    }
+    return name;
   }
 
   /** Moves to the next object of an array; false at its end. */
@@ -203,7 +218,7 @@ final class EndOfLifeFile {
       var name = cycle.getOrDefault("cycle", cycle.getOrDefault("name", ""));
       var end =
           cycle.getOrDefault("eolFrom", cycle.getOrDefault("isEol", cycle.getOrDefault("eol", "")));
-      read.add(line(subject, name, end));
+      read.add(line(subject, name, end).withLatest(cycle.get(LATEST)));
     }
     lines.put(subject.id(), read);
   }

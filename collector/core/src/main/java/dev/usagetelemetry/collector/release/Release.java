@@ -9,9 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param date its first day
  * @param supportEnds the first day without support
  * @param undated what holds if there is no such day
+ * @param latest the newest release of a line, if its entry names it
  */
 public record Release(
-    String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated) {
+    String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated, @Nullable String latest) {
+
+  public Release(
+      String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated) {
+    this(version, date, supportEnds, undated, null);
+  }
 
   public Release(String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds) {
     this(version, date, supportEnds, Support.UNKNOWN);
@@ -27,6 +33,10 @@ public record Release(
       return undated;
     }
     return supportEnds.isAfter(day) ? Support.SUPPORTED : Support.ENDED;
+  }
+
+  Release withLatest(@Nullable String newest) {
+    return new Release(version, date, supportEnds, undated, newest);
   }
 
   /** The same with the support of its line, unless it states its own. */

@@ -33,12 +33,13 @@ public final class ReleasedVersions {
    * @param versions by their text
    * @param spellings the same by {@link VersionNumbers#canonical}, without the short ones
    * @param lines by their numbers
+   * @param latest the newest release of each line whose entry names it
    */
   private record Listed(
-      Map<String, Release> versions, Map<String, Release> spellings, Map<String, Release> lines) {
+      Map<String, Release> versions, Map<String, Release> spellings, Map<String, Release> lines, Map<String, String> latest) {
 
     Listed() {
-      this(new HashMap<>(), new HashMap<>(), new HashMap<>());
+      this(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
     }
   }
 
@@ -107,11 +108,13 @@ public final class ReleasedVersions {
   private void addLine(String product, Release release) {
     var version = release.version();
     var name = product.equals(JAVA) ? version.replaceFirst("^1\\.(?=[5-8])|\\.0$", "") : version;
-    var lines = products.computeIfAbsent(product, none -> new Listed()).lines();
+    var listed = products.computeIfAbsent(product, none -> new Listed());
+    var lines = listed.lines();
     for (var numbers : VersionNumbers.lines(name).stream().limit(1).toList()) {
       var line = new Release(numbers + ANY_PATCH, null, release.supportEnds(), release.undated());
       var isSilent = line.supportEnds() == null && line.undated() == Support.UNKNOWN;
       lines.merge(numbers, line, (earlier, later) -> isSilent ? earlier : later);
+      Optional.ofNullable(release.latest()).ifPresent(name -> listed.latest().put(numbers, name));
     }
   }
 
@@ -151,6 +154,12 @@ public final class ReleasedVersions {
     return listed(product).versions().values().stream()
         .sorted(Comparator.comparing(Release::version, new VersionOrder().reversed()))
         .toList();
+  }
+
+  /** All that is known about a product's lines on a day, the newest first. */
+  public List<ReleaseLine> lines(String product, LocalDate today) {
+    var listed = listed(product);
+    return ReleaseLine.of(listed.lines(), listed.latest(), of(product), today);
   }
 
   /** {@code v4.4.0} and {@code 4.4.0} are one version. */

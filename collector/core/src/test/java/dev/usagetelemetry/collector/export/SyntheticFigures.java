@@ -42,7 +42,8 @@ public final class SyntheticFigures {
             List.of(),
             List.of(),
             List.of(),
-            Map.of());
+            Map.of(),
+            null);
     return new Figures(made, new Threshold(20), null, List.of(kafka), null);
   }
 }

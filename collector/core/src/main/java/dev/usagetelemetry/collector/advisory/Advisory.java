@@ -1,0 +1,42 @@
+package dev.usagetelemetry.collector.advisory;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One vulnerability of a product, from all records that describe it.
+ *
+ * @param id the best-known one: that of its CVE, if it has one
+ * @param summary any text; may be empty
+ * @param ranges the oldest first; none touches another
+ * @param otherVersions that are listed as affected, and cannot be placed
+ * @param isComplete false if a version outside of these may be affected too
+ */
+public record Advisory(
+    String id,
+    Severity severity,
+    String summary,
+    @Nullable LocalDate published,
+    List<VersionRange> ranges,
+    Set<String> otherVersions,
+    boolean isComplete) {
+
+  /** The latest first, and those without a date last. */
+  public static final Comparator<Advisory> LATEST_FIRST =
+      Comparator.comparing(
+          (Advisory each) -> each.published == null ? LocalDate.MIN : each.published,
+          Comparator.reverseOrder());
+
+  /** The versions that fix it, the oldest first. */
+  public List<PlacedVersion> fixes() {
+    return ranges.stream()
+        .flatMap(range -> Stream.ofNullable(range.end()))
+        .filter(end -> end.kind() == VersionRange.Kind.FIXED)
+        .map(VersionRange.End::version)
+        .toList();
+  }
+}

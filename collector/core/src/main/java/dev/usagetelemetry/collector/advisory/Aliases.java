@@ -1,0 +1,56 @@
+package dev.usagetelemetry.collector.advisory;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the records that describe one vulnerability. Aliases are symmetric and transitive. */
+final class Aliases {
+
+  /** Most people know a vulnerability by its CVE, and many by GitHub's id. */
+  private static final Comparator<String> BEST_KNOWN_FIRST =
+      Comparator.comparing((String id) -> !id.startsWith("CVE-"))
+          .thenComparing(id -> !id.startsWith("GHSA-"))
+          .thenComparing(Comparator.naturalOrder());
+
+  private Aliases() {}
+
+  /** Each record is in one group. Their ids must differ. */
+  static List<List<OsvRecord>> groups(Collection<OsvRecord> records) {
+    var byName = new HashMap<String, List<OsvRecord>>();
+    for (var each : records) {
+      names(each).forEach(name -> byName.computeIfAbsent(name, none -> new ArrayList<>()).add(each));
+    }
+    var groups = new ArrayList<List<OsvRecord>>();
+    var grouped = new HashSet<String>();
+    for (var first : records) {
+      var group = new ArrayList<OsvRecord>();
+      var found = new ArrayDeque<>(List.of(first));
+      while (!found.isEmpty()) {
+        var next = found.remove();
+        if (grouped.add(next.id())) {
+          group.add(next);
+          names(next).flatMap(name -> Stream.ofNullable(byName.remove(name))).forEach(found::addAll);
+        }
+      }
+      if (!group.isEmpty()) {
+        groups.add(group);
+      }
+    }
+    return groups;
+  }
+
+  /** The id by which most people know what a group describes. */
+  static String bestKnown(List<OsvRecord> group) {
+    return group.stream().flatMap(Aliases::names).min(BEST_KNOWN_FIRST).orElseThrow();
+  }
+
+  private static Stream<String> names(OsvRecord of) {
+    return Stream.concat(Stream.of(of.id()), of.aliases().stream());
+  }
+}

@@ -1,0 +1,144 @@
+package dev.usagetelemetry.collector.advisory;
+
+import dev.usagetelemetry.collector.advisory.VersionRange.End;
+import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.maven.artifact.versioning.ComparableVersion;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads the events of a range, by <a href="https://ossf.github.io/osv-schema/#evaluation">OSV's
+ * evaluation</a>.
+ */
+final class OsvRange {
+
+  /** Numbers with a suffix of any kind, such as {@code 9.0.35-3.57.3}. */
+  private static final Pattern SUFFIXED =
+      Pattern.compile("v?(\\d{1,9}(?:\\.\\d{1,9}){1,5})(?=[-+_~]|\\.[A-Za-z])([\\w.+~-]{1,64})");
+
+  /**
+   * A change in the order of versions.
+   *
+   * @param kind null if the vulnerability is introduced
+   */
+  private record Event(PlacedVersion version, @Nullable Kind kind) {}
+
+  /** The last affected version is affected, even if it is also the first one. */
+  private static final Comparator<Event> ORDER =
+      Comparator.comparing(Event::version)
+          .thenComparing(event -> event.kind() == Kind.LAST_AFFECTED);
+
+  private final boolean isSemver;
+  private final List<Event> events = new ArrayList<>();
+  private final List<PlacedVersion> limits = new ArrayList<>();
+  private boolean beginsAtZero;
+  private boolean isEndless;
+
+  private OsvRange(boolean isSemver) {
+    this.isSemver = isSemver;
+  }
+
+  /** The affected versions; empty if the range has commits, or anything else without a place. */
+  static Optional<List<VersionRange>> read(JsonNode range) {
+    var type = range.path("type").stringValue("");
+    if (!type.equalsIgnoreCase("SEMVER") && !type.equalsIgnoreCase("ECOSYSTEM")) {
+      return Optional.empty();
+    }
+    var reader = new OsvRange(type.equalsIgnoreCase("SEMVER"));
+    for (var event : range.path("events")) {
+      for (var part : event.properties()) {
+        if (!reader.add(part.getKey(), part.getValue().stringValue("").strip())) {
+          return Optional.empty();
+        }
+      }
+    }
+    var begins = reader.beginsAtZero || reader.events.stream().anyMatch(each -> each.kind == null);
+    return begins ? Optional.of(reader.limited(reader.ranges())) : Optional.empty();
+  }
+
+  /** False if the event is not understood. */
+  private boolean add(String key, String version) {
+    if (key.equals("introduced") && version.equals("0")) {
+      beginsAtZero = true;
+      return true;
+    } else if (key.equals("limit") && version.contains("*")) {
+      isEndless = true;
+      return true;
+    }
+    var event =
+        switch (key) {
+          case "introduced" -> event(version, null);
+          case "fixed" -> event(version, Kind.FIXED);
+          case "last_affected" -> event(version, Kind.LAST_AFFECTED);
+          case "limit" -> event(version, Kind.LIMIT);
+          default -> null;
+        };
+    if (event != null && key.equals("limit")) {
+      limits.add(event.kind == Kind.LIMIT ? event.version : justAfter(event.version));
+    } else if (event != null) {
+      events.add(event);
+    }
+    return event != null;
+  }
+
+  /**
+   * A version with an unknown suffix lies just before or just after the release with its numbers,
+   * so the event moves to that release.
+   */
+  private @Nullable Event event(String text, @Nullable Kind kind) {
+    var placed = PlacedVersion.of(text);
+    var parts = SUFFIXED.matcher(text);
+    if (placed.isPresent() || !parts.matches()) {
+      return placed.map(version -> new Event(version, kind)).orElse(null);
+    }
+    var release = PlacedVersion.of(parts.group(1)).orElseThrow();
+    var suffix = parts.group(2);
+    var side =
+        isSemver && suffix.matches("[-+].*")
+            ? (suffix.startsWith("-") ? -1 : 0)
+            : new ComparableVersion(release + suffix)
+                .compareTo(new ComparableVersion(release.toString()));
+    if (side <= 0) {
+      return new Event(release, side < 0 && kind == Kind.LAST_AFFECTED ? Kind.LIMIT : kind);
+    }
+    return kind == null
+        ? new Event(justAfter(release), null)
+        : new Event(release, Kind.LAST_AFFECTED);
+  }
+
+  /** No version that can be placed lies between a release and its first service pack. */
+  private static PlacedVersion justAfter(PlacedVersion release) {
+    return PlacedVersion.of(release + "-SP").orElseThrow();
+  }
+
+  private List<VersionRange> ranges() {
+    events.sort(ORDER);
+    var ranges = new ArrayList<VersionRange>();
+    var open = beginsAtZero ? new VersionRange(null, null) : null;
+    for (var event : events) {
+      if (event.kind == null && open == null) {
+        open = new VersionRange(event.version, null);
+      } else if (event.kind != null && open != null) {
+        ranges.add(new VersionRange(open.introduced(), new End(event.version, event.kind)));
+        open = null;
+      }
+    }
+    if (open != null) {
+      ranges.add(open);
+    }
+    return ranges;
+  }
+
+  /** A version must be before one of the limits, and so before the highest. */
+  private List<VersionRange> limited(List<VersionRange> ranges) {
+    var highest = limits.stream().max(Comparator.naturalOrder());
+    return isEndless || highest.isEmpty()
+        ? ranges
+        : ranges.stream().map(range -> range.before(highest.get())).toList();
+  }
+}

@@ -1,0 +1,137 @@
+package dev.usagetelemetry.collector.advisory;
+
+import dev.usagetelemetry.collector.advisory.VersionRange.End;
+import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What the collector takes from a record in <a href="https://ossf.github.io/osv-schema/">OSV's
+ * format</a>.
+ *
+ * @param withdrawn from when on it does not count; null if it does
+ * @param rated by its database, in a word
+ * @param scored by CVSS, for all of its packages
+ */
+record OsvRecord(
+    String id,
+    List<String> aliases,
+    String summary,
+    Instant modified,
+    @Nullable LocalDate published,
+    @Nullable Instant withdrawn,
+    Severity rated,
+    Severity scored,
+    List<Affected> affected) {
+
+  /** In characters: a row of a table. */
+  private static final int LONGEST_TEXT = 200;
+
+  /**
+   * The affected versions of one package.
+   *
+   * @param ecosystem empty, like the name, if the record names no package
+   * @param isComplete whether all of them could be read
+   */
+  record Affected(
+      String ecosystem,
+      String name,
+      Severity scored,
+      List<VersionRange> ranges,
+      Set<String> otherVersions,
+      boolean isComplete) {}
+
+  /** Whether some JSON is a record at all. */
+  static boolean matches(JsonNode json) {
+    return !json.path("id").stringValue("").isBlank()
+        && (json.has("affected") || json.has("modified"));
+  }
+
+  static OsvRecord of(JsonNode json) {
+    var summary = line(json.path("summary"));
+    var published = time(json.path("published"), null);
+    var modified = time(json.path("modified"), null);
+    return new OsvRecord(
+        line(json.path("id")),
+        json.path("aliases").valueStream().map(OsvRecord::line).filter(id -> !id.isEmpty()).toList(),
+        summary.isEmpty() ? line(json.path("details")) : summary,
+        modified == null ? Instant.MIN : modified,
+        published == null ? null : LocalDate.ofInstant(published, ZoneOffset.UTC),
+        time(json.path("withdrawn"), Instant.MIN),
+        Severity.ofWord(json.at("/database_specific/severity").stringValue("")),
+        score(json),
+        json.path("affected").valueStream().map(OsvRecord::affected).toList());
+  }
+
+  private static Affected affected(JsonNode json) {
+    var ranges = new ArrayList<VersionRange>();
+    var hasUnread = false;
+    for (var range : json.path("ranges")) {
+      var read = OsvRange.read(range);
+      read.ifPresent(ranges::addAll);
+      hasUnread |= read.isEmpty() && !range.path("type").stringValue("").equals("GIT");
+    }
+    var others = new HashSet<String>();
+    var listsReleases = false;
+    for (var listed : json.path("versions")) {
+      var version = PlacedVersion.of(line(listed)).orElse(null);
+      if (version == null) {
+        others.add(line(listed));
+      } else {
+        ranges.add(new VersionRange(version, new End(version, Kind.LAST_AFFECTED)));
+        listsReleases = true;
+      }
+    }
+    // The specification asks for a list of all versions beside a range that not everybody can read.
+    return new Affected(
+        line(json.at("/package/ecosystem")),
+        line(json.at("/package/name")),
+        score(json),
+        VersionRange.joined(ranges),
+        Set.copyOf(others),
+        listsReleases || (!hasUnread && !ranges.isEmpty()));
+  }
+
+  private static Severity score(JsonNode owner) {
+    return owner
+        .path("severity")
+        .valueStream()
+        .map(each -> Severity.ofVector(each.path("score").stringValue("")))
+        .reduce(Severity.UNKNOWN, Severity::orWorse);
+  }
+
+  /** A text in one short line, without characters that steer a terminal or reorder a page. */
+  private static String line(JsonNode json) {
+    var line = new StringBuilder();
+    var all = json.stringValue("").strip();
+    all.codePoints()
+        .limit(LONGEST_TEXT)
+        .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.FORMAT ? ' ' : c)
+        .map(c -> Character.getType(c) == Character.SURROGATE ? ' ' : c)
+        .forEach(line::appendCodePoint);
+    return line.length() < all.length() ? line + "..." : line.toString();
+  }
+
+  /** Null if there is none. People who write a record also write a plain date. */
+  private static @Nullable Instant time(JsonNode json, @Nullable Instant ifUnreadable) {
+    var text = json.stringValue("").strip();
+    if (text.isEmpty()) {
+      return null;
+    }
+    try {
+      var time = OffsetDateTime.parse(text.length() == 10 ? text + "T00:00Z" : text);
+      return time.getYear() >= 0 && time.getYear() <= 9999 ? time.toInstant() : ifUnreadable;
+    } catch (DateTimeParseException unreadable) {
+      return ifUnreadable;
+    }
+  }
+}

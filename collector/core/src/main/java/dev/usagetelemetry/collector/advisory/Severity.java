@@ -1,0 +1,51 @@
+package dev.usagetelemetry.collector.advisory;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+import us.springett.cvss.Cvss;
+import us.springett.cvss.CvssV2;
+
+/** How severe a vulnerability is, the most severe first. */
+public enum Severity {
+  CRITICAL,
+  HIGH,
+  MEDIUM,
+  LOW,
+  /** Its record has no rating that can be read. */
+  UNKNOWN;
+
+  /** For programs and people alike. */
+  @JsonValue
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** By the words of GitHub, Bitnami, Apache and Red Hat. */
+  static Severity ofWord(String word) {
+    return switch (word.strip().toLowerCase(Locale.ROOT)) {
+      case "critical" -> CRITICAL;
+      case "high", "important" -> HIGH;
+      case "medium", "moderate" -> MEDIUM;
+      case "low" -> LOW;
+      default -> UNKNOWN;
+    };
+  }
+
+  /** By the base score of a CVSS vector. Version 2 has no rating above high. */
+  static Severity ofVector(String vector) {
+    try {
+      var cvss = Cvss.fromVector(vector.strip());
+      var score = cvss.calculateScore().getBaseScore();
+      if (score >= 7) {
+        return score >= 9 && !(cvss instanceof CvssV2) ? CRITICAL : HIGH;
+      }
+      return score >= 4 ? MEDIUM : LOW;
+    } catch (RuntimeException noVector) {
+      return UNKNOWN;
+    }
+  }
+
+  Severity orWorse(Severity other) {
+    return compareTo(other) <= 0 ? this : other;
+  }
+}

@@ -1,0 +1,74 @@
+package dev.usagetelemetry.collector.advisory;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Affected versions without a gap.
+ *
+ * @param introduced the first one; null if all earlier versions are affected
+ * @param end null if all later versions are affected
+ */
+public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end) {
+
+  /** How a range ends. Of two ends at one version, the later kind wins when ranges are joined. */
+  public enum Kind {
+    /** Before this version, of which nothing is said. */
+    LIMIT,
+    /** Before this version, which has the fix. */
+    FIXED,
+    /** After this version. */
+    LAST_AFFECTED
+  }
+
+  /** The upper end of a range. */
+  public record End(PlacedVersion version, Kind kind) {
+
+    static final Comparator<@Nullable End> ORDER =
+        Comparator.nullsLast(Comparator.comparing(End::version).thenComparing(End::kind));
+
+    /** Whether the range ends after a version. */
+    boolean isAfter(PlacedVersion other) {
+      var order = version.compareTo(other);
+      return order > 0 || (order == 0 && kind == Kind.LAST_AFFECTED);
+    }
+  }
+
+  private static final Comparator<@Nullable PlacedVersion> STARTS =
+      Comparator.nullsFirst(Comparator.<PlacedVersion>naturalOrder());
+
+  /** The same versions in as few ranges as possible, the oldest first. */
+  static List<VersionRange> joined(Collection<VersionRange> ranges) {
+    var sorted = new ArrayList<>(ranges);
+    sorted.removeIf(VersionRange::isEmpty);
+    sorted.sort((one, other) -> STARTS.compare(one.introduced, other.introduced));
+    var joined = new ArrayList<VersionRange>();
+    for (var next : sorted) {
+      var last = joined.size() - 1;
+      if (last < 0 || !joined.get(last).reaches(next)) {
+        joined.add(next);
+      } else if (End.ORDER.compare(joined.get(last).end, next.end) < 0) {
+        joined.set(last, new VersionRange(joined.get(last).introduced, next.end));
+      }
+    }
+    return List.copyOf(joined);
+  }
+
+  private boolean isEmpty() {
+    return introduced != null && end != null && !end.isAfter(introduced);
+  }
+
+  private boolean reaches(VersionRange later) {
+    return end == null || later.introduced == null || end.version.compareTo(later.introduced) >= 0;
+  }
+
+  /** The part before a limit. */
+  VersionRange before(PlacedVersion limit) {
+    var cut = new End(limit, Kind.LIMIT);
+    var endsEarlier = end != null && !end.isAfter(limit);
+    return endsEarlier ? this : new VersionRange(introduced, cut);
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads security advisories in OSV's format, and tells which versions they affect. */
+@NullMarked
+package dev.usagetelemetry.collector.advisory;
+
+import org.jspecify.annotations.NullMarked;

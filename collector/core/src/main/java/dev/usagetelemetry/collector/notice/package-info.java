@@ -1,0 +1,5 @@
+/** Tells agents and people of newer releases, the end of support, and advisories. */
+@NullMarked
+package dev.usagetelemetry.collector.notice;
+
+import org.jspecify.annotations.NullMarked;
