@@ -47,6 +47,7 @@ class HouseTest {
           "settings",
           "consent",
           "logging",
+          "notice",
           "transmit",
           "schedule",
           "ledger",
@@ -188,6 +189,14 @@ class HouseTest {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("oshi..", "org.slf4j..").and(not(name("oshi.util.PlatformEnum"))))
+        .check(CLASSES);
+  }
+
+  @Test
+  void only_a_command_fetches_notices_without_a_message() {
+    noClasses()
+        .should()
+        .callMethodWhere(target(owner(nameMatching(".*\\.Transmission"))).and(target(name("fetch"))))
         .check(CLASSES);
   }
 

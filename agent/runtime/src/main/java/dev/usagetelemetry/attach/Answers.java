@@ -84,6 +84,7 @@ public final class Answers {
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
       deprecated(status.reporting(), answer);
+      notices(status, answer);
     }
     if (question.equals("explain")) {
       Cost.addTo(answer, context.instrumentation(), status);
@@ -180,6 +181,21 @@ public final class Answers {
       answer.writeStringProperty("text", use.describe()).writeEndObject();
     }
     answer.writeEndArray();
+  }
+
+  private static void notices(TelemetryStatus status, JsonGenerator answer) {
+    answer.writeObjectPropertyStart("notices").writeArrayPropertyStart("lines");
+    status.getNotices().lines().forEach(answer::writeString);
+    answer.writeEndArray();
+    var advisories = status.getAdvisories();
+    if (advisories != null) {
+      answer.writeNumberProperty("advisories", advisories);
+    }
+    answer
+        .writeStringProperty("severity", status.getSeverity())
+        .writeStringProperty("newerVersion", status.getNewerVersion())
+        .writeStringProperty("supportEnds", status.getSupportEnds())
+        .writeEndObject();
   }
 
   private static String lower(Enum<?> name) {

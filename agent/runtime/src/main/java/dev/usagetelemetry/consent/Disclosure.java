@@ -16,6 +16,10 @@ public final class Disclosure {
   private static final String NOT_SENT = "Nothing is sent";
   private static final String MORE = "For more information, see ";
 
+  private static final String NO_NOTICES = "unless you set USAGE_TELEMETRY_NOTICES=false";
+  private static final String NOTICES =
+      "In return, it tells you of advisories, newer releases and the end of support, " + NO_NOTICES + ".";
+
   private Disclosure() {}
 
   /** Whether two lines of a server's output begin the block. */
@@ -67,7 +71,8 @@ public final class Disclosure {
   /** Avoids {@code String.format}, whose first call in a JVM loads 30 classes. */
   private static String block(Identity identity, String what, String choice) {
     return ("\n" + HEADING + "\n" + RULE + "\n")
-        + (what + (identity.promise().isEmpty() ? "" : " " + identity.promise()) + "\n")
+        + (what + (identity.promise().isEmpty() ? "" : " " + identity.promise()))
+        + (identity.asksForNotices() ? " " + NOTICES + "\n" : "\n")
         + (choice + "\n")
         // No full stop: terminals and log viewers would make it part of the link.
         + (MORE + more(identity));
@@ -132,7 +137,7 @@ public final class Disclosure {
 
   private static String optedIn(Identity identity, OptIn.Yes yes) {
     return yes.isByVariable()
-        ? line(identity, "you share it with " + identity.company() + " by setting " + yes.source())
+        ? line(identity, "you share it with " + identity.company() + " by setting " + yes.source() + (identity.asksForNotices() ? ", and get notices in return, " + NO_NOTICES : ""))
         : block(
             identity,
             will(identity),

@@ -27,6 +27,7 @@ import java.util.ArrayList;
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
  *     can be linked to the next
  * @param promise more about the messages, in whole sentences; may be empty
+ * @param asksForNotices whether the answer to a message can bring notices
  */
 public record Identity(
     String product,
@@ -37,7 +38,8 @@ public record Identity(
     String optOutVariable,
     String optOutSetting,
     boolean isAnonymous,
-    String promise) {
+    String promise,
+    boolean asksForNotices) {
 
   private static final String STOCK_JAR = "usage-telemetry-agent.jar";
 
@@ -69,7 +71,8 @@ public record Identity(
             .optOutSetting()
             .orElse(header.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
         settings.precision() == Precision.STRICT,
-        promise(settings));
+        promise(settings),
+        settings.asksForNotices());
   }
 
   /** The jar has no dictionary for an operator's profile, or for a server without a profile. */

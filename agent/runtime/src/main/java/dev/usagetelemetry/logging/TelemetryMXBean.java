@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import org.jspecify.annotations.Nullable;
 /**
  * The agent's state, which an operator can read over JMX: {@code
  * dev.usagetelemetry:type=Telemetry,product=ID}.
@@ -29,4 +30,19 @@ public interface TelemetryMXBean {
 
   /** The last message as it was logged; empty before the first. */
   String getLastMessage();
+
+  /** The notices that hold now, one in a line; empty if there are none. */
+  String getNotices();
+
+  /** How many advisories affect this version; null if that is not known. */
+  @Nullable Integer getAdvisories();
+
+  /** That of the most severe one, such as {@code critical}; empty if none is known. */
+  String getSeverity();
+
+  /** The latest release of this version's line; empty if no newer one is known. */
+  String getNewerVersion();
+
+  /** The first day without support; empty if none is known. */
+  String getSupportEnds();
 }

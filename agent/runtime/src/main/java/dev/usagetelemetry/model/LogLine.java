@@ -25,6 +25,12 @@ public enum LogLine {
   NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),
   FIELDS_LEFT_OUT(Form.NOTE, "left out because they could not be read: {FIELDS}"),
   DEPRECATED_IN_USE(Form.NOTE, "this server uses a deprecated feature: {FEATURE}"),
+  ADVISORIES(
+      Form.NOTE,
+      "{PRODUCT} {VERSION} is affected by {ADVISORIES}; the most severe is {ID} ({SEVERITY}). {FIX}"),
+  SUPPORT_ENDS(Form.NOTE, "support for this version of {PRODUCT} ends on {DATE}"),
+  SUPPORT_ENDED(Form.NOTE, "support for this version of {PRODUCT} ended on {DATE}"),
+  NEWER_RELEASE(Form.NOTE, "{PRODUCT} {LATEST} is available in place of {VERSION}"),
   NO_FURTHER_ATTEMPT(Form.NOTE, "no further attempt is made, {WHY}"),
   SENDING_FAILED(Form.NOTE, "this message could not be sent: {REASON}"),
   UNCLEAR_OPT_OUT(Form.NOTE, "neither true nor false, so it counts as opted out: {SOURCE}"),

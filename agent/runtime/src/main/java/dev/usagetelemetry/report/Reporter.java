@@ -67,6 +67,8 @@ public final class Reporter {
   /** By feature. Sorted and concurrent, since {@code status} reads it during a report. */
   private final Map<String, DeprecatedUse> deprecated = new ConcurrentSkipListMap<>();
 
+  private volatile String version = "";
+
   /**
    * A reporter for the server that a profile has recognized.
    *
@@ -155,9 +157,15 @@ public final class Reporter {
       if (detail.hasReceipt()) {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
+      version = parts.get("version") instanceof Value.Version exact ? exact.text() : "";
       var report = new Report(detail.of(new Message(parts)), leftOut, absent);
       return occasion == Occasion.MESSAGE ? report.naming(newlyDeprecated(parts, others)) : report;
     }
+  }
+
+  /** That of the last report, exact even if messages are coarse; empty if it had none. */
+  public String version() {
+    return version;
   }
 
   /** The deprecated features that any message so far has found in use. */

@@ -66,6 +66,7 @@ final class Cycle {
   void run(boolean disclosed, Pause pause) throws Exception {
     if (sender.consent() instanceof Consent.Over over) {
       end(over);
+      sender.logNotices(log);
       return;
     }
     Report whole = sender.report();
@@ -94,6 +95,7 @@ final class Cycle {
     }
     var ending = sendIfAllowed(consent, disclosed && shown, report, payload, pause);
     notifyListeners(listener -> listener.ended(report, ending, consent));
+    sender.logNotices(log);
   }
 
   private static String reasons(Report report) {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.schedule;
 
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.transmit.Outcome;
@@ -24,4 +25,7 @@ public interface MessageSender {
 
   /** Makes one attempt. */
   Outcome send(Consent.Granted consent, Payload payload);
+
+  /** Logs the notices that are new. That needs no consent, and opens no connection. */
+  default void logNotices(TelemetryLog log) {}
 }

@@ -25,6 +25,9 @@ public final class Brand {
    */
   public static final String PROFILES_OF_THE_BRAND = "profiles-of-the-brand";
 
+  /** Not a setting: the first day without support for the release that the jar comes with. */
+  public static final String SUPPORT_ENDS = "support-ends";
+
   private static final List<String> OF_OPERATORS =
       List.of(Key.CONFIG, Key.PROFILES, Key.LEDGER, Key.DEBUG, Key.OPTOUT, Key.OPTIN);
 

@@ -41,6 +41,7 @@ public final class Key {
   static final String HEADERS = declare("headers");
   static final String SPREAD = declare("spread");
   static final String UNKNOWN_SERVERS = declare("unknown-servers");
+  static final String NOTICES = declare("notices");
 
   static final String PROPERTY = "usage.telemetry.";
 

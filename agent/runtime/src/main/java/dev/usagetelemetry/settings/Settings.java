@@ -45,6 +45,8 @@ public final class Settings {
   private final boolean hasReceipt;
   private final boolean isThirdParty;
   private final boolean countsUnknownServers;
+  private final boolean asksForNotices;
+  private final @Nullable String supportEnds;
   private final List<String> brandedFor;
   private final @Nullable Format format;
   private final List<HeaderField> headers;
@@ -75,6 +77,8 @@ public final class Settings {
     hasReceipt = reader.isOn(Key.RECEIPT);
     isThirdParty = reader.isOn(Key.THIRD_PARTY);
     countsUnknownServers = reader.isOn(Key.UNKNOWN_SERVERS);
+    asksForNotices = reader.isOn(Key.NOTICES) && !reader.isOffByAnOperator(Key.NOTICES);
+    supportEnds = reader.isOffByAnOperator(Key.NOTICES) ? null : brand.get(Brand.SUPPORT_ENDS);
     brandedFor = Brand.productsOf(brand);
     format = SettingsReader.format(statements.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
     headers =
@@ -223,6 +227,19 @@ public final class Settings {
   /** Whether a JVM that serves reports even if no profile knows it. */
   public boolean countsUnknownServers() {
     return countsUnknownServers;
+  }
+
+  /** Whether a message asks for notices in return. */
+  public boolean asksForNotices() {
+    return asksForNotices;
+  }
+
+  /**
+   * The first day without support, as the vendor's jar writes it; empty if an operator has turned
+   * notices off.
+   */
+  public Optional<String> supportEnds() {
+    return Optional.ofNullable(supportEnds);
   }
 
   /** The ids of the profiles that a vendor's jar is for; empty: for all. */

@@ -218,6 +218,19 @@ public final class SettingsReader {
     throw statement.isNot("true or false");
   }
 
+  /** Whether any source of an operator says no: a vendor's start script may use a higher one. */
+  boolean isOffByAnOperator(String key) {
+    for (Statement each : all.all(key)) {
+      boolean isOfAnOperator =
+          each.authority() == Statement.Authority.FULL
+              || each.authority() == Statement.Authority.CONSENT_ONLY;
+      if (isOfAnOperator && !each.value().isEmpty() && !Typed.saysYes(each.value())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Only an operator may choose to see less, not a vendor. */
   ConsoleMode console() throws BadSetting {
     Statement statement = all.inEffect(Key.CONSOLE);

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.transmit;
 
+import dev.usagetelemetry.notice.NoticeReader;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.transmit.Failure.Kind;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Exchange implements Runnable {
 
   private final Connector connector;
-  private final Payload payload;
+  private final Request request;
   private final Clock clock;
   private final SwallowedErrors swallowed;
 
@@ -26,9 +27,9 @@ final class Exchange implements Runnable {
   private @Nullable Outcome outcome;
   private boolean ended;
 
-  Exchange(Connector connector, Payload payload, Clock clock, SwallowedErrors swallowed) {
+  Exchange(Connector connector, Request request, Clock clock, SwallowedErrors swallowed) {
     this.connector = connector;
-    this.payload = payload;
+    this.request = request;
     this.clock = clock;
     this.swallowed = swallowed;
   }
@@ -56,8 +57,9 @@ final class Exchange implements Runnable {
     Socket connected = connector.connect(this::keep);
     ResponseHead answer = exchange(connected);
     Outcome result = judge(answer);
-    if (result instanceof Outcome.Delivered && payload.format() == Format.OTLP) {
-      result = orRejected(answer, connected);
+    if (result instanceof Outcome.Delivered
+        && (request.format() == Format.OTLP || request.asksForNotices())) {
+      result = withBody(answer, connected);
     }
     if (connected instanceof SSLSocket tls) {
       closeGracefully(tls);
@@ -68,7 +70,7 @@ final class Exchange implements Runnable {
   /** An endpoint may answer and close before it has read everything, such as with a status 413. */
   private ResponseHead exchange(Socket connected) throws IOException {
     try {
-      connected.getOutputStream().write(payload.request(connector.endpoint()));
+      connected.getOutputStream().write(request.request(connector.endpoint()));
     } catch (IOException notRead) {
       try {
         return ResponseHead.read(connected.getInputStream());
@@ -79,14 +81,18 @@ final class Exchange implements Runnable {
     return ResponseHead.read(connected.getInputStream());
   }
 
-  /** Reads what the endpoint says about the record. If that never comes, the status counts. */
-  private Outcome orRejected(ResponseHead answer, Socket connected) {
+  /** Reads what the endpoint says besides. If that never comes or is broken, the status counts. */
+  private Outcome withBody(ResponseHead answer, Socket connected) {
     Outcome delivered = new Outcome.Delivered();
     conclude(delivered);
     try {
-      if (answer.isComplete() && OtlpResponse.isRejection(answer, connected.getInputStream())) {
+      int longest = request.asksForNotices() ? NoticeReader.LONGEST + 1 : OtlpResponse.LONGEST;
+      byte[] body = ResponseBody.read(answer, connected.getInputStream(), longest);
+      if (request.format() == Format.OTLP && OtlpResponse.isRejection(body)) {
         return replace(
             new Outcome.Failed(Failure.of(Kind.RECORD_REJECTED), OptionalLong.empty(), true));
+      } else if (request.asksForNotices()) {
+        return replace(new Outcome.Delivered(NoticeReader.read(body, request.product())));
       }
     } catch (IOException cutOff) {
       swallowed.note("reading the response", cutOff);
@@ -107,7 +113,7 @@ final class Exchange implements Runnable {
         asked.isPresent()
             ? OptionalLong.of(RetryAfter.addJitter(asked.getAsLong(), new SplittableRandom()))
             : asked;
-    boolean isFinal = !payload.format().isRetryable(answer.status());
+    boolean isFinal = !request.format().isRetryable(answer.status());
     Kind kind = answer.isRedirect() ? Kind.REDIRECT : isFinal ? refusal(answer) : Kind.STATUS;
     return new Outcome.Failed(Failure.of(kind, answer.status()), wait, isFinal);
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class OtlpResponse {
 
   /** In bytes. An answer to one record needs far less. */
-  private static final int LONGEST = 4096;
+  static final int LONGEST = 4096;
 
   /** A count above zero, which JSON has as text or as a number. */
   private static final Pattern REJECTED =
@@ -23,46 +23,8 @@ final class OtlpResponse {
 
   private OtlpResponse() {}
 
-  /**
-   * Whether the endpoint has rejected the record.
-   *
-   * @param head of the response, whose body is next in the stream
-   */
-  static boolean isRejection(ResponseHead head, InputStream in) throws IOException {
-    var isChunked =
-        head.field("transfer-encoding").orElse("").toLowerCase(Locale.ROOT).endsWith("chunked");
-    var body = isChunked ? chunks(in) : in.readNBytes(length(head));
+  /** Whether the endpoint has rejected the record. */
+  static boolean isRejection(byte[] body) {
     return REJECTED.matcher(new String(body, StandardCharsets.UTF_8)).find();
-  }
-
-  /** Without a length, the body ends with the connection. */
-  private static int length(ResponseHead head) {
-    try {
-      var length = Long.parseLong(head.field("content-length").orElse("" + LONGEST));
-      return (int) Math.max(0, Math.min(LONGEST, length));
-    } catch (NumberFormatException unknown) {
-      return LONGEST;
-    }
-  }
-
-  private static byte[] chunks(InputStream in) throws IOException {
-    var body = new ByteArrayOutputStream();
-    for (var left = size(in); left > 0 && body.size() < LONGEST; left = size(in)) {
-      body.write(in.readNBytes(Math.min(left, LONGEST)));
-      in.readNBytes(2);
-    }
-    return body.toByteArray();
-  }
-
-  /** The size of the next chunk, in hexadecimal digits that an extension may follow. */
-  private static int size(InputStream in) throws IOException {
-    var size = 0L;
-    var isSize = true;
-    for (var b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
-      var digit = Character.digit(b, 16);
-      isSize &= digit >= 0;
-      size = isSize ? Math.min(size * 16 + digit, LONGEST) : size;
-    }
-    return (int) size;
   }
 }

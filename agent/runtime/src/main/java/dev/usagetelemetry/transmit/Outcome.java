@@ -1,12 +1,24 @@
 package dev.usagetelemetry.transmit;
 
+import dev.usagetelemetry.notice.Notices;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The outcome of one attempt to send. */
 public sealed interface Outcome {
 
-  /** The endpoint answered with a 2xx status. */
-  record Delivered() implements Outcome {}
+  /**
+   * The endpoint answered with a 2xx status.
+   *
+   * @param notices empty if nobody has asked for them, or if the answer has none
+   */
+  record Delivered(Optional<Notices> notices) implements Outcome {
+
+    /** Without notices. */
+    public Delivered() {
+      this(Optional.empty());
+    }
+  }
 
   /**
    * The attempt failed.

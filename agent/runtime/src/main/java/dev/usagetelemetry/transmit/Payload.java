@@ -28,7 +28,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param key random for each message, so that a receiver counts a repeated attempt once
  */
 public record Payload(
-    Format format, String product, String json, List<HeaderField> headers, UUID key) {
+    Format format, String product, String json, List<HeaderField> headers, UUID key, boolean asksForNotices) implements Request {
 
   private static final String EVENT = "dev.usagetelemetry.message";
   private static final String KEY = "Idempotency-Key";
@@ -40,7 +40,7 @@ public record Payload(
 
   /** With a new key, and of no product. */
   public Payload(Format format, String json, List<HeaderField> headers) {
-    this(format, "", json, headers, UUID.randomUUID());
+    this(format, "", json, headers, UUID.randomUUID(), false);
   }
 
   /** A message as it is. */
@@ -71,7 +71,12 @@ public record Payload(
           case OTLP -> written(out -> OtlpRecord.write(EVENT, profile, key, time, message, out));
           case CLOUDEVENTS -> written(out -> writeCloudEvent(profile, message, out));
         };
-    return new Payload(format, profile, json, headers, key);
+    return new Payload(format, profile, json, headers, key, false);
+  }
+
+  /** The same message, which asks for notices in return. */
+  public Payload askingForNotices() {
+    return new Payload(format, product, json, headers, key, true);
   }
 
   private static String written(Consumer<JsonGenerator> content) {
@@ -97,27 +102,37 @@ public record Payload(
    * The HTTP/1.1 request, as one piece so that it travels in as few packets as it can. It reveals
    * nothing about the machine, while the JDK's own clients would send the exact Java version.
    */
-  byte[] request(Endpoint endpoint) {
+  @Override
+  public byte[] request(Endpoint endpoint) {
     var body = json.getBytes(UTF_8);
-    var head = new StringBuilder();
-    head.append("POST ").append(endpoint.pathAndQuery()).append(" HTTP/1.1\r\n");
-    head.append("Host: ").append(endpoint.authority()).append("\r\n");
-    head.append("User-Agent: usage-telemetry-agent\r\n");
-    if (!product.isEmpty()) {
-      head.append(HeaderField.PRODUCT).append(": ").append(product).append("\r\n");
-    }
+    var head = begin("POST", endpoint, product);
     head.append("Content-Type: ").append(format.contentType()).append("\r\n");
     head.append("Content-Length: ").append(body.length).append("\r\n");
     if (headers.stream().noneMatch(field -> field.name().equalsIgnoreCase(KEY))) {
       head.append(KEY).append(": \"").append(key).append("\"\r\n");
     }
     head.append("Connection: close\r\n");
-    if (format == Format.OTLP) {
+    if (asksForNotices) {
+      head.append(FOR_NOTICES);
+    }
+    if (format == Format.OTLP || asksForNotices) {
       head.append("Accept-Encoding: identity\r\n");
     }
     for (var field : headers) {
       head.append(field.name()).append(": ").append(field.value()).append("\r\n");
     }
     return (head + "\r\n" + json).getBytes(UTF_8);
+  }
+
+  /** The lines that each request begins with. */
+  static StringBuilder begin(String method, Endpoint endpoint, String product) {
+    var head = new StringBuilder(method);
+    head.append(' ').append(endpoint.pathAndQuery()).append(" HTTP/1.1\r\n");
+    head.append("Host: ").append(endpoint.authority()).append("\r\n");
+    head.append("User-Agent: usage-telemetry-agent\r\n");
+    if (!product.isEmpty()) {
+      head.append(HeaderField.PRODUCT).append(": ").append(product).append("\r\n");
+    }
+    return head;
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.transmit;
 
+import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Posts messages to an endpoint. Only this class opens connections or looks up names, and you need
- * a {@link Consent.Granted} to call it.
+ * a {@link Consent.Granted} to send one.
  *
  * <p>It speaks HTTP/1.1 itself, over a socket, since the JDK's clients are shared with the server
  * in this JVM. {@code HttpURLConnection} passes our URI to the server's {@code CookieHandler} and
@@ -79,14 +80,26 @@ public final class Transmission {
    * on the same host: a message goes where the log says, or nowhere. An interrupt ends the attempt
    * and stays set.
    */
-  public synchronized Outcome send(Consent.Granted consent, Payload payload) {
+  public Outcome send(Consent.Granted consent, Payload payload) {
+    return attempt(consent.endpoint(), payload);
+  }
+
+  /**
+   * Asks once for notices, in the same way. That sends nothing about a server and needs no consent,
+   * so only a person's command may do it ({@code HouseTest}).
+   */
+  public Outcome fetch(Endpoint endpoint, NoticeRequest request) {
+    return attempt(endpoint, request);
+  }
+
+  private synchronized Outcome attempt(Endpoint endpoint, Request request) {
     if (stuck != null && stuck.isAlive()) {
       return new Outcome.Failed(Failure.of(Kind.LOOKUP_STILL_RUNNING));
     }
     Exchange exchange =
         new Exchange(
-            new Connector(consent.endpoint(), proxies, atMost.dividedBy(2), tls),
-            payload,
+            new Connector(endpoint, proxies, atMost.dividedBy(2), tls),
+            request,
             clock,
             swallowed);
     Thread worker = AgentThread.of("usage-telemetry-transmission", exchange);

@@ -1,5 +1,9 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.notice.NoticeBoard;
+import dev.usagetelemetry.logging.TelemetryLog;
+import java.time.Clock;
+import java.time.LocalDate;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -28,6 +32,7 @@ public final class Reporting implements MessageSender {
   private final ProfileHeader header;
   private @Nullable Reporter reporter;
   private @Nullable Transmission transmission;
+  private @Nullable NoticeBoard notices;
 
   /** For a server and the header of its profile. */
   public Reporting(AgentContext context, Server server, ProfileHeader header) {
@@ -78,12 +83,13 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Payload payload(Consent.Granted consent, Report report) {
-    return Payload.of(
+    var payload = Payload.of(
         context.settings(),
         consent,
         server.profile(),
         Instant.now(),
         MessageJson.compact(report.message()));
+    return context.settings().asksForNotices() ? payload.askingForNotices() : payload;
   }
 
   @Override
@@ -93,6 +99,34 @@ public final class Reporting implements MessageSender {
       ready = new Transmission(System::getenv, context.swallowed());
       transmission = ready;
     }
-    return ready.send(consent, payload);
+    var outcome = ready.send(consent, payload);
+    if (payload.asksForNotices() && outcome instanceof Outcome.Delivered delivered) {
+      notices().answered(delivered.notices(), version());
+    }
+    return outcome;
+  }
+
+  private synchronized String version() {
+    return reporter == null ? "" : reporter.version();
+  }
+
+  @Override
+  public void logNotices(TelemetryLog log) {
+    if (context.settings().asksForNotices() || context.settings().supportEnds().isPresent()) {
+      notices().sayChanges(log::info);
+    }
+  }
+
+  /** What is known about the server's version. */
+  public synchronized NoticeBoard notices() {
+    if (notices == null) {
+      var settings = context.settings();
+      notices =
+          new NoticeBoard(
+              settings.product().orElse(header.product()),
+              settings.supportEnds().map(LocalDate::parse).orElse(null),
+              Clock.systemUTC());
+    }
+    return notices;
   }
 }

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.model.LogText;
+import java.util.Objects;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.logging.Management;
@@ -146,5 +148,33 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   public String getLastMessage() {
     var past = last;
     return past == null ? "" : MessageJson.indented(past.report().message());
+  }
+
+  @Override
+  public String getNotices() {
+    return String.join("\n", reporting.notices().lines().stream().map(LogText::body).toList());
+  }
+
+  @Override
+  public @Nullable Integer getAdvisories() {
+    var advisories = reporting.notices().standing().advisories();
+    return advisories == null ? null : Integer.valueOf(advisories.size());
+  }
+
+  @Override
+  public String getSeverity() {
+    var advisories = reporting.notices().standing().advisories();
+    return advisories == null || advisories.isEmpty() ? "" : advisories.get(0).severity().word();
+  }
+
+  @Override
+  public String getNewerVersion() {
+    return Objects.toString(reporting.notices().standing().newer(), "");
+  }
+
+  @Override
+  public String getSupportEnds() {
+    var support = reporting.notices().standing().support();
+    return support == null ? "" : Objects.toString(support.ends(), "");
   }
 }

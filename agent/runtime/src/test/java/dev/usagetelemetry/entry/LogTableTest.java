@@ -137,6 +137,9 @@ class LogTableTest {
                   + "the profile and the problem: the class of an exception, a wrong type, or a "
                   + "timeout. `capture NAME (this version does not have it)`: the server does not "
                   + "have the method that the profile hooks");
+      case ADVISORIES -> inLog("a [notice](notices.md), with the version to update to");
+      case SUPPORT_ENDS -> inLog("a notice, from 90 days before");
+      case SUPPORT_ENDED, NEWER_RELEASE -> inLog("a notice");
       case NO_FURTHER_ATTEMPT -> inLog("you have opted out between two attempts to send a message");
       case SENDING_FAILED ->
           inLog(

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli;
 
+import dev.usagetelemetry.cli.message.NoticesCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.cli.brand.BrandCommand;
@@ -43,6 +44,7 @@ import picocli.CommandLine;
       ExplainCommand.class,
       VerifyCommand.class,
       LedgerCommand.class,
+      NoticesCommand.class,
       ReceiveCommand.class,
       GenerateCompletionCommand.class
     },

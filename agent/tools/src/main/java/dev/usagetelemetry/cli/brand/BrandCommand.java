@@ -1,5 +1,7 @@
 package dev.usagetelemetry.cli.brand;
 
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.NamedProfile;
@@ -91,6 +93,15 @@ public final class BrandCommand extends Command {
   private @Nullable File since;
 
   @Option(
+      names = "--support-ends",
+      paramLabel = "DATE",
+      description = {
+        "The first day without support for the release that this jar comes with, such as"
+            + " 2028-06-30. The log says it from 90 days before, also after an opt-out."
+      })
+  private @Nullable String supportEnds;
+
+  @Option(
       names = "--keystore",
       paramLabel = "FILE",
       description = "Signs the jar with a key from this keystore, using the JDK's jarsigner.")
@@ -132,6 +143,9 @@ public final class BrandCommand extends Command {
     requireFree();
     var brand = new TreeMap<>(Brand.read());
     brand.putAll(settings);
+    if (supportEnds != null) {
+      brand.put(Brand.SUPPORT_ENDS, day(supportEnds));
+    }
     var added = new TreeMap<String, NamedProfile>();
     for (var name : profiles) {
       var profile = NamedProfile.of(name);
@@ -156,6 +170,14 @@ public final class BrandCommand extends Command {
       reportSilentServers(added.values());
     }
     return SUCCESS;
+  }
+
+  private String day(String typed) {
+    try {
+      return LocalDate.parse(Typed.text(typed)).toString();
+    } catch (DateTimeParseException notADay) {
+      throw usageError("--support-ends is not a date such as 2028-06-30");
+    }
   }
 
   /** A vendor may not expect that a jar for one product knows no other. */
@@ -287,7 +309,7 @@ public final class BrandCommand extends Command {
 
   /** Refuses a setting that the agent would refuse in premain. */
   private void requireUsable() {
-    if (settings.isEmpty() && profiles.isEmpty()) {
+    if (settings.isEmpty() && profiles.isEmpty() && supportEnds == null) {
       throw usageError("nothing to bake in: use --set or --profile");
     }
     for (var setting : settings.entrySet()) {

@@ -64,31 +64,6 @@ final class LedgerSending {
   }
 
   /**
-   * This machine's settings with the endpoint of the command line. A vendor's jar may hold a key,
-   * which is sent only to the vendor's endpoint.
-   */
-  private static final class WithEndpoint implements ProcessValues {
-
-    private final ProcessValues process;
-    private final Endpoint endpoint;
-
-    WithEndpoint(ProcessValues process, Endpoint endpoint) {
-      this.process = process;
-      this.endpoint = endpoint;
-    }
-
-    @Override
-    public @Nullable String property(String name) {
-      return name.equals("usage.telemetry.endpoint") ? endpoint.toString() : process.property(name);
-    }
-
-    @Override
-    public @Nullable String variable(String name) {
-      return process.variable(name);
-    }
-  }
-
-  /**
    * Sends each message that may be sent and has not been yet. Stops when the endpoint asks for a
    * pause or cannot be reached, since all others would fail too.
    */

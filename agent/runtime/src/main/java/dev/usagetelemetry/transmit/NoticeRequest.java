@@ -1,0 +1,45 @@
+package dev.usagetelemetry.transmit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.Format;
+import dev.usagetelemetry.model.HeaderField;
+import java.util.List;
+
+/**
+ * Asks for the notices of a product, without a message and without a version.
+ *
+ * @param product the id of the profile
+ * @param headers that the endpoint needs
+ */
+public record NoticeRequest(String product, List<HeaderField> headers) implements Request {
+
+  /** Ensures that the id cannot add a header field. */
+  public NoticeRequest {
+    if (!product.matches("[a-z][a-z0-9-]*")) {
+      throw new IllegalArgumentException("not the id of a profile");
+    }
+    headers = List.copyOf(headers);
+  }
+
+  @Override
+  public byte[] request(Endpoint endpoint) {
+    var head = Payload.begin("GET", endpoint, product);
+    head.append(FOR_NOTICES).append("Connection: close\r\nAccept-Encoding: identity\r\n");
+    for (var field : headers) {
+      head.append(field.name()).append(": ").append(field.value()).append("\r\n");
+    }
+    return (head + "\r\n").getBytes(UTF_8);
+  }
+
+  @Override
+  public Format format() {
+    return Format.JSON;
+  }
+
+  @Override
+  public boolean asksForNotices() {
+    return true;
+  }
+}

@@ -1,0 +1,30 @@
+package dev.usagetelemetry.cli.message;
+
+import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.settings.ProcessValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This machine's settings with the endpoint of the command line. A vendor's jar may hold a key,
+ * which is sent only to the vendor's endpoint.
+ */
+final class WithEndpoint implements ProcessValues {
+
+  private final ProcessValues process;
+  private final Endpoint endpoint;
+
+  WithEndpoint(ProcessValues process, Endpoint endpoint) {
+    this.process = process;
+    this.endpoint = endpoint;
+  }
+
+  @Override
+  public @Nullable String property(String name) {
+    return name.equals("usage.telemetry.endpoint") ? endpoint.toString() : process.property(name);
+  }
+
+  @Override
+  public @Nullable String variable(String name) {
+    return process.variable(name);
+  }
+}
