@@ -30,6 +30,9 @@ public final class BrandMojo extends TelemetryMojo {
   /** A JSON file that says who is responsible for the data, what it is for, and so on. */
   @Parameter private @Nullable File facts;
 
+  /** The first day without support for this release, such as {@code 2028-06-30}. */
+  @Parameter private @Nullable String supportEnds;
+
   /** The classifier under which the jar is installed and deployed. */
   @Parameter(defaultValue = "telemetry")
   private String classifier;
@@ -49,6 +52,7 @@ public final class BrandMojo extends TelemetryMojo {
       brand.option("--set", setting.getKey() + "=" + setting.getValue());
     }
     brand.option("--facts", facts);
+    brand.option("--support-ends", supportEnds);
     brand.option("--since", lastRelease());
     return brand;
   }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.fleet;
 
+import java.util.function.Predicate;
 import dev.usagetelemetry.collector.schema.Product;
 import java.time.LocalDate;
 import java.util.HashSet;
@@ -78,6 +79,16 @@ public final class Truth {
               versions.merge(releases.get(release).version(), 1L, Long::sum);
             });
     return versions;
+  }
+
+  /** How many installations in use reported on a day, and ran one of some versions on any node. */
+  public long installationsRunning(Predicate<String> versions, LocalDate day) {
+    return nodes(day)
+        .filter(node -> !node.of().isTest())
+        .filter(node -> versions.test(releases.get(node.of().release(day.toEpochDay(), node.number())).version()))
+        .map(node -> node.of().seed())
+        .distinct()
+        .count();
   }
 
   /** The uses of a feature on a day, by all nodes but tests, even those that did not report. */

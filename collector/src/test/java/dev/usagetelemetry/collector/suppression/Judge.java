@@ -66,6 +66,7 @@ final class Judge {
       }
       case "tests" -> enough(id, Math.min(number, count(Report::isTest)));
       case "versions.latest", "versions.unsupported" -> percent(id, number, LAST);
+      case "versions.affected" -> enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
       case "versions.age" -> enough(id, count(on(LAST).and(isInUse)));
       default -> fail("unknown headline " + id);
     }
@@ -87,8 +88,21 @@ final class Judge {
           enough(what, Math.min(number, count(during(day, day.plusMonths(1)))));
       case "daily:deliveries", "daily:backups", "sum:queues.count" ->
           sum(chart.substring(chart.indexOf(':') + 1), number, on(day).and(isInUse));
+      case "advisories.spread" -> percent(what, number, on(day));
       default -> fail("unknown chart " + chart);
     }
+  }
+
+  /** Those with one of some versions. Only nobody and everybody are exact. */
+  void exposed(List<String> versions, long number, boolean isEverybody) {
+    if (number > 0) {
+      enough("those that run " + versions, Math.min(number, count(running(versions))));
+      assertThat(isEverybody || number % minGroup == 0).as("%d is rounded", number).isTrue();
+    }
+  }
+
+  private Predicate<Report> running(List<String> versions) {
+    return isCharted.and(report -> versions.contains(String.valueOf(report.values().getOrDefault("version", "absent"))));
   }
 
   /** A point on the curve of a release. */
@@ -213,7 +227,11 @@ final class Judge {
 
   /** It must be the percentage of a multiple of the smallest group, whatever the true count is. */
   private void percent(String what, long percent, LocalDate day) {
-    var all = count(on(day).and(isInUse));
+    percent(what, percent, on(day).and(isInUse));
+  }
+
+  private void percent(String what, long percent, Predicate<Report> among) {
+    var all = count(among);
     enough(what, all);
     var possible =
         LongStream.rangeClosed(0, all)

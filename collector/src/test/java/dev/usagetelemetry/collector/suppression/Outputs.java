@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import tools.jackson.databind.node.LongNode;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
@@ -31,7 +32,9 @@ final class Outputs {
               "crosses",
               "changes",
               "trends",
-              "fleet_answers",
+              "exposure",
+"advisories",
+"fleet_answers",
               "fleet_versions",
               "fleet_java")
           .map(table -> "SELECT '%1$s', to_json(t)::VARCHAR FROM %1$s t".formatted(table))
@@ -50,10 +53,12 @@ final class Outputs {
   private final Map<String, LocalDate> lastDays = new HashMap<>();
 
   private final InventoryOutputs inventory;
+  private final ExposureOutputs exposure;
 
   Outputs(Judge judge, JsonNode product, InventoryOutputs inventory) {
     this.inventory = inventory;
     this.judge = judge;
+    this.exposure = new ExposureOutputs(judge, product);
     for (var chart : product.path("charts")) {
       for (var row : chart.path("rows")) {
         if (List.of("LINE", "STACK").contains(text(chart, "kind"))
@@ -133,6 +138,7 @@ final class Outputs {
   /** The page draws from figures.json. Its tables must have no other numbers than that. */
   void page(String html, String json) {
     assertThat(html).contains("id=\"figures\">" + json.strip() + "</script>");
+    exposure.page(html);
     HEADLINE
         .matcher(html)
         .results()
@@ -201,6 +207,7 @@ final class Outputs {
         var over = text(labels, "over").equals("nodes") ? Over.NODES : Over.INSTALLATIONS;
         judge.total(field, text(labels, "version"), isUpper ? Over.COARSE_NODES : over, number);
       }
+      case "exposure", "advisory_affected" -> exposure.repeated(labels, LongNode.valueOf(number));
       case "fleet_nodes" ->
           inventory.answer(text(labels, "question"), text(labels, "answer"), number);
       case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
@@ -238,6 +245,7 @@ final class Outputs {
               text(row, "series"),
               LocalDate.parse(text(row, "since")),
               row.path("number").asLong());
+      case "exposure", "advisories" -> exposure.repeated(row, row.path("count"));
       case "fleet_answers" -> inventory.answers(row, "nodes", "others");
       case "fleet_versions" -> inventory.item(row);
       case "fleet_java" -> inventory.java(text(row, "java"), row.path("nodes").asLong());

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.advisory.Osv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -46,11 +47,13 @@ class SmallGroupsTest {
     for (var day : fleet.days()) {
       product.store(day, fleet.messages(day));
     }
+    var records = Files.writeString(folder.resolve("osv.json"), ExposureOutputs.RECORDS);
+    var advisories = Osv.read("job-mq", records, products, warning -> {});
     for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
       var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
       var policy =
           PublicationPolicy.of(
-              new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0);
+              new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0).with(advisories);
       var figures = product.figures(policy, JobMq.TODAY);
       Publication.write(figures, products, folder);
       var query = new Query(folder, products, files -> figures, policy.threshold());

@@ -1,0 +1,125 @@
+package dev.usagetelemetry.notice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NoticeBoardTest {
+
+  private static final Clock NEW_YEAR =
+      Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
+
+  private final NoticeBoard board = new NoticeBoard("Kafka", null, NEW_YEAR);
+
+  @Test
+  void says_three_lines_at_most_and_follows_a_fix_into_the_next_line() {
+    assertThat(said(Answer.TEXT, "3.8.0"))
+        .containsExactly(
+            "Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg"
+                + " (critical). Version 4.1.4 fixes them",
+            "support for this version of Kafka ended on 2025-06-30",
+            "Kafka 3.9.2 is available in place of 3.8.0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          4.1.3.0     | by 1 advisory; the most severe is CVE-2025-1111 (medium). Version 4.1.4 fixes it
+          4.1.4-rc2   | by 1 advisory
+          4.1.2.Final | support for this version of Kafka ends on 2026-03-01
+          4.1.2       | Kafka 4.1.9 is available
+          2.8.0       | ended on an unknown day
+          1.4.0       | by 2 advisories; the most severe is CVE-2025-1111 (medium). Version 4.1.4 fixes them
+          5.9         | the most severe is ACME-SA-2026-7 (low). No fix is known
+          """)
+  void says_what_holds_for_the_version(String version, String words) {
+    assertThat(said(Answer.TEXT, version)).anyMatch(line -> line.contains(words));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4.1.9", "4.1.9.0", "v4.1.10", "6.0.0"})
+  void says_nothing_about_a_version_that_needs_no_attention(String version) {
+    assertThat(said(Answer.TEXT, version)).isEmpty();
+    assertThat(board.standing().advisories()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "2091bb932", "3.8.0-ccs", "3.8.0.redhat-1", "3.8.0-91-g2091bb932"})
+  void knows_nothing_about_a_version_that_it_cannot_place(String version) {
+    assertThat(said(Answer.TEXT, version)).isEmpty();
+    assertThat(board.standing()).isEqualTo(Standing.UNKNOWN);
+  }
+
+  @Test
+  void says_how_many_a_fix_leaves() {
+    var unfixed = Answer.TEXT.replace(", \"lastAffected\": \"1.4.0\"", "");
+    assertThat(said(unfixed, "4.1.3").get(0)).endsWith("Version 4.1.4 fixes 1 of them");
+  }
+
+  @Test
+  void an_incomplete_list_gives_a_lower_bound_and_never_zero() {
+    var incomplete = Answer.TEXT.replace("\"lines\"", "\"incomplete\": true, \"lines\"");
+    assertThat(said(incomplete, "4.1.3").get(0)).contains("by at least 1 advisory");
+    said(incomplete, "4.1.9");
+    assertThat(board.standing().advisories()).isNull();
+  }
+
+  @Test
+  void says_each_change_once_and_forgets_what_an_answer_no_longer_says() {
+    assertThat(said(Answer.TEXT, "4.1.3")).hasSize(2);
+    assertThat(said(Answer.TEXT, "4.1.3")).isEmpty();
+    assertThat(said("", "4.1.3")).isEmpty();
+    assertThat(board.lines()).isEmpty();
+    assertThat(said(Answer.TEXT.replace("4.1.9", "4.1.10"), "4.1.3"))
+        .containsExactly("Kafka 4.1.10 is available in place of 4.1.3");
+  }
+
+  @Test
+  void says_a_line_again_if_nobody_could_read_it() {
+    board.answered(Answer.read(Answer.TEXT), "4.1.8");
+    board.sayChanges(line -> false);
+    assertThat(changes(board)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-01-01, ended on", "2026-01-02, ends on", "2026-04-01, ends on", "2026-04-02,"})
+  void the_jars_end_of_support_needs_no_answer_and_no_version(LocalDate day, String words) {
+    var ofAVendor = new NoticeBoard("Kafka", day, NEW_YEAR);
+    assertThat(changes(ofAVendor))
+        .isEqualTo(
+            Optional.ofNullable(words).stream()
+                .map(verb -> "support for this version of Kafka " + verb + " " + day)
+                .toList());
+    assertThat(changes(ofAVendor)).isEmpty();
+  }
+
+  @Test
+  void an_answer_can_extend_the_support_that_the_jar_states() {
+    var ofAVendor = new NoticeBoard("Kafka", LocalDate.of(2025, 1, 1), NEW_YEAR);
+    ofAVendor.answered(Answer.read(Answer.TEXT), "4.1.9");
+    assertThat(changes(ofAVendor)).isEmpty();
+  }
+
+  private List<String> said(String answer, String version) {
+    board.answered(Answer.read(answer), version);
+    return changes(board);
+  }
+
+  private static List<String> changes(NoticeBoard of) {
+    var lines = new ArrayList<String>();
+    of.sayChanges(line -> lines.add(line.body()));
+    return lines;
+  }
+}

@@ -1,0 +1,138 @@
+package dev.usagetelemetry.notice;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NoticeReaderTest {
+
+  /** All that a log may get. No space, line end, slash, colon or brace can be in a value. */
+  private static final Pattern TYPED =
+      Pattern.compile(
+          ("Usage telemetry: (Kafka V is affected by (at least )?\\d+ advisor(y|ies); the most severe"
+                  + " is ([A-Z-]{3,16}\\d{4}-\\d+|GHSA(-[a-z2-9]{4}){3}|one without an id)"
+                  + " \\((critical|high|medium|low|not rated)\\)\\."
+                  + " (No fix is known|Version V fixes (it|them|\\d+ of them))"
+                  + "|support for this version of Kafka end(s|ed) on (\\d{4}-\\d\\d-\\d\\d|an unknown day)"
+                  + "|Kafka V is available in place of V)")
+              .replaceAll("\\bV\\b", "[vV]?[0-9][0-9.]*([-.]?(?i:rc|cr|m|sp|ga)[-.]?[0-9]*)?([+][0-9]+)?"));
+
+  private static final List<String> TEXTS =
+      List.of(
+          "PLANTED",
+          " see https://example.com/",
+          "\\nERROR forged",
+          "\\u001b[2J",
+          "\\u202e",
+          "${env:HOME}",
+          "%n%s{0}{}",
+          "-CALL-555-0100",
+          "\\u0661",
+          "9".repeat(2_000),
+          "-rc1",
+          ".1");
+
+  private static final List<String> VALUES =
+      List.of("null", "true", "-1", "1e999", "4.1", "[]", "{}", "[[{\"id\":[]}]]", "\"\"", "[".repeat(99));
+
+  private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
+
+  @Test
+  void whatever_an_answer_holds_only_typed_values_reach_the_log() {
+    var random = new Random(52);
+    var lines = 0;
+    var dropped = 0;
+    for (var round = 0; round < 20_000; round++) {
+      var answer = Answer.TEXT;
+      for (var changes = 1 + random.nextInt(3); changes > 0; changes--) {
+        answer = changed(answer, random);
+      }
+      var notices = NoticeReader.read(answer.getBytes(ISO_8859_1), "kafka");
+      var board = new NoticeBoard("Kafka", null, Clock.systemUTC());
+      board.answered(notices, List.of("3.8.0", "4.1.2", "1.2", "5.1").get(round % 4));
+      assertThat(board.lines()).hasSizeLessThanOrEqualTo(3);
+      for (var line : board.lines()) {
+        assertThat(line.toString()).as(answer).matches(TYPED).doesNotContain("PLANTED", "CALL");
+        lines++;
+      }
+      dropped += notices.isEmpty() ? 1 : 0;
+    }
+    assertThat(lines).isGreaterThan(10_000);
+    assertThat(dropped).isGreaterThan(2_000);
+  }
+
+  /** Most changes leave it JSON, or they would test only the parser. */
+  private static String changed(String answer, Random random) {
+    var strings = STRING.matcher(answer).results().toList();
+    if (strings.isEmpty()) {
+      return answer;
+    }
+    var one = strings.get(random.nextInt(strings.size()));
+    var other = strings.get(random.nextInt(strings.size()));
+    var text = TEXTS.get(random.nextInt(TEXTS.size()));
+    var changed = new StringBuilder(answer);
+    var at = random.nextInt(answer.length());
+    switch (random.nextInt(9)) {
+      case 0, 1 -> changed.insert(one.end() - 1, text);
+      case 2 -> changed.insert(one.start() + 1, text);
+      case 3 -> changed.replace(one.start(), one.end(), "\"" + text + "\"");
+      case 4 -> changed.replace(one.start(), one.end(), other.group());
+      case 5 -> changed.replace(one.start(), one.end(), VALUES.get(random.nextInt(VALUES.size())));
+      case 6 -> changed.insert(answer.indexOf('{', at) + 1, "\"text\":\"" + text + "\",");
+      case 7 -> changed.setCharAt(at, (char) random.nextInt(256));
+      default -> changed.delete(at, at + random.nextInt(1 << random.nextInt(11)));
+    }
+    return changed.toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "ok", "<html>", "{}", "[]", "{\"product\":\"tomcat\",\"advisories\":[]}"})
+  void any_other_answer_has_no_notices(String answer) {
+    assertThat(Answer.read(answer)).isEmpty();
+  }
+
+  @Test
+  void neither_has_one_that_is_cut_off_or_too_long() {
+    assertThat(Answer.read(Answer.TEXT.substring(0, Answer.TEXT.lastIndexOf('}')))).isEmpty();
+    var filled = Answer.TEXT + " ".repeat(NoticeReader.LONGEST - Answer.TEXT.length());
+    assertThat(Answer.read(filled)).isPresent();
+    assertThat(Answer.read(filled + " ")).isEmpty();
+  }
+
+  @Test
+  void a_byte_order_mark_and_later_keys_do_no_harm() {
+    var later = Answer.TEXT.replace("\"severity\"", "\"link\": {\"a\": [1]}, \"severity\"");
+    var notices = Answer.read("\ufeff" + later).orElseThrow();
+    assertThat(notices.advisories()).hasSize(3);
+    assertThat(notices.isComplete()).isTrue();
+  }
+
+  @Test
+  void a_range_whose_end_cannot_be_read_affects_nobody_and_makes_the_list_incomplete() {
+    var notices = Answer.read(Answer.TEXT.replace("4.1.4", "soon")).orElseThrow();
+    assertThat(notices.about(PlacedVersion.of("4.1.3").orElseThrow()).advisories()).isNull();
+  }
+
+  /** The collector's {@code AdvisoriesTest} has Maven's library order the same list. */
+  @Test
+  void versions_are_in_mavens_order() {
+    var ascending =
+        List.of(
+            "1.9", "2.0.0-alpha1", "2.0.0.Beta2", "2.0.0-M2", "2.0.0.M10", "2.0.0.CR1", "2.0.0-rc.2",
+            "2.0.0-SNAPSHOT", "2.0.0.Final", "2.0.0.SP1", "2.0.0.1", "2.0.1.v20240101", "2.10", "483");
+    for (var one : ascending) {
+      for (var other : ascending) {
+        assertThat(PlacedVersion.of(one).orElseThrow().isBefore(PlacedVersion.of(other).orElseThrow()))
+            .as("%s before %s", one, other)
+            .isEqualTo(ascending.indexOf(one) < ascending.indexOf(other));
+      }
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.usagetelemetry.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NoticeSettingsTest {
+
+  /** A vendor's start script may write the arguments, which outrank the environment. */
+  @ParameterizedTest
+  @CsvSource({
+    "'',    '',   '',    false, true",
+    "true,  '',   '',    true,  true",
+    "false, '',   true,  true,  true",
+    "false, '',   '',    false, true",
+    "true,  '',   false, false, false",
+    "'',    true, off,   false, false"
+  })
+  void an_operator_can_always_turn_them_off(
+      String vendor, String argument, String variable, boolean asks, boolean saysEndOfSupport)
+      throws Exception {
+    var process = new FakeProcess();
+    process.variables.put("USAGE_TELEMETRY_NOTICES", variable);
+    var brand = Map.of("notices", vendor, Brand.SUPPORT_ENDS, "2028-06-30");
+
+    var settings = Settings.read("notices=" + argument, process, brand);
+
+    assertThat(settings.asksForNotices()).isEqualTo(asks);
+    assertThat(settings.supportEnds().isPresent()).isEqualTo(saysEndOfSupport);
+  }
+}

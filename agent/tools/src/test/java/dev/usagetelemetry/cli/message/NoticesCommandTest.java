@@ -1,0 +1,58 @@
+package dev.usagetelemetry.cli.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.cli.CommandRun;
+import dev.usagetelemetry.notice.Answer;
+import dev.usagetelemetry.transmit.ScriptedServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NoticesCommandTest {
+
+  private static final String ANSWER = "HTTP/1.1 200 OK\r\n\r\n" + Answer.TEXT;
+
+  @Test
+  void lists_each_advisory_of_a_version_and_ends_with_1() throws Exception {
+    var run = ask(ANSWER, "Kafka", "3.8.0");
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out())
+        .isEqualTo(
+            """
+            Apache Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg (critical). Version 4.1.4 fixes them.
+            Support for this version of Apache Kafka ended on 2025-06-30.
+            Apache Kafka 3.9.2 is available in place of 3.8.0.
+
+            advisory              severity  fixed in
+            GHSA-83qj-6fr2-vhqg   critical  4.1.1
+            CVE-2025-1111         medium    3.9.1
+            """);
+  }
+
+  @Test
+  void says_so_if_no_advisory_affects_it() throws Exception {
+    assertThat(ask(ANSWER, "kafka", "6.0.0"))
+        .isEqualTo(new CommandRun(0, "No known advisory affects Apache Kafka 6.0.0.\n", ""));
+  }
+
+  @Test
+  void an_answer_without_notices_is_a_failure_and_no_all_clear() throws Exception {
+    var run = ask(ANSWER, "tomcat", "10.1.30");
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("has no notices about tomcat");
+  }
+
+  @Test
+  void a_version_without_a_place_is_refused() throws Exception {
+    assertThat(ask(ANSWER, "kafka", "7.5.0-ccs").err()).contains("is not that of a release");
+  }
+
+  private static CommandRun ask(String answer, String product, String version) throws Exception {
+    try (var server = ScriptedServer.answering(answer)) {
+      return CommandRun.of("notices", product, version, "--endpoint", server.url());
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.usagetelemetry.collector.advisory;
+
+import dev.usagetelemetry.collector.schema.Products;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes records in OSV's format, and reads them as the collector does. */
+public final class Osv {
+
+  private Osv() {}
+
+  /**
+   * A record about one package.
+   *
+   * @param events such as {@code introduced=0 fixed=1.2}
+   */
+  public static String record(String id, String severity, String events) {
+    return with(id, "\"database_specific\": {\"severity\": \"%s\"}".formatted(severity), affected("", events));
+  }
+
+  /** A record with some more keys, and some packages. */
+  public static String with(String id, String keys, String... affected) {
+    return "{\"id\": \"%s\", %s \"affected\": [%s]}\n"
+        .formatted(id, keys.isEmpty() ? "" : keys + ",", String.join(", ", affected));
+  }
+
+  /** The versions of a package of Maven, or of no package if the name is empty. */
+  public static String affected(String name, String events) {
+    var json =
+        Stream.of(events.split(" +"))
+            .map(event -> "{\"%s\"}".formatted(event.replace("=", "\": \"")))
+            .collect(Collectors.joining(", "));
+    var of = "\"package\": {\"ecosystem\": \"Maven\", \"name\": \"%s\"},".formatted(name);
+    return "{%s \"ranges\": [{\"type\": \"ECOSYSTEM\", \"events\": [%s]}]}"
+        .formatted(name.isEmpty() ? "" : of, json);
+  }
+
+  public static Advisories read(
+      String product, Path path, Products products, Consumer<String> warnings) throws IOException {
+    var source = new Advisories.Source(product, path);
+    return Advisories.in(List.of(source), products, Instant.parse("2026-11-27T00:00:00Z"), warnings);
+  }
+}
