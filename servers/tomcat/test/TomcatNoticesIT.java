@@ -1,24 +1,24 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.endpoint.Receiver;
-import dev.usagetelemetry.it.process.JavaProcess;
-import javax.management.ObjectName;
-import javax.management.remote.JMXConnectorFactory;
-import javax.management.remote.JMXServiceURL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.tools.attach.VirtualMachine;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.CollectorJar;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.SystemCalls;
 import dev.usagetelemetry.it.process.Wait;
-import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +62,8 @@ class TomcatNoticesIT {
       assertThat(lines.get(0)).matches("Usage telemetry: " + AFFECTED);
       assertThat(lines.get(1)).endsWith("Apache Tomcat 10.1.59 is available in place of 10.1.30.0");
       assertThat(tomcat.log()).contains("unless you set USAGE_TELEMETRY_NOTICES=false");
-      assertThat(command("status", process.pidOfJvm()).out()).containsPattern("Notice +" + AFFECTED);
+      assertThat(command("status", process.pidOfJvm()).out())
+          .containsPattern("Notice +" + AFFECTED);
       assertThat((Integer) attribute(process, "Advisories")).isPositive();
       assertThat(attribute(process, "Severity")).isEqualTo("critical");
       var asked = command("notices", "tomcat", "10.1.30.0", "--endpoint", collector.url());
@@ -71,12 +72,15 @@ class TomcatNoticesIT {
   }
 
   @Test
-  void after_an_opt_out_it_opens_no_socket_and_still_says_the_jars_end_of_support() throws Exception {
+  void after_an_opt_out_it_opens_no_socket_and_still_says_the_jars_end_of_support()
+      throws Exception {
     var tomcat = new Tomcat(Run.of("10.1.30"), directory);
     var jar = directory.resolve("branded.jar");
     try (var receiver = new Receiver()) {
       var endpoint = "--set=endpoint=" + receiver.url();
-      var branded = command("brand", jar.toString(), endpoint, "--set=notices=true", "--support-ends=2025-01-31");
+      var branded =
+          command(
+              "brand", jar.toString(), endpoint, "--set=notices=true", "--support-ends=2025-01-31");
       assertThat(branded.exit()).isZero();
       var command = tomcat.bootstrap("start").agent(jar, QUICKLY).variable("DO_NOT_TRACK", "1");
       var calls = SystemCalls.traceCommand(command, directory);
@@ -84,7 +88,8 @@ class TomcatNoticesIT {
         Wait.until(() -> tomcat.log(process).split("Usage telemetry, not sent", -1).length > 3);
 
         assertThat(OurLines.complaints(tomcat.log()))
-            .containsExactly("Usage telemetry: support for this version of Apache Tomcat ended on 2025-01-31");
+            .containsExactly(
+                "Usage telemetry: support for this version of Apache Tomcat ended on 2025-01-31");
         assertThat(calls.portsContacted()).isEmpty();
       }
     }
@@ -93,7 +98,8 @@ class TomcatNoticesIT {
   @SuppressWarnings("BanJNDI") // this test's own JVM
   private static Object attribute(JavaProcess process, String name) throws Exception {
     var jvm = VirtualMachine.attach(process.pidOfJvm());
-    try (var jmx = JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()))) {
+    try (var jmx =
+        JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()))) {
       var bean = new ObjectName("dev.usagetelemetry:type=Telemetry,product=tomcat");
       return jmx.getMBeanServerConnection().getAttribute(bean, name);
     } finally {

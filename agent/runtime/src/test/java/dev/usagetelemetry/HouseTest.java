@@ -196,7 +196,8 @@ class HouseTest {
   void only_a_command_fetches_notices_without_a_message() {
     noClasses()
         .should()
-        .callMethodWhere(target(owner(nameMatching(".*\\.Transmission"))).and(target(name("fetch"))))
+        .callMethodWhere(
+            target(owner(nameMatching(".*\\.Transmission"))).and(target(name("fetch"))))
         .check(CLASSES);
   }
 

@@ -18,7 +18,9 @@ public final class Disclosure {
 
   private static final String NO_NOTICES = "unless you set USAGE_TELEMETRY_NOTICES=false";
   private static final String NOTICES =
-      "In return, it tells you of advisories, newer releases and the end of support, " + NO_NOTICES + ".";
+      "In return, it tells you of advisories, newer releases and the end of support, "
+          + NO_NOTICES
+          + ".";
 
   private Disclosure() {}
 
@@ -137,7 +139,13 @@ public final class Disclosure {
 
   private static String optedIn(Identity identity, OptIn.Yes yes) {
     return yes.isByVariable()
-        ? line(identity, "you share it with " + identity.company() + " by setting " + yes.source() + (identity.asksForNotices() ? ", and get notices in return, " + NO_NOTICES : ""))
+        ? line(
+            identity,
+            "you share it with "
+                + identity.company()
+                + " by setting "
+                + yes.source()
+                + (identity.asksForNotices() ? ", and get notices in return, " + NO_NOTICES : ""))
         : block(
             identity,
             will(identity),

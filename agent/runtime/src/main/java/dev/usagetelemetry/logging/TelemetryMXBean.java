@@ -1,6 +1,7 @@
 package dev.usagetelemetry.logging;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * The agent's state, which an operator can read over JMX: {@code
  * dev.usagetelemetry:type=Telemetry,product=ID}.

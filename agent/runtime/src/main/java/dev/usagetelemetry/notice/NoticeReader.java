@@ -32,7 +32,9 @@ public final class NoticeReader {
 
   private static final int DEEPEST = 16;
 
-  /** The profile of a server that the settings name. Its vendor's collector may call it anything. */
+  /**
+   * The profile of a server that the settings name. Its vendor's collector may call it anything.
+   */
   private static final String NAMED_BY_SETTINGS = "named-in-the-settings";
 
   /** Any other id could be a sentence. */
@@ -45,7 +47,8 @@ public final class NoticeReader {
   /** Stands for "0", which comes before its own previews too. */
   private static final String FIRST_VERSION = "0-alpha";
 
-  private static final List<String> BOUNDS = List.of("introduced", "fixed", "lastAffected", "limit");
+  private static final List<String> BOUNDS =
+      List.of("introduced", "fixed", "lastAffected", "limit");
 
   /** Keeps neither a buffer nor a key in the server's memory. */
   private static final JsonFactory JSON =

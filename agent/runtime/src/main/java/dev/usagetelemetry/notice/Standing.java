@@ -107,6 +107,8 @@ public record Standing(
 
   private Optional<LogText> aboutRelease(String product) {
     return Optional.ofNullable(newer)
-        .map(latest -> LogLine.NEWER_RELEASE.with(product, latest.toString(), String.valueOf(version)));
+        .map(
+            latest ->
+                LogLine.NEWER_RELEASE.with(product, latest.toString(), String.valueOf(version)));
   }
 }

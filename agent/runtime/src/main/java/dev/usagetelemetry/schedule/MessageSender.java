@@ -1,7 +1,7 @@
 package dev.usagetelemetry.schedule;
 
-import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.transmit;
 
-import dev.usagetelemetry.notice.NoticeReader;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Format;
+import dev.usagetelemetry.notice.NoticeReader;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.IOException;
 import java.net.Socket;

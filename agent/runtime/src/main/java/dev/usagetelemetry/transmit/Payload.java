@@ -28,7 +28,13 @@ import tools.jackson.core.json.JsonFactory;
  * @param key random for each message, so that a receiver counts a repeated attempt once
  */
 public record Payload(
-    Format format, String product, String json, List<HeaderField> headers, UUID key, boolean asksForNotices) implements Request {
+    Format format,
+    String product,
+    String json,
+    List<HeaderField> headers,
+    UUID key,
+    boolean asksForNotices)
+    implements Request {
 
   private static final String EVENT = "dev.usagetelemetry.message";
   private static final String KEY = "Idempotency-Key";

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.transmit;
 
-import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.time.Clock;
 import java.time.Duration;
@@ -98,10 +98,7 @@ public final class Transmission {
     }
     Exchange exchange =
         new Exchange(
-            new Connector(endpoint, proxies, atMost.dividedBy(2), tls),
-            request,
-            clock,
-            swallowed);
+            new Connector(endpoint, proxies, atMost.dividedBy(2), tls), request, clock, swallowed);
     Thread worker = AgentThread.of("usage-telemetry-transmission", exchange);
     worker.start();
     boolean inTime = await(worker, atMost);

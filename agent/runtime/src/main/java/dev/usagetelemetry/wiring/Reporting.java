@@ -1,12 +1,10 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.notice.NoticeBoard;
-import dev.usagetelemetry.logging.TelemetryLog;
-import java.time.Clock;
-import java.time.LocalDate;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.notice.NoticeBoard;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.MessageJson;
@@ -17,7 +15,9 @@ import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import dev.usagetelemetry.transmit.Transmission;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,12 +83,13 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Payload payload(Consent.Granted consent, Report report) {
-    var payload = Payload.of(
-        context.settings(),
-        consent,
-        server.profile(),
-        Instant.now(),
-        MessageJson.compact(report.message()));
+    var payload =
+        Payload.of(
+            context.settings(),
+            consent,
+            server.profile(),
+            Instant.now(),
+            MessageJson.compact(report.message()));
     return context.settings().asksForNotices() ? payload.askingForNotices() : payload;
   }
 

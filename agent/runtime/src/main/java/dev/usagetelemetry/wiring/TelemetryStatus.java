@@ -1,11 +1,10 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.model.LogText;
-import java.util.Objects;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.logging.Management;
 import dev.usagetelemetry.logging.TelemetryMXBean;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
@@ -16,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

@@ -22,7 +22,8 @@ class NoticeReaderTest {
                   + " (No fix is known|Version V fixes (it|them|\\d+ of them))"
                   + "|support for this version of Kafka end(s|ed) on (\\d{4}-\\d\\d-\\d\\d|an unknown day)"
                   + "|Kafka V is available in place of V)")
-              .replaceAll("\\bV\\b", "[vV]?[0-9][0-9.]*([-.]?(?i:rc|cr|m|sp|ga)[-.]?[0-9]*)?([+][0-9]+)?"));
+              .replaceAll(
+                  "\\bV\\b", "[vV]?[0-9][0-9.]*([-.]?(?i:rc|cr|m|sp|ga)[-.]?[0-9]*)?([+][0-9]+)?"));
 
   private static final List<String> TEXTS =
       List.of(
@@ -40,7 +41,17 @@ class NoticeReaderTest {
           ".1");
 
   private static final List<String> VALUES =
-      List.of("null", "true", "-1", "1e999", "4.1", "[]", "{}", "[[{\"id\":[]}]]", "\"\"", "[".repeat(99));
+      List.of(
+          "null",
+          "true",
+          "-1",
+          "1e999",
+          "4.1",
+          "[]",
+          "{}",
+          "[[{\"id\":[]}]]",
+          "\"\"",
+          "[".repeat(99));
 
   private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
 
@@ -93,7 +104,8 @@ class NoticeReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "ok", "<html>", "{}", "[]", "{\"product\":\"tomcat\",\"advisories\":[]}"})
+  @ValueSource(
+      strings = {"", "ok", "<html>", "{}", "[]", "{\"product\":\"tomcat\",\"advisories\":[]}"})
   void any_other_answer_has_no_notices(String answer) {
     assertThat(Answer.read(answer)).isEmpty();
   }
@@ -125,11 +137,24 @@ class NoticeReaderTest {
   void versions_are_in_mavens_order() {
     var ascending =
         List.of(
-            "1.9", "2.0.0-alpha1", "2.0.0.Beta2", "2.0.0-M2", "2.0.0.M10", "2.0.0.CR1", "2.0.0-rc.2",
-            "2.0.0-SNAPSHOT", "2.0.0.Final", "2.0.0.SP1", "2.0.0.1", "2.0.1.v20240101", "2.10", "483");
+            "1.9",
+            "2.0.0-alpha1",
+            "2.0.0.Beta2",
+            "2.0.0-M2",
+            "2.0.0.M10",
+            "2.0.0.CR1",
+            "2.0.0-rc.2",
+            "2.0.0-SNAPSHOT",
+            "2.0.0.Final",
+            "2.0.0.SP1",
+            "2.0.0.1",
+            "2.0.1.v20240101",
+            "2.10",
+            "483");
     for (var one : ascending) {
       for (var other : ascending) {
-        assertThat(PlacedVersion.of(one).orElseThrow().isBefore(PlacedVersion.of(other).orElseThrow()))
+        assertThat(
+                PlacedVersion.of(one).orElseThrow().isBefore(PlacedVersion.of(other).orElseThrow()))
             .as("%s before %s", one, other)
             .isEqualTo(ascending.indexOf(one) < ascending.indexOf(other));
       }

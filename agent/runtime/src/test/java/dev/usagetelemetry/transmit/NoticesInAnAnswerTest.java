@@ -25,7 +25,9 @@ class NoticesInAnAnswerTest {
   @EnumSource(Format.class)
   void come_in_each_format_however_the_body_is_framed(Format format) throws Exception {
     var chunks = new StringBuilder();
-    Answer.TEXT.lines().forEach(line -> chunks.append("%x\r\n%s\r\n".formatted(line.length(), line)));
+    Answer.TEXT
+        .lines()
+        .forEach(line -> chunks.append("%x\r\n%s\r\n".formatted(line.length(), line)));
     for (var answer :
         List.of(
             OK + "Content-Length: " + Answer.TEXT.length() + "\r\n\r\n" + Answer.TEXT,
@@ -44,7 +46,8 @@ class NoticesInAnAnswerTest {
     assertThat(message.askingForNotices().request(endpoint))
         .asString()
         .contains("\r\nUsage-Telemetry-Notices: true\r\n");
-    assertThat(Sending.of(message).answeredBy(OK + "\r\n" + Answer.TEXT)).isEqualTo(WITHOUT_NOTICES);
+    assertThat(Sending.of(message).answeredBy(OK + "\r\n" + Answer.TEXT))
+        .isEqualTo(WITHOUT_NOTICES);
   }
 
   @ParameterizedTest

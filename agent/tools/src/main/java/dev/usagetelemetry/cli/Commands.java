@@ -1,6 +1,5 @@
 package dev.usagetelemetry.cli;
 
-import dev.usagetelemetry.cli.message.NoticesCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.cli.brand.BrandCommand;
@@ -10,6 +9,7 @@ import dev.usagetelemetry.cli.document.ManifestCommand;
 import dev.usagetelemetry.cli.init.InitCommand;
 import dev.usagetelemetry.cli.members.MembersCommand;
 import dev.usagetelemetry.cli.message.LedgerCommand;
+import dev.usagetelemetry.cli.message.NoticesCommand;
 import dev.usagetelemetry.cli.message.ReceiveCommand;
 import dev.usagetelemetry.cli.server.ExplainCommand;
 import dev.usagetelemetry.cli.server.PreviewCommand;

@@ -50,7 +50,11 @@ final class IntakeCommand implements Callable<Integer> {
         var topic = new TopicWriter(settings, Clock.systemUTC());
         var collector =
             Collector.start(
-                listen.listening(), metrics, reader, topic, new Documents(topic, metrics).with(notices))) {
+                listen.listening(),
+                metrics,
+                reader,
+                topic,
+                new Documents(topic, metrics).with(notices))) {
       listen.printAddress(collector.port(), products.all().size());
       stopping.await();
     }

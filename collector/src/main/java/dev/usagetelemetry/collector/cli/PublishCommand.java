@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import dev.usagetelemetry.collector.opensearch.Cluster;
 import dev.usagetelemetry.collector.opensearch.DocumentReader;
 import dev.usagetelemetry.collector.page.Publication;
@@ -112,7 +112,8 @@ final class PublishCommand implements Callable<Integer> {
   }
 
   /** Makes a copy first, so that the same queries work. */
-  private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy) throws Exception {
+  private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy)
+      throws Exception {
     var folder = Files.createTempDirectory("telemetry");
     try {
       var data = DataFolder.in(folder);

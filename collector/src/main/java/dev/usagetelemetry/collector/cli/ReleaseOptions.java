@@ -1,8 +1,8 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Advisories.Source;
+import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import dev.usagetelemetry.collector.notice.NoticeDocuments;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;

@@ -54,7 +54,8 @@ class AdvisoriesTest {
   void a_range_affects_what_the_specification_says(
       String type, String events, String affected, String others) throws IOException {
     var advisory = read(Osv.record("A", "", events).replace("ECOSYSTEM", type)).get(0);
-    assertThat(among(advisory, (affected + " " + others).split(" "))).containsExactly(affected.split(" "));
+    assertThat(among(advisory, (affected + " " + others).split(" ")))
+        .containsExactly(affected.split(" "));
   }
 
   /** The specification's own loop, over whole numbers and events in any order. */
@@ -85,7 +86,8 @@ class AdvisoriesTest {
       var json = Osv.with("A", "", packages.toArray(String[]::new));
       assertThat(among(read(json).get(0), versions))
           .as(json)
-          .isEqualTo(IntStream.range(1, 30).filter(at -> expected[at]).mapToObj(at -> at + ".0").toList());
+          .isEqualTo(
+              IntStream.range(1, 30).filter(at -> expected[at]).mapToObj(at -> at + ".0").toList());
     }
   }
 
@@ -94,11 +96,24 @@ class AdvisoriesTest {
   void versions_are_in_mavens_order() {
     var ascending =
         List.of(
-            "1.9", "2.0.0-alpha1", "2.0.0.Beta2", "2.0.0-M2", "2.0.0.M10", "2.0.0.CR1", "2.0.0-rc.2",
-            "2.0.0-SNAPSHOT", "2.0.0.Final", "2.0.0.SP1", "2.0.0.1", "2.0.1.v20240101", "2.10", "483");
+            "1.9",
+            "2.0.0-alpha1",
+            "2.0.0.Beta2",
+            "2.0.0-M2",
+            "2.0.0.M10",
+            "2.0.0.CR1",
+            "2.0.0-rc.2",
+            "2.0.0-SNAPSHOT",
+            "2.0.0.Final",
+            "2.0.0.SP1",
+            "2.0.0.1",
+            "2.0.1.v20240101",
+            "2.10",
+            "483");
     for (var one : ascending) {
       for (var other : ascending) {
-        var order = PlacedVersion.of(one).orElseThrow().compareTo(PlacedVersion.of(other).orElseThrow());
+        var order =
+            PlacedVersion.of(one).orElseThrow().compareTo(PlacedVersion.of(other).orElseThrow());
         assertThat(Integer.signum(order))
             .as("%s and %s", one, other)
             .isEqualTo(Integer.compare(ascending.indexOf(one), ascending.indexOf(other)));
@@ -109,11 +124,13 @@ class AdvisoriesTest {
   @Test
   void commits_say_nothing_without_a_list_of_versions() throws IOException {
     var commits = Osv.affected("", "introduced=0 fixed=2091bb932").replace("ECOSYSTEM", "GIT");
-    var listed = commits.replace("\"ranges\"", "\"versions\": [\"v1.2.0\", \"1.3-acme\"], \"ranges\"");
+    var listed =
+        commits.replace("\"ranges\"", "\"versions\": [\"v1.2.0\", \"1.3-acme\"], \"ranges\"");
 
     var all = read(Osv.with("A", "", listed) + Osv.with("B", "", commits));
 
-    assertThat(among(all.get(0), "1.2", "1.2.1", "1.3-acme", "1.3")).containsExactly("1.2", "1.3-acme");
+    assertThat(among(all.get(0), "1.2", "1.2.1", "1.3-acme", "1.3"))
+        .containsExactly("1.2", "1.3-acme");
     assertThat(all).extracting(Advisory::isComplete).containsExactly(true, false);
     assertThat(warnings).singleElement().asString().endsWith("which releases they affect: B");
   }
@@ -126,14 +143,17 @@ class AdvisoriesTest {
                 + Osv.record("GHSA-1", "LOW", "introduced=3.0 fixed=3.1")
                 + Osv.with("OSV-1", "\"aliases\": [\"GHSA-1\", \"CVE-2026-7\"]"));
 
-    assertThat(all).extracting(Advisory::id, Advisory::severity).containsExactly(tuple("CVE-2026-7", Severity.LOW));
+    assertThat(all)
+        .extracting(Advisory::id, Advisory::severity)
+        .containsExactly(tuple("CVE-2026-7", Severity.LOW));
     assertThat(among(all.get(0), "1.0", "2.0", "3.0")).containsExactly("1.0", "3.0");
   }
 
   @Test
   void a_withdrawn_record_does_not_count_nor_does_its_older_copy() throws IOException {
     var affected = Osv.affected("", OLD);
-    var withdrawn = "\"modified\": \"2026-02-01T00:00:00Z\", \"withdrawn\": \"2026-02-01T00:00:00Z\"";
+    var withdrawn =
+        "\"modified\": \"2026-02-01T00:00:00Z\", \"withdrawn\": \"2026-02-01T00:00:00Z\"";
     assertThat(
             read(
                 Osv.with("A", withdrawn + ", \"aliases\": [\"B\"]", affected)
@@ -186,7 +206,8 @@ class AdvisoriesTest {
     Files.writeString(folder.resolve("._a.json"), "\0");
     Files.writeString(folder.resolve("README.md"), "# Advisories");
 
-    assertThat(Osv.read("Apache Tomcat", folder, products, warnings::add).of("tomcat").orElseThrow())
+    assertThat(
+            Osv.read("Apache Tomcat", folder, products, warnings::add).of("tomcat").orElseThrow())
         .extracting(Advisory::id)
         .containsExactly("CVE-2026-1", "CVE-2026-2", "CVE-2026-3");
     assertThat(warnings).isEmpty();

@@ -20,7 +20,10 @@ public final class Osv {
    * @param events such as {@code introduced=0 fixed=1.2}
    */
   public static String record(String id, String severity, String events) {
-    return with(id, "\"database_specific\": {\"severity\": \"%s\"}".formatted(severity), affected("", events));
+    return with(
+        id,
+        "\"database_specific\": {\"severity\": \"%s\"}".formatted(severity),
+        affected("", events));
   }
 
   /** A record with some more keys, and some packages. */
@@ -43,6 +46,7 @@ public final class Osv {
   public static Advisories read(
       String product, Path path, Products products, Consumer<String> warnings) throws IOException {
     var source = new Advisories.Source(product, path);
-    return Advisories.in(List.of(source), products, Instant.parse("2026-11-27T00:00:00Z"), warnings);
+    return Advisories.in(
+        List.of(source), products, Instant.parse("2026-11-27T00:00:00Z"), warnings);
   }
 }

@@ -39,7 +39,11 @@ class ExposureTest {
 
     assertThat(groups(figures))
         .containsExactly(
-            "affected null 3", "affected CRITICAL 1", "affected LOW 2", "unaffected null 1", "unknown null 1");
+            "affected null 3",
+            "affected CRITICAL 1",
+            "affected LOW 2",
+            "unaffected null 1",
+            "unknown null 1");
     assertThat(requireNonNull(figures.exposure()).advisories())
         .extracting(each -> each.id() + " " + each.count() + " " + each.fixed())
         .containsExactly("CVE-2026-1 1 3.7.0", "CVE-2026-2 3 3.9.1");
@@ -60,7 +64,9 @@ class ExposureTest {
 
     var exposure = requireNonNull(figures(product, RECORDS, 20).exposure());
 
-    var exposed = truth.installationsRunning(version -> !Set.of("3.9.1", "3.10.0").contains(version), JobMq.TODAY.minusDays(1));
+    var exposed =
+        truth.installationsRunning(
+            version -> !Set.of("3.9.1", "3.10.0").contains(version), JobMq.TODAY.minusDays(1));
     System.out.printf("%s; the truth is %d%n", exposure.groups().get(0), exposed);
     assertThat(exposure.among()).isEqualTo("installations");
     assertThat(requireNonNull(exposure.groups().get(0).count()).number().longValue())

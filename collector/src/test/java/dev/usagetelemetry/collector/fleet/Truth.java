@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.fleet;
 
-import java.util.function.Predicate;
 import dev.usagetelemetry.collector.schema.Product;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -85,7 +85,10 @@ public final class Truth {
   public long installationsRunning(Predicate<String> versions, LocalDate day) {
     return nodes(day)
         .filter(node -> !node.of().isTest())
-        .filter(node -> versions.test(releases.get(node.of().release(day.toEpochDay(), node.number())).version()))
+        .filter(
+            node ->
+                versions.test(
+                    releases.get(node.of().release(day.toEpochDay(), node.number())).version()))
         .map(node -> node.of().seed())
         .distinct()
         .count();

@@ -42,7 +42,8 @@ class AdvisoriesIT {
       assertThat(notices).contains("CVE-2026-1").doesNotContain("script");
       var message = MESSAGE.getBytes(UTF_8);
       assertThat(collector.post("kafka", message, ASKING).body()).isEqualTo(notices);
-      assertThat(collector.post("v1/logs", RECORD.getBytes(UTF_8), ASKING).body()).isEqualTo(notices);
+      assertThat(collector.post("v1/logs", RECORD.getBytes(UTF_8), ASKING).body())
+          .isEqualTo(notices);
       assertThat(collector.post("kafka", message).status()).isEqualTo(204);
       assertThat(collector.post("tomcat", message, ASKING).status()).isEqualTo(204);
 

@@ -65,7 +65,10 @@ class NoticeDocumentsTest {
   void an_advisory_has_no_text_not_even_as_its_id() throws IOException {
     var records =
         Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=2.0 introduced=3.0")
-            + Osv.with("call us", "\"summary\": \"PLANTED\"", Osv.affected("", "introduced=1.0 last_affected=1.1"));
+            + Osv.with(
+                "call us",
+                "\"summary\": \"PLANTED\"",
+                Osv.affected("", "introduced=1.0 last_affected=1.1"));
     assertThat(ofRecords(records).path("advisories"))
         .extracting(each -> each.toString().replace("\"", ""))
         .containsExactly(
@@ -78,13 +81,17 @@ class NoticeDocumentsTest {
     var document =
         ofRecords(
             IntStream.range(0, 4_000)
-                .mapToObj(at -> Osv.record("CVE-2026-" + at, at == 3_999 ? "HIGH" : "LOW", "introduced=1.0"))
+                .mapToObj(
+                    at ->
+                        Osv.record(
+                            "CVE-2026-" + at, at == 3_999 ? "HIGH" : "LOW", "introduced=1.0"))
                 .collect(Collectors.joining()));
 
     assertThat(document.toString().length()).isLessThan(256 * 1024);
     assertThat(document.at("/advisories/0/id").asString()).isEqualTo("CVE-2026-3999");
     assertThat(document.path("incomplete").asBoolean()).isTrue();
-    assertThat(warnings).containsExactly("The notices of tomcat have only its most severe advisories");
+    assertThat(warnings)
+        .containsExactly("The notices of tomcat have only its most severe advisories");
   }
 
   private JsonNode ofVersions(String text) throws IOException {
@@ -94,7 +101,9 @@ class NoticeDocumentsTest {
 
   private JsonNode ofRecords(String text) throws IOException {
     var file = Files.writeString(folder.resolve("osv.json"), text);
-    return document(ReleasedVersions.in(List.of(), products), Osv.read("tomcat", file, products, warnings::add));
+    return document(
+        ReleasedVersions.in(List.of(), products),
+        Osv.read("tomcat", file, products, warnings::add));
   }
 
   private JsonNode document(ReleasedVersions versions, Advisories advisories) {

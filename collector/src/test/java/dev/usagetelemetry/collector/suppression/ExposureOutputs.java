@@ -55,18 +55,23 @@ final class ExposureOutputs {
 
   /** A row of a table, or the labels of a metric. */
   void repeated(JsonNode row, JsonNode count) {
-    assertThat(count.isNumber() ? Long.valueOf(count.asLong()) : null).isEqualTo(counts.get(name(row)));
+    assertThat(count.isNumber() ? Long.valueOf(count.asLong()) : null)
+        .isEqualTo(counts.get(name(row)));
   }
 
   void page(String html) {
     PART.matcher(html)
         .results()
         .flatMap(part -> COUNT.matcher(part.group()).results())
-        .forEach(cell -> assertThat(counts).containsValue(Long.valueOf(cell.group(1).replace(",", ""))));
+        .forEach(
+            cell -> assertThat(counts).containsValue(Long.valueOf(cell.group(1).replace(",", ""))));
   }
 
   private static String name(JsonNode row) {
-    var first = row.path("state").stringValue("") + row.path("id").stringValue("") + row.path("advisory").stringValue("");
+    var first =
+        row.path("state").stringValue("")
+            + row.path("id").stringValue("")
+            + row.path("advisory").stringValue("");
     return (first + " " + row.path("severity").stringValue("")).strip();
   }
 }

@@ -66,7 +66,8 @@ final class Judge {
       }
       case "tests" -> enough(id, Math.min(number, count(Report::isTest)));
       case "versions.latest", "versions.unsupported" -> percent(id, number, LAST);
-      case "versions.affected" -> enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
+      case "versions.affected" ->
+          enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
       case "versions.age" -> enough(id, count(on(LAST).and(isInUse)));
       default -> fail("unknown headline " + id);
     }
@@ -102,7 +103,9 @@ final class Judge {
   }
 
   private Predicate<Report> running(List<String> versions) {
-    return isCharted.and(report -> versions.contains(String.valueOf(report.values().getOrDefault("version", "absent"))));
+    return isCharted.and(
+        report ->
+            versions.contains(String.valueOf(report.values().getOrDefault("version", "absent"))));
   }
 
   /** A point on the curve of a release. */

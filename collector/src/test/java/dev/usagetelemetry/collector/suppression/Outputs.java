@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.suppression;
 
-import tools.jackson.databind.node.LongNode;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.LongNode;
 
 /** Reads each output as its users get it, and hands every figure in it to a {@link Judge}. */
 final class Outputs {
@@ -33,8 +33,8 @@ final class Outputs {
               "changes",
               "trends",
               "exposure",
-"advisories",
-"fleet_answers",
+              "advisories",
+              "fleet_answers",
               "fleet_versions",
               "fleet_java")
           .map(table -> "SELECT '%1$s', to_json(t)::VARCHAR FROM %1$s t".formatted(table))

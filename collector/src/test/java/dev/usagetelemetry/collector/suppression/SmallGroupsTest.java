@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.suppression;
 
-import dev.usagetelemetry.collector.advisory.Osv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.figures.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Publication;
 import dev.usagetelemetry.collector.query.Query;
@@ -53,7 +53,8 @@ class SmallGroupsTest {
       var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
       var policy =
           PublicationPolicy.of(
-              new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0).with(advisories);
+                  new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0)
+              .with(advisories);
       var figures = product.figures(policy, JobMq.TODAY);
       Publication.write(figures, products, folder);
       var query = new Query(folder, products, files -> figures, policy.threshold());

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.cli.brand;
 
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.NamedProfile;
@@ -25,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -63,7 +63,8 @@ public final class NoticesCommand extends Command {
     print(standing, name, placed, today);
     var support = standing.support();
     var advisories = standing.advisories();
-    return (advisories != null && !advisories.isEmpty()) || (support != null && support.hasEnded(today))
+    return (advisories != null && !advisories.isEmpty())
+            || (support != null && support.hasEnded(today))
         ? FAILURE
         : SUCCESS;
   }
@@ -90,11 +91,14 @@ public final class NoticesCommand extends Command {
         ofPolicy
             .or(settings::endpoint)
             .orElseThrow(() -> usageError("no endpoint is set: name one with --endpoint"));
-    if (ofPolicy.isEmpty() && policy.isPresent() && !policy.get().allowsSending(id, Optional.of(asked))) {
+    if (ofPolicy.isEmpty()
+        && policy.isPresent()
+        && !policy.get().allowsSending(id, Optional.of(asked))) {
       throw new Failed("the policy of your organization forbids contacting " + asked);
     }
     var request = new NoticeRequest(id, ofPolicy.isPresent() ? List.of() : settings.headers());
-    var outcome = new Transmission(System::getenv, SwallowedErrors.discarding()).fetch(asked, request);
+    var outcome =
+        new Transmission(System::getenv, SwallowedErrors.discarding()).fetch(asked, request);
     if (outcome instanceof Outcome.Failed failed) {
       throw new Failed("could not ask " + asked + ": " + failed.reason());
     }

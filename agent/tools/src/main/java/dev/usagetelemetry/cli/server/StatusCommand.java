@@ -31,7 +31,8 @@ public final class StatusCommand extends AskingCommand {
     answer.path("deprecated").forEach(use -> line("Deprecated", use.path("text").asString()));
     answer.at("/notices/lines").forEach(notice -> line("Notice", notice.asString()));
     line("Advisories", answer.at("/notices/advisories").asInt(-1) == 0 ? "none known" : "");
-    line("Support", answer.at("/notices/supportEnds").asString("").replaceFirst(".+", "ends on $0"));
+    line(
+        "Support", answer.at("/notices/supportEnds").asString("").replaceFirst(".+", "ends on $0"));
     if (!answer.at("/optedOut").asBoolean(false)) {
       // The agent of an earlier release does not name its variable.
       var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.cli.CommandRun;
 import dev.usagetelemetry.notice.Answer;
 import dev.usagetelemetry.transmit.ScriptedServer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class NoticesCommandTest {
 

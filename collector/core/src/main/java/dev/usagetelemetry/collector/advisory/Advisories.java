@@ -114,8 +114,16 @@ public final class Advisories {
     return new Advisory(
         Aliases.bestKnown(group),
         severity,
-        group.stream().map(OsvRecord::summary).filter(text -> !text.isEmpty()).findFirst().orElse(""),
-        group.stream().flatMap(each -> Stream.ofNullable(each.published())).sorted().findFirst().orElse(null),
+        group.stream()
+            .map(OsvRecord::summary)
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse(""),
+        group.stream()
+            .flatMap(each -> Stream.ofNullable(each.published()))
+            .sorted()
+            .findFirst()
+            .orElse(null),
         VersionRange.joined(affected.stream().flatMap(each -> each.ranges().stream()).toList()),
         affected.stream()
             .flatMap(each -> each.otherVersions().stream())

@@ -24,7 +24,8 @@ final class Aliases {
   static List<List<OsvRecord>> groups(Collection<OsvRecord> records) {
     var byName = new HashMap<String, List<OsvRecord>>();
     for (var each : records) {
-      names(each).forEach(name -> byName.computeIfAbsent(name, none -> new ArrayList<>()).add(each));
+      names(each)
+          .forEach(name -> byName.computeIfAbsent(name, none -> new ArrayList<>()).add(each));
     }
     var groups = new ArrayList<List<OsvRecord>>();
     var grouped = new HashSet<String>();
@@ -35,7 +36,9 @@ final class Aliases {
         var next = found.remove();
         if (grouped.add(next.id())) {
           group.add(next);
-          names(next).flatMap(name -> Stream.ofNullable(byName.remove(name))).forEach(found::addAll);
+          names(next)
+              .flatMap(name -> Stream.ofNullable(byName.remove(name)))
+              .forEach(found::addAll);
         }
       }
       if (!group.isEmpty()) {

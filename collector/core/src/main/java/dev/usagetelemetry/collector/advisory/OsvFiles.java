@@ -14,9 +14,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -42,9 +42,7 @@ final class OsvFiles {
                       JsonReadFeature.ALLOW_YAML_COMMENTS,
                       JsonReadFeature.ALLOW_TRAILING_COMMA)
                   .streamReadConstraints(
-                      StreamReadConstraints.builder()
-                          .maxTokenCount(MOST_TOKENS)
-                          .build())
+                      StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build())
                   .build())
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();

@@ -62,7 +62,11 @@ record OsvRecord(
     var modified = time(json.path("modified"), null);
     return new OsvRecord(
         line(json.path("id")),
-        json.path("aliases").valueStream().map(OsvRecord::line).filter(id -> !id.isEmpty()).toList(),
+        json.path("aliases")
+            .valueStream()
+            .map(OsvRecord::line)
+            .filter(id -> !id.isEmpty())
+            .toList(),
         summary.isEmpty() ? line(json.path("details")) : summary,
         modified == null ? Instant.MIN : modified,
         published == null ? null : LocalDate.ofInstant(published, ZoneOffset.UTC),

@@ -49,7 +49,9 @@ final class Packages {
     Predicate<Affected> counts =
         each ->
             isOfKnownEcosystem(each)
-                && (groups.isEmpty() || each.name().isEmpty() || groups.contains(group(each.name())));
+                && (groups.isEmpty()
+                    || each.name().isEmpty()
+                    || groups.contains(group(each.name())));
     var others = all.stream().filter(counts.negate()).toList();
     if (!others.isEmpty()) {
       warnings.accept(

@@ -53,7 +53,10 @@ public final class VersionIndex {
           introduced == null ? 0 : firstNot(version -> version.compareTo(introduced) < 0),
           end == null ? placed.size() : firstNot(end::isAfter));
     }
-    advisory.otherVersions().stream().mapToInt(this::position).filter(at -> at >= 0).forEach(affected::set);
+    advisory.otherVersions().stream()
+        .mapToInt(this::position)
+        .filter(at -> at >= 0)
+        .forEach(affected::set);
     return affected;
   }
 

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.collector.export;
 
-import dev.usagetelemetry.collector.figures.Exposure;
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.figures.Exposure;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.figures;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
 import java.util.Locale;
-import com.fasterxml.jackson.annotation.JsonValue;
 import org.jspecify.annotations.Nullable;
 
 /**

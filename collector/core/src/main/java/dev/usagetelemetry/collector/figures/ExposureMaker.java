@@ -64,8 +64,7 @@ final class ExposureMaker {
       nodes[at] += nodes[at - 1];
       installations[at] += installations[at - 1];
     }
-    this.areInstallations =
-        threshold.nonZeroCount(Math.round(installations[index.size()])) != null;
+    this.areInstallations = threshold.nonZeroCount(Math.round(installations[index.size()])) != null;
   }
 
   Exposure exposure() {
@@ -87,7 +86,8 @@ final class ExposureMaker {
       var share = share(own);
       groups.add(new Group(State.AFFECTED, severity, share.count(), share.percent()));
     }
-    var unaffected = advisories.stream().allMatch(Advisory::isComplete) ? index.placed() : new BitSet();
+    var unaffected =
+        advisories.stream().allMatch(Advisory::isComplete) ? index.placed() : new BitSet();
     unaffected.andNot(affected);
     var unknown = new BitSet();
     unknown.set(0, index.size());

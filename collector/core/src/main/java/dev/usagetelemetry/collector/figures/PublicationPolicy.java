@@ -29,7 +29,10 @@ public record PublicationPolicy(
 
   /** Without advisories. */
   public PublicationPolicy(
-      Threshold threshold, @Nullable ReleasedVersions versions, List<String> crossed, boolean withTests) {
+      Threshold threshold,
+      @Nullable ReleasedVersions versions,
+      List<String> crossed,
+      boolean withTests) {
     this(threshold, versions, Advisories.NONE, crossed, withTests);
   }
 

@@ -1,13 +1,13 @@
 package dev.usagetelemetry.collector.intake;
 
-import java.util.Optional;
-import tools.jackson.databind.node.JsonNodeFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.identity.NodeKey;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import java.util.Optional;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

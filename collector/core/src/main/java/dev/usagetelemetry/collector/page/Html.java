@@ -41,7 +41,11 @@ final class Html {
         </html>
         """
         .formatted(
-            escape(title), resource("/page/page.css") + resource("/page/inventory.css") + resource("/page/exposure.css"), body);
+            escape(title),
+            resource("/page/page.css")
+                + resource("/page/inventory.css")
+                + resource("/page/exposure.css"),
+            body);
   }
 
   static String table(Chart chart) {

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.page;
 
-import dev.usagetelemetry.collector.suppression.Threshold;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
@@ -9,6 +8,7 @@ import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.UseCharts;
 import dev.usagetelemetry.collector.figures.Words;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.Comparator;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.page;
 
-import java.util.Map;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.schema.Products;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Map;
 
 /** Writes the page, the figures and the dictionaries as files for any web server. */
 public final class Publication {

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.collector.page;
 
-import dev.usagetelemetry.collector.figures.FixSpread;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.FixSpread;
 import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.UseCharts;
 import java.util.ArrayList;
@@ -21,7 +21,13 @@ record Topic(String name, List<Chart> charts) {
 
   private static final Set<String> FIRST = Set.of("installations", "version", UseCharts.FEATURES);
   private static final Set<String> OVER_TIME =
-      Set.of("nodes", "installations.weeks", "installations.months", "versions", "versions.spread", FixSpread.CHART);
+      Set.of(
+          "nodes",
+          "installations.weeks",
+          "installations.months",
+          "versions",
+          "versions.spread",
+          FixSpread.CHART);
 
   private static final String JAVA = "environment.javaVersion";
   private static final String USE = "Use";

@@ -37,9 +37,13 @@ final class WhoIsExposed {
     }
     return PART.formatted(
         exposure.among(),
-        exposure.groups().stream().map(group -> row(group, threshold)).collect(Collectors.joining()),
+        exposure.groups().stream()
+            .map(group -> row(group, threshold))
+            .collect(Collectors.joining()),
         product.day(),
-        threshold.isOwnFleet() ? "" : " Each count is rounded to %s.".formatted(threshold.multiple()),
+        threshold.isOwnFleet()
+            ? ""
+            : " Each count is rounded to %s.".formatted(threshold.multiple()),
         advisories(exposure));
   }
 

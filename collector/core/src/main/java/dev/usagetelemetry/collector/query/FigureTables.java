@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.query;
 
-import dev.usagetelemetry.collector.figures.Exposure;
 import dev.usagetelemetry.collector.export.Point;
+import dev.usagetelemetry.collector.figures.Exposure;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;

@@ -107,7 +107,8 @@ record Table(String name, String about, List<Column> columns) {
               List.of(
                   PRODUCT,
                   new Column("state", "VARCHAR", "'affected', 'unaffected' or 'unknown'"),
-                  new Column("severity", "VARCHAR", "of the worst advisory; NULL: all in the state"),
+                  new Column(
+                      "severity", "VARCHAR", "of the worst advisory; NULL: all in the state"),
                   new Column("among", "VARCHAR", "'installations' or 'nodes'"),
                   new Column("count", "BIGINT", "rounded; NULL if they are too few"),
                   new Column("percent", "DOUBLE", "the same as a share"))),

@@ -36,7 +36,8 @@ final class EndOfLifeFile {
       Pattern.compile("(?i)^(eol|endoflife)[-_]|([-_]eol)?( ?\\(\\d+\\))?(\\.json)?(\\.txt)?$");
 
   private static final String LATEST = "latest";
-  private static final Set<String> KEYS = Set.of("cycle", "eol", "name", "isEol", "eolFrom", LATEST);
+  private static final Set<String> KEYS =
+      Set.of("cycle", "eol", "name", "isEol", "eolFrom", LATEST);
 
   /** Messages name no distribution of Java, so this one counts if a file has several. */
   private static final String USUAL_JAVA = "eclipse-temurin";

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param latest the newest release of a line, if its entry names it
  */
 public record Release(
-    String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated, @Nullable String latest) {
+    String version,
+    @Nullable LocalDate date,
+    @Nullable LocalDate supportEnds,
+    Support undated,
+    @Nullable String latest) {
 
   public Release(
       String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated) {

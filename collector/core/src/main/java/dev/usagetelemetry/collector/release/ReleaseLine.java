@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.release;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,10 @@ public record ReleaseLine(
    * @param versions that are listed
    */
   static List<ReleaseLine> of(
-      Map<String, Release> lines, Map<String, String> latest, List<Release> versions, LocalDate today) {
+      Map<String, Release> lines,
+      Map<String, String> latest,
+      List<Release> versions,
+      LocalDate today) {
     var support = new HashMap<>(lines);
     var newest = new HashMap<>(latest);
     var order = new VersionOrder();
@@ -52,7 +55,8 @@ public record ReleaseLine(
         .map(
             numbers -> {
               var known = support.getOrDefault(numbers, Release.unlisted(numbers));
-              return new ReleaseLine(numbers, newest.get(numbers), known.supportEnds(), known.undated());
+              return new ReleaseLine(
+                  numbers, newest.get(numbers), known.supportEnds(), known.undated());
             })
         .toList();
   }
@@ -67,6 +71,10 @@ public record ReleaseLine(
         .skip(1)
         .filter(listed::contains)
         .findFirst()
-        .or(() -> numbers.size() > 2 ? Optional.of(numbers.get(numbers.size() - 2)) : Optional.empty());
+        .or(
+            () ->
+                numbers.size() > 2
+                    ? Optional.of(numbers.get(numbers.size() - 2))
+                    : Optional.empty());
   }
 }

@@ -36,7 +36,10 @@ public final class ReleasedVersions {
    * @param latest the newest release of each line whose entry names it
    */
   private record Listed(
-      Map<String, Release> versions, Map<String, Release> spellings, Map<String, Release> lines, Map<String, String> latest) {
+      Map<String, Release> versions,
+      Map<String, Release> spellings,
+      Map<String, Release> lines,
+      Map<String, String> latest) {
 
     Listed() {
       this(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
