@@ -168,7 +168,7 @@ class PayloadTest {
     assertThat(wrap(Format.OTLP, (Consent.Granted) redirected))
         .usingRecursiveComparison()
         .ignoringFields("key")
-        .isEqualTo(new Payload(Format.JSON, "kafka", MESSAGE, List.of(), UUID.randomUUID()));
+        .isEqualTo(new Payload(Format.JSON, "kafka", MESSAGE, List.of(), UUID.randomUUID(), false));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.release;
 
+import java.time.LocalDate;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public final class ReleasedVersions {
       var line = new Release(numbers + ANY_PATCH, null, release.supportEnds(), release.undated());
       var isSilent = line.supportEnds() == null && line.undated() == Support.UNKNOWN;
       lines.merge(numbers, line, (earlier, later) -> isSilent ? earlier : later);
-      Optional.ofNullable(release.latest()).ifPresent(name -> listed.latest().put(numbers, name));
+      Optional.ofNullable(release.latest()).ifPresent(latest -> listed.latest().put(numbers, latest));
     }
   }
 
