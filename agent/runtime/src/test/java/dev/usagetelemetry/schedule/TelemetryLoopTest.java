@@ -55,7 +55,8 @@ class TelemetryLoopTest {
           "KAFKA_TELEMETRY_OPTOUT",
           "",
           false,
-          "", false);
+          "",
+          false);
   private static final Outcome DELIVERED = new Outcome.Delivered();
   private static final Outcome STATUS_500 =
       new Outcome.Failed(Failure.of(Failure.Kind.STATUS, 500));

@@ -85,7 +85,8 @@ final class OsvFiles {
         var name = String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);
         if (name.startsWith(".")) {
           continue;
-        } else if (Files.isDirectory(entry)) {
+        }
+        if (Files.isDirectory(entry)) {
           folder(entry);
         } else if (name.endsWith(".json") || name.endsWith(".jsonl")) {
           file(entry);

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.release;
 
-import java.time.LocalDate;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -118,7 +118,8 @@ public final class ReleasedVersions {
       var line = new Release(numbers + ANY_PATCH, null, release.supportEnds(), release.undated());
       var isSilent = line.supportEnds() == null && line.undated() == Support.UNKNOWN;
       lines.merge(numbers, line, (earlier, later) -> isSilent ? earlier : later);
-      Optional.ofNullable(release.latest()).ifPresent(latest -> listed.latest().put(numbers, latest));
+      Optional.ofNullable(release.latest())
+          .ifPresent(latest -> listed.latest().put(numbers, latest));
     }
   }
 
