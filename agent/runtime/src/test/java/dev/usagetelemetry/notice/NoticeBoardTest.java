@@ -41,7 +41,7 @@ class NoticeBoardTest {
           4.1.2.Final | support for this version of Kafka ends on 2026-03-01
           4.1.2       | Kafka 4.1.9 is available
           2.8.0       | ended on an unknown day
-          1.4.0       | by 2 advisories; the most severe is CVE-2025-1111 (medium). Version 4.1.4 fixes them
+          1.4.0       | by 2 advisories; the most severe is CVE-2025-1111 (medium). Version 3.9.1 fixes them
           5.9         | the most severe is ACME-SA-2026-7 (low). No fix is known
           """)
   void says_what_holds_for_the_version(String version, String words) {
