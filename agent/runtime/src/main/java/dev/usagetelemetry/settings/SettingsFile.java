@@ -57,7 +57,8 @@ final class SettingsFile {
   /** Reads the file of a vendor's jar, by key. */
   static Map<String, String> read(byte[] brand) throws BadSetting {
     String[] lines = new String(brand, StandardCharsets.UTF_8).split("\n", -1);
-    String[] keys = (String.join(" ", Key.ALL) + " " + Brand.PROFILES_OF_THE_BRAND).split(" ", -1);
+    String others = " " + Brand.PROFILES_OF_THE_BRAND + " " + Brand.SUPPORT_ENDS;
+    String[] keys = String.join(" ", Key.ALL).concat(others).split(" ", -1);
     Map<String, String> values = new HashMap<>();
     SettingsFile file =
         new SettingsFile(

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.settings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,7 +23,7 @@ class NoticeSettingsTest {
       throws Exception {
     var process = new FakeProcess();
     process.variables.put("USAGE_TELEMETRY_NOTICES", variable);
-    var brand = Map.of("notices", vendor, Brand.SUPPORT_ENDS, "2028-06-30");
+    var brand = SettingsFile.read(("support-ends=2028-06-30\nnotices=" + vendor).getBytes(UTF_8));
 
     var settings = Settings.read("notices=" + argument, process, brand);
 
