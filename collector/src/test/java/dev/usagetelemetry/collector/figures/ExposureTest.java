@@ -33,7 +33,8 @@ class ExposureTest {
     var product = new JobMq(folder.resolve("data"), JobMq.SCHEMA);
     product.store(JobMq.TODAY.minusDays(2), messages("3.6.2", "3.6.2", "3.6.2", "3.6.2", "3.9.0"));
     product.store(
-        JobMq.TODAY.minusDays(1), messages("3.6.2", "3.9.0", "3.9.0.0", "3.9.1", "1.20260101000000"));
+        JobMq.TODAY.minusDays(1),
+        messages("3.6.2", "3.9.0", "3.9.0.0", "3.9.1", "1.20260101000000"));
 
     var figures = figures(product, RECORDS, 1);
 
