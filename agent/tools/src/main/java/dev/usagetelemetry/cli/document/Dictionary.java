@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -46,21 +48,36 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       List<Deprecation> deprecations) {
     /** What it is, in words. */
     String type() {
-      return TypeDescriptions.of(fieldType, unit);
+      return hasLongList()
+          ? TypeDescriptions.withList(fieldType)
+          : TypeDescriptions.of(fieldType, unit);
     }
 
     /** What it means, and what of it is deprecated. */
     String meaning() {
-      var sentences = new ArrayList<String>();
-      if (!about.isEmpty()) {
-        sentences.add(deprecations.isEmpty() || about.endsWith(".") ? about : about + ".");
-      }
-      for (var each : deprecations) {
-        var subject = each.token().isEmpty() ? "Deprecated." : each.token() + " is deprecated.";
-        var sentence = (subject + " " + each.advice()).strip();
-        sentences.add(sentence.endsWith(".") ? sentence : sentence + ".");
-      }
-      return String.join(" ", sentences);
+      var notes = sentences(each -> each.token().isEmpty() || !hasLongList());
+      var text = about.isEmpty() || notes.isEmpty() || about.endsWith(".") ? about : about + ".";
+      return (text + " " + String.join(" ", notes)).strip();
+    }
+
+    private boolean hasLongList() {
+      return LongList.isNeededFor(fieldType);
+    }
+
+    private Stream<LongList> longList() {
+      return hasLongList() && fieldType instanceof FieldType.Listed listed
+          ? Stream.of(LongList.of(key, listed.tokens(), sentences(each -> !each.token().isEmpty())))
+          : Stream.empty();
+    }
+
+    private List<String> sentences(Predicate<Deprecation> isWanted) {
+      return deprecations.stream().filter(isWanted).map(Entry::sentence).toList();
+    }
+
+    private static String sentence(Deprecation of) {
+      var subject = of.token().isEmpty() ? "Deprecated." : of.token() + " is deprecated.";
+      var sentence = (subject + " " + of.advice()).strip();
+      return sentence.endsWith(".") ? sentence : sentence + ".";
     }
 
     /** For HTML: a narrow page may break it after each dot. */
@@ -113,6 +130,13 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
 
   boolean hasComponents() {
     return !components.isEmpty();
+  }
+
+  List<LongList> longLists() {
+    return Stream.concat(Stream.of(this), components.stream())
+        .flatMap(each -> each.entries.stream())
+        .flatMap(Entry::longList)
+        .toList();
   }
 
   /** How many fields the server itself may send. */

@@ -25,8 +25,19 @@ final class TypeDescriptions {
   static String of(FieldType type) {
     return type.match(
         plain -> words(plain.name()),
-        listed -> words(listed.listing().name()).formatted(String.join(", ", listed.tokens())),
+        listed -> words(listed.listing().name()).formatted(tokens(listed)),
         FieldType.Foreign::code);
+  }
+
+  /** For a document that has the {@link LongList}. */
+  static String withList(FieldType type) {
+    return words("LISTED_BELOW").formatted(of(type));
+  }
+
+  private static String tokens(FieldType.Listed type) {
+    return LongList.isNeededFor(type)
+        ? words("MANY").formatted(type.tokens().size())
+        : String.join(", ", type.tokens());
   }
 
   private static String words(String key) {

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Documents that {@code ExampleDocumentsIT} does not compare, and what a vendor may write. */
@@ -40,7 +42,7 @@ class ProductDocumentsTest {
   @Test
   void the_dictionary_tells_what_each_field_and_each_hook_is_for() throws Exception {
     assertThat(CommandRun.of("dictionary", profile("Jobs")).out())
-        .contains("| jobs | count of each of Running | `{\"Running\": 3}` | Jobs |")
+        .contains("| jobs | count per category (Running) | `{\"Running\": 3}` | Jobs |")
         .contains("| `a.Server.boot` | exit | `server`, the server has started |")
         .contains("| `a.Server.halt` | entry | the server is stopping |")
         .contains("| `a.Job` | exit | `jobs` |")
@@ -123,6 +125,30 @@ class ProductDocumentsTest {
     assertThat(schema.validate("{\"mode\": \"Slow\"}", InputFormat.JSON)).hasSize(1);
     assertThat(Processing.of(profile, VENDOR, VendorFacts.NONE).fields())
         .isEqualTo(Processing.of(unmarked, VENDOR, VendorFacts.NONE).fields());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"markdown", "notice", "review", "html"})
+  void a_tally_of_a_thousand_tokens_has_a_short_row_and_a_list_below(String format)
+      throws Exception {
+    var tokens = IntStream.range(0, 1000).mapToObj(i -> (char) ('A' + i % 26) + "Cmd" + i).toList();
+    var file =
+        withFields(
+            """
+            "kinds": { "tally": "jobs.kind", "of": ["%s"], "deprecated": { "BCmd1": {} } },
+            """
+                .formatted(String.join("\", \"", tokens)));
+
+    var document = CommandRun.of("dictionary", file, "--format", format).out();
+
+    assertThat(document.split("\\W+", -1)).containsAll(tokens);
+    assertThat(document).containsOnlyOnce("BCmd1 is deprecated.").contains("The 1000 names in");
+    assertThat(document.lines())
+        .noneMatch(line -> line.contains("ACmd0") && line.contains("ZCmd25"))
+        .filteredOn(line -> line.contains("count per category (1000 names); see the list below"))
+        .singleElement()
+        .asString()
+        .doesNotContain("deprecated");
   }
 
   @Test

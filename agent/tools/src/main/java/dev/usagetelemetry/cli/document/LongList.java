@@ -1,0 +1,31 @@
+package dev.usagetelemetry.cli.document;
+
+import dev.usagetelemetry.model.FieldType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The tokens of a field that has too many for the cell of a table. Documents list them below it.
+ *
+ * @param key of the field
+ * @param lines the sorted tokens, one line for each initial
+ * @param deprecations one sentence or two for each deprecated token
+ */
+record LongList(String key, int size, List<String> lines, List<String> deprecations) {
+
+  private static final int MOST_IN_A_CELL = 20;
+
+  static boolean isNeededFor(FieldType type) {
+    return type instanceof FieldType.Listed listed && listed.tokens().size() > MOST_IN_A_CELL;
+  }
+
+  static LongList of(String key, List<String> tokens, List<String> deprecations) {
+    var byInitial = new TreeMap<Character, List<String>>();
+    for (var token : tokens.stream().sorted(String.CASE_INSENSITIVE_ORDER).toList()) {
+      byInitial.computeIfAbsent(token.charAt(0), initial -> new ArrayList<>()).add(token);
+    }
+    var lines = byInitial.values().stream().map(line -> String.join(", ", line)).toList();
+    return new LongList(key, tokens.size(), lines, deprecations);
+  }
+}
