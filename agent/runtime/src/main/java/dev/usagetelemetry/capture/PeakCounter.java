@@ -1,29 +1,58 @@
 package dev.usagetelemetry.capture;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 
-/** The most of something that goes up and down, such as open connections. */
+/**
+ * The most of something that goes up and down, such as open connections.
+ *
+ * <p>One shared level would make all threads write to one cache line. So it counts like a pool:
+ * going up takes a free permit, going down frees a held one, and a permit is created only if none
+ * is free. The number of permits is then the peak. Each thread has a slot for one permit, where it
+ * goes up and down without disturbing the others (docs/decisions/0025).
+ */
 final class PeakCounter {
 
-  private final AtomicLong level = new AtomicLong();
-  private final AtomicLong highest = new AtomicLong();
+  /** A slot has one of these states in its lowest bits, and the number of its changes above. */
+  private static final int FREE = 1;
+
+  private static final int HELD = 2;
+  private static final int EMPTY = 0;
+  private static final int STATE = 3;
+
+  /** In longs: each slot has two cache lines, since processors fetch them in pairs. */
+  private static final int SPACING = 16;
+
+  private static final int SLOTS =
+      Math.min(Integer.highestOneBit(Runtime.getRuntime().availableProcessors()) * 8, 64);
+
+  private final AtomicLongArray slots = new AtomicLongArray((SLOTS + 1) * SPACING);
+  private final Spare free = new Spare();
+  private final Spare held = new Spare();
+  private final AtomicLong created = new AtomicLong();
+
+  /** The permits that were free when a period ended. */
+  private long retired;
+
+  /** The permits of one state for which there is no slot. Both numbers only grow. */
+  private static final class Spare {
+    private final AtomicLong added = new AtomicLong();
+    private final AtomicLong taken = new AtomicLong();
+  }
 
   void raise() {
-    reach(level.incrementAndGet());
+    if (!change(ownSlot(), FREE, HELD)) {
+      if (!take(FREE, free)) {
+        created.incrementAndGet();
+      }
+      put(HELD, held);
+    }
   }
 
   /** Never below zero: a server may close something twice, or close what it failed to open. */
   void lower() {
-    var before = level.get();
-    while (before > 0 && !level.compareAndSet(before, before - 1)) {
-      before = level.get();
-    }
-  }
-
-  private void reach(long now) {
-    var before = highest.get();
-    while (before < now && !highest.compareAndSet(before, now)) {
-      before = highest.get();
+    if (!change(ownSlot(), HELD, FREE) && take(HELD, held)) {
+      put(FREE, free);
     }
   }
 
@@ -32,12 +61,55 @@ final class PeakCounter {
    *
    * @param endsPeriod whether the next period begins now, with what is still open
    */
-  long read(boolean endsPeriod) {
-    if (!endsPeriod) {
-      return highest.get();
+  synchronized long read(boolean endsPeriod) {
+    var permits = created.get();
+    var peak = permits - retired;
+    // Once somebody has created another, none was free, and the next period has begun.
+    while (endsPeriod && created.get() == permits && take(FREE, free)) {
+      retired++;
     }
-    var peak = highest.getAndSet(0);
-    reach(level.get());
     return peak;
+  }
+
+  private static int ownSlot() {
+    return (((int) Thread.currentThread().getId() & (SLOTS - 1)) + 1) * SPACING;
+  }
+
+  private boolean change(int slot, int from, int to) {
+    var before = slots.get(slot);
+    return (before & STATE) == from && slots.compareAndSet(slot, before, (before | STATE) + 1 + to);
+  }
+
+  private void put(int state, Spare spare) {
+    if (!change(ownSlot(), EMPTY, state)) {
+      spare.added.incrementAndGet();
+    }
+  }
+
+  /**
+   * Takes a permit from anywhere. One search could miss it, if it moves meanwhile. But if two
+   * searches find none and no change between them, there was a moment without one.
+   */
+  private boolean take(int state, Spare spare) {
+    for (long before = -1; ; ) {
+      var taken = spare.taken.get();
+      var changes = spare.added.get();
+      var isThere = taken < changes;
+      if (isThere && spare.taken.compareAndSet(taken, taken + 1)) {
+        return true;
+      }
+      for (var slot = SPACING; !isThere && slot < slots.length(); slot += SPACING) {
+        var seen = slots.get(slot);
+        isThere = (seen & STATE) == state;
+        if (isThere && change(slot, state, EMPTY)) {
+          return true;
+        }
+        changes += seen;
+      }
+      if (!isThere && changes == before) {
+        return false;
+      }
+      before = isThere ? -1 : changes;
+    }
   }
 }
