@@ -40,6 +40,7 @@ class HouseTest {
           "file",
           "model",
           "debug",
+          "bytecode",
           "instrument",
           "profile",
           "capture",
@@ -257,7 +258,7 @@ class HouseTest {
         .that(resideInAnyPackage(ROOT + "entry..", ROOT + "file..", ROOT + "instrument.."))
         .or(resideInAnyPackage(ROOT + "settings..", ROOT + "profile..", ROOT + "model.."))
         .or(resideInAnyPackage(ROOT + "recognize..", ROOT + "wiring..", ROOT + "attach.."))
-        .or(resideInAPackage(ROOT + "start.."))
+        .or(resideInAnyPackage(ROOT + "start..", ROOT + "bytecode.."))
         .and(not(nameMatching(ASKED_WHEN_THE_SERVER_HAS_LOGGED)))
         .should()
         .dependOnClassesThat(

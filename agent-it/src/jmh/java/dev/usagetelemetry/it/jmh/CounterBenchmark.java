@@ -48,9 +48,11 @@ public class CounterBenchmark {
           "plain": { "on": "entry of SERVER.deliver()", "keep": "count" },
           "byToken": { "on": "entry of SERVER.connect(..)", "take": "argument 1", "keep": "count" },
           "byField": { "on": "entry of SERVER.accept()", "take": "this.protocol", "keep": "count" },
+          "byClass": { "on": "entry of SERVER.execute(..)", "take": "argument 1.class", "keep": "count" },
           "open": { "on": "entry of SERVER.open()", "until": "entry of SERVER.close()", "keep": "peak" }
         },
         "message": {
+          "byClass": { "tally": "byClass", "of": { "SERVER": "Server" }, "else": "Other" },
           "byToken": { "tally": "byToken", "of": { "OLD": "Old", "NEW": "New" } },
           "byField": { "tally": "byField", "of": { "OLD": "Old", "NEW": "New" } }
         }
@@ -71,6 +73,8 @@ public class CounterBenchmark {
     void connect(Protocol by) {}
 
     void accept() {}
+
+    void execute(Object command) {}
 
     void open() {}
 
@@ -96,6 +100,7 @@ public class CounterBenchmark {
       count();
       countByToken();
       countByTokenOfField();
+      countByClass();
       peakUpAndDown();
     }
   }
@@ -128,6 +133,11 @@ public class CounterBenchmark {
   @Benchmark
   public void countByTokenOfField() {
     server.accept();
+  }
+
+  @Benchmark
+  public void countByClass() {
+    server.execute(server);
   }
 
   @Benchmark

@@ -80,12 +80,12 @@ public final class CapturedObjects {
     }
   }
 
-  /** A hook could not read a field, so neither what its slot has nor that it is empty is true. */
-  void recordUnknown(String slot, ReadingFailed why) {
-    unknown.put(slot, why.describe());
+  /** A hook has missed something, so neither what its slot has nor that it is empty is true. */
+  public void recordUnknown(String slot, String why) {
+    unknown.put(slot, why);
   }
 
-  /** Why a capture or a counter is unknown; null unless its hook has failed to read a field. */
+  /** Why a capture or a counter is unknown; null unless its hook has missed something. */
   public @Nullable String whyUnknown(String slot) {
     return unknown.get(slot);
   }

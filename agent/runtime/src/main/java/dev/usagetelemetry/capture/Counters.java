@@ -18,18 +18,22 @@ public final class Counters {
 
   /** No lambdas here and below: a class with a counter may load while the server starts. */
   UseCounter usesOf(Hook hook) {
-    uses.putIfAbsent(hook.slot(), new UseCounter(hook.texts()));
+    if (!uses.containsKey(hook.slot())) {
+      uses.putIfAbsent(hook.slot(), new UseCounter(hook.texts()));
+    }
     return requireNonNull(uses.get(hook.slot()));
   }
 
   PeakCounter peakOf(Hook hook) {
-    peaks.putIfAbsent(hook.slot(), new PeakCounter());
+    if (!peaks.containsKey(hook.slot())) {
+      peaks.putIfAbsent(hook.slot(), new PeakCounter());
+    }
     return requireNonNull(peaks.get(hook.slot()));
   }
 
   /** What a counting hook's capture has counted in the current period. */
   Counted read(Hook hook, boolean endsPeriod) {
-    return hook.effect() == Hook.Effect.COUNT
+    return hook.countsUses()
         ? usesOf(hook).read(endsPeriod)
         : new Counted(Map.of(), peakOf(hook).read(endsPeriod));
   }

@@ -25,12 +25,17 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /** Set if every call counts, by the value itself. */
   private final @Nullable UseCounter byConstant;
 
+  /** Set if every call counts, by the class of the value itself. */
+  private final @Nullable ClassAdders byOwnClass;
+
   private final Hook hook;
   private final @Nullable UseCounter uses;
+  private final @Nullable LongAdder ofPlace;
+  private final @Nullable ClassAdders byClass;
   private final @Nullable PeakCounter peak;
   private final CapturedObjects captured;
   private final Predicate<Hook> isDue;
-  private final @Nullable FieldPath toText;
+  private final @Nullable FieldPath toTaken;
   private final @Nullable FieldPath toTested;
 
   /** Remembers {@link #isDue}, which never turns false again. A stale false only asks again. */
@@ -53,13 +58,25 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     this.hook = hook;
     this.captured = captured;
     this.isDue = isDue;
-    this.uses = hook.effect() == Effect.COUNT ? counters.usesOf(hook) : null;
-    this.peak = hook.effect() == Effect.COUNT ? null : counters.peakOf(hook);
-    this.toText = hook.texts().isEmpty() ? null : path(hook.valueToCapture(), opener);
+    var counter = hook.countsUses() ? counters.usesOf(hook) : null;
+    var taken = hook.valueToCapture();
+    var isByValue = counter != null && !hook.texts().isEmpty();
+    this.uses = counter;
+    this.peak = counter == null ? counters.peakOf(hook) : null;
+    this.ofPlace = counter == null ? null : adderOfPlace(counter, hook.label());
+    this.byClass =
+        counter != null && isByValue && taken.isClass() ? new ClassAdders(counter) : null;
+    this.toTaken = hook.takesValue() ? path(taken.withoutClass(), opener) : null;
     this.toTested = condition == null ? null : path(condition.tested(), opener);
-    var always = condition == null && hook.requiredSlot().isEmpty() ? uses : null;
-    this.plain = always != null && toText == null ? always.unlisted() : null;
-    this.byConstant = toText != null && hook.valueToCapture().fields().isEmpty() ? always : null;
+    var isAlways = condition == null && hook.requiredSlot().isEmpty();
+    var isByItself = isAlways && isByValue && taken.withoutClass().fields().isEmpty();
+    this.plain = isAlways && !hook.takesValue() ? ofPlace : null;
+    this.byConstant = isByItself && !taken.isClass() ? counter : null;
+    this.byOwnClass = isByItself ? byClass : null;
+  }
+
+  private static LongAdder adderOfPlace(UseCounter counter, String label) {
+    return label.isEmpty() ? counter.unlisted() : counter.ofPlace(label);
   }
 
   private static FieldPath path(Hook.Taken taken, Consumer<Class<?>> opener) {
@@ -69,7 +86,7 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /**
    * Counts one call.
    *
-   * @param taken what the hook takes, if it counts by texts
+   * @param taken what the hook takes, if it counts by that or adds it
    * @param tested what its condition tests
    */
   @Override
@@ -78,6 +95,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
       plain.increment();
     } else if (byConstant != null && taken instanceof Enum<?> constant) {
       byConstant.of(constant.name()).increment();
+    } else if (byOwnClass != null && taken != null) {
+      byOwnClass.get(taken.getClass()).increment();
     } else if (!isUnknown && hasBegun()) {
       countIf(taken, tested);
     }
@@ -91,7 +110,7 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
       }
     } catch (ReadingFailed unknown) {
       isUnknown = true;
-      captured.recordUnknown(hook.slot(), unknown);
+      captured.recordUnknown(hook.slot(), unknown.describe());
     }
   }
 
@@ -114,13 +133,30 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   }
 
   private void count(@Nullable Object taken) {
-    if (uses != null) {
-      var value = toText == null ? null : toText.read(taken);
-      (value == null ? uses.unlisted() : uses.of(HostText.of(value))).increment();
+    if (uses != null && ofPlace != null) {
+      var value = toTaken == null ? null : toTaken.read(taken);
+      if (hook.effect() == Effect.ADD) {
+        ofPlace.add(amount(value));
+      } else if (value == null) {
+        ofPlace.increment();
+      } else {
+        (byClass == null ? uses.of(HostText.of(value)) : byClass.get(value.getClass())).increment();
+      }
     } else if (peak != null && hook.effect() == Effect.RAISE) {
       peak.raise();
     } else if (peak != null) {
       peak.lower();
     }
+  }
+
+  /** Only the JDK's own kinds of whole numbers: asking any other would run the server's code. */
+  private static long amount(@Nullable Object value) {
+    if (value instanceof Long || value instanceof Integer || value instanceof Short) {
+      var amount = ((Number) value).longValue();
+      if (amount >= 0) {
+        return amount;
+      }
+    }
+    throw new ReadingFailed("had to add something that is negative or no whole number");
   }
 }

@@ -26,7 +26,7 @@ public final class HookedFields {
     try {
       return read(from, fields, opener);
     } catch (ReadingFailed unknown) {
-      captured.recordUnknown(slot, unknown);
+      captured.recordUnknown(slot, unknown.describe());
       return null;
     }
   }

@@ -100,14 +100,22 @@ final class StandIns {
     return Proxy.isProxyClass(type) || (!isItself && isGenerated(type));
   }
 
-  /** At run time, or by a build that marks it or names it after its superclass. */
-  private static boolean isGenerated(Class<?> type) {
+  /** Whether a library has generated a class, as far as that shows without reading a file. */
+  static boolean looksGenerated(Class<?> type) {
     var parent = type.getSuperclass();
     return parent != null
         && !PureCalls.isJdk(parent)
-        && (type.isSynthetic()
-            || isNamedAfter(parent, type)
-            || (!hasClassFile(type) && (hasClassFile(parent) || isGenerated(parent))));
+        && (type.isSynthetic() || isNamedAfter(parent, type));
+  }
+
+  /** At run time, or by a build that marks it or names it after its superclass. */
+  private static boolean isGenerated(Class<?> type) {
+    var parent = type.getSuperclass();
+    return looksGenerated(type)
+        || (parent != null
+            && !PureCalls.isJdk(parent)
+            && !hasClassFile(type)
+            && (hasClassFile(parent) || isGenerated(parent)));
   }
 
   /** Not as a nested class, or as the companion object of Scala, whose name ends with the sign. */

@@ -1,8 +1,11 @@
 package dev.usagetelemetry.capture;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -14,10 +17,15 @@ import java.util.concurrent.atomic.LongAdder;
  */
 final class UseCounter {
 
-  private final Map<String, LongAdder> listed = new HashMap<>();
+  /** Up to this many texts, comparing references is faster than hashing. */
+  private static final int FEW = 8;
+
+  private final Map<String, LongAdder> listed = new ConcurrentHashMap<>();
   private final LongAdder unlisted = new LongAdder();
 
-  /** The same as {@link #listed}, with the strings that the JVM has for constants. */
+  /**
+   * The same as {@link #listed} if they are few, with the strings that the JVM has for constants.
+   */
   private final String[] constants;
 
   private final LongAdder[] ofConstants;
@@ -25,13 +33,21 @@ final class UseCounter {
   private Counted reported = new Counted(Map.of(), 0);
 
   UseCounter(List<String> texts) {
-    constants = new String[texts.size()];
-    ofConstants = new LongAdder[texts.size()];
+    for (var text : texts) {
+      listed.put(text, new LongAdder());
+    }
+    constants = new String[texts.size() <= FEW ? texts.size() : 0];
+    ofConstants = new LongAdder[constants.length];
     for (var i = 0; i < constants.length; i++) {
       constants[i] = texts.get(i).intern();
-      ofConstants[i] = new LongAdder();
-      listed.put(constants[i], ofConstants[i]);
+      ofConstants[i] = ofPlace(constants[i]);
     }
+  }
+
+  /** The adder of the places with a label, which is listed from now on. */
+  LongAdder ofPlace(String label) {
+    listed.putIfAbsent(label, new LongAdder());
+    return requireNonNull(listed.get(label));
   }
 
   /** The adder of everything that has no listed text. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.bytecode.MethodCode;
 import dev.usagetelemetry.model.Hook;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -22,11 +23,16 @@ final class Frame {
   private final Type[] arguments;
   private final Type returned;
 
-  Frame(int access, String name, String descriptor) {
-    this.isStatic = (access & Opcodes.ACC_STATIC) != 0;
+  Frame(boolean isStatic, String name, String descriptor) {
+    this.isStatic = isStatic;
     this.isConstructor = name.equals("<init>");
     this.arguments = Type.getArgumentTypes(descriptor);
     this.returned = Type.getReturnType(descriptor);
+  }
+
+  static Frame of(MethodCode method) {
+    var name = method.name();
+    return new Frame(method.is(Opcodes.ACC_STATIC), name.name(), name.descriptor());
   }
 
   /** Whether this method has all values that the hook needs, at the point where it needs them. */

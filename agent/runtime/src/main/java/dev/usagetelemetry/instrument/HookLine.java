@@ -41,7 +41,8 @@ public final class HookLine {
             hook.requiredSlot(),
             hook.slot(),
             hook.effect().name(),
-            hook.meaning().name())
+            hook.meaning().name(),
+            hook.label())
         + (hook.texts().isEmpty() ? "" : TAB + String.join(TAB, hook.texts()));
   }
 
@@ -104,7 +105,8 @@ public final class HookLine {
         fields[10],
         Effect.valueOf(fields[11]),
         Meaning.valueOf(fields[12]),
-        List.of(Arrays.copyOfRange(fields, 13, fields.length)));
+        fields[13],
+        List.of(Arrays.copyOfRange(fields, 14, fields.length)));
   }
 
   private static Taken taken(String text) {

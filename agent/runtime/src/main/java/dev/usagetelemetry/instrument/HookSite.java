@@ -19,10 +19,15 @@ public final class HookSite {
     var file = hook.className().replace('.', '/') + ".class";
     var from = loader == null ? ClassLoader.getSystemClassLoader() : loader;
     try (var in = from.getResourceAsStream(file)) {
-      var weaver = new Weaver(DispatcherBridge.INTERNAL_NAME, any -> 0, new SignalReceiver() {});
-      return in != null && weaver.weave(in.readAllBytes(), List.of(hook)) != null;
+      return in != null && isIn(in.readAllBytes(), hook);
     } catch (IOException unreadable) {
       return false;
     }
+  }
+
+  /** The same for a class file that was found elsewhere. */
+  public static boolean isIn(byte[] classFile, Hook hook) {
+    var weaver = new Weaver(DispatcherBridge.INTERNAL_NAME, any -> 0, new SignalReceiver() {});
+    return weaver.weave(classFile, List.of(hook)) != null;
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.model.Hook;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -61,6 +62,9 @@ public interface SignalReceiver {
    * @param unavailable hooks whose method the class does not have. They are left out, never guessed
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
+
+  /** Reports a hook whose method exists, but would mislead it. It is among the unavailable too. */
+  default void refused(Hook hook, Placement.Refused why) {}
 
   /** Whether to weave a class with which the JDK listens, now that it is being loaded. */
   default boolean needsListeners() {

@@ -1,5 +1,10 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.bytecode.ClassCode;
+import dev.usagetelemetry.bytecode.Placement;
+import dev.usagetelemetry.bytecode.Placement.Site;
+import dev.usagetelemetry.bytecode.SourceMethods;
+import dev.usagetelemetry.bytecode.StateMachine;
 import dev.usagetelemetry.model.Hook;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,29 +14,18 @@ import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.ClassWriter;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds one call to a method for each of its hooks, and changes nothing else.
- *
- * <p>At the chosen point, the woven code pushes the captured value as an {@code Object} (and, for a
- * hook with a condition, the tested value as a second one), its own class and the number of the
- * hook, and calls the dispatcher, which returns nothing. After that, the stack is as before. Only
- * method bodies change, not members or stack frames, so the same code works for a class that is
- * being loaded and for one that is retransformed later.
- *
- * <p>This is a plain call, since an {@code invokedynamic} would cost each server nine JDK classes
- * (docs/decisions/0003).
+ * Adds one call to a method for each of its hooks, and changes nothing else. Only method bodies
+ * change, not members or stack frames, so the same code works for a class that is being loaded and
+ * for one that is retransformed later.
  *
  * <p>The weaver uses Byte Buddy's ASM layer directly: on a cold JVM, weaving a class costs 26
  * classes and about 20 ms this way, compared with 680 classes and 220 ms with {@code decorate} and
  * {@code Advice} (measurements in docs/decisions/0002).
  */
 final class Weaver {
-
-  /** Since Java 5, bytecode can push a class constant. */
-  private static final int OLDEST_CLASS_FILE = Opcodes.V1_5;
 
   /**
    * The newest that ASM reads. Newer class files rarely contain anything new, so the weaver reads
@@ -41,12 +35,6 @@ final class Weaver {
 
   /** Index of the low byte of a class file's major version: JVMS 4.1. */
   private static final int VERSION = 7;
-
-  private static final String WITHOUT_CONDITION = "(Ljava/lang/Object;Ljava/lang/Class;I)V";
-  private static final String WITH_CONDITION =
-      "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Class;I)V";
-
-  private static final String COUNTING = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
 
   private final String dispatcher;
   private final Function<Hook, Integer> numbers;
@@ -84,31 +72,61 @@ final class Weaver {
 
   private byte @Nullable [] weaveKnown(byte[] classFile, List<Hook> hooks) {
     var reader = new ClassReader(classFile);
-    var placed = new ArrayList<Hook>();
     var writer = new ClassWriter(reader, 0);
-    if (classFile[VERSION] >= OLDEST_CLASS_FILE) {
-      reader.accept(new HookedClass(writer, reader.getClassName(), hooks, placed), 0);
-    }
+    var hooked =
+        new HookedClass(
+            writer, hooks, needsReading(classFile, hooks) ? sites(reader, hooks) : null);
+    reader.accept(hooked, 0);
     var unavailable = new ArrayList<Hook>();
     for (var hook : hooks) {
-      if (!hook.isIn(placed)) {
+      if (!hook.isIn(hooked.placed)) {
         unavailable.add(hook);
       }
     }
-    receiver.woven(placed, unavailable);
-    return placed.isEmpty() ? null : writer.toByteArray();
+    receiver.woven(hooked.placed, unavailable);
+    return hooked.placed.isEmpty() ? null : writer.toByteArray();
+  }
+
+  /**
+   * Whether {@link SourceMethods} could put a hook anywhere but into the methods that it names.
+   * Most starts need not load its classes.
+   */
+  @SuppressWarnings("deprecation") // decoding with a charset would load more classes
+  private static boolean needsReading(byte[] classFile, List<Hook> hooks) {
+    for (var hook : hooks) {
+      if (hook.counts()) {
+        return true;
+      }
+    }
+    return classFile[VERSION] < Opcodes.V1_5
+        || new String(classFile, 0, 0, classFile.length).contains("kotlin/coroutines/");
+  }
+
+  /** The sites of each hook, in their order. */
+  private List<List<Site>> sites(ClassReader classFile, List<Hook> hooks) {
+    var source = new SourceMethods(ClassCode.read(classFile));
+    var sites = new ArrayList<List<Site>>();
+    for (var hook : hooks) {
+      var placement = source.placementOf(hook);
+      if (placement instanceof Placement.Refused refused) {
+        receiver.refused(hook, refused);
+      }
+      sites.add(placement instanceof Placement.At at ? at.sites() : List.of());
+    }
+    return sites;
   }
 
   private final class HookedClass extends ClassVisitor {
-    private final String name;
     private final List<Hook> hooks;
-    private final List<Hook> placed;
+    private final List<Hook> placed = new ArrayList<>();
 
-    HookedClass(ClassVisitor next, String name, List<Hook> hooks, List<Hook> placed) {
+    /** Null if each hook goes into the methods that it names. */
+    private final @Nullable List<List<Site>> sites;
+
+    HookedClass(ClassVisitor next, List<Hook> hooks, @Nullable List<List<Site>> sites) {
       super(Opcodes.ASM9, next);
-      this.name = name;
       this.hooks = hooks;
-      this.placed = placed;
+      this.sites = sites;
     }
 
     @Override
@@ -122,100 +140,31 @@ final class Weaver {
       if ((access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) != 0) {
         return next;
       }
-      var frame = new Frame(access, method, descriptor);
-      for (var hook : hooks) {
-        // A bridge method calls the real one, so each call would count twice.
-        var isCountedBridge = hook.counts() && (access & Opcodes.ACC_BRIDGE) != 0;
-        if (hook.matches(method, descriptor) && frame.hasValuesFor(hook) && !isCountedBridge) {
-          if (!hook.isIn(placed)) {
-            placed.add(hook);
+      for (var i = 0; i < hooks.size(); i++) {
+        var hook = hooks.get(i);
+        if (sites != null) {
+          for (var site : sites.get(i)) {
+            if (site.isIn(method, descriptor)) {
+              next = hooked(next, hook, Frame.of(site.declared()), site.body().stateMachine());
+            }
           }
-          next = new HookedMethod(next, name, frame, hook, numbers.apply(hook));
+        } else if (hook.matches(method, descriptor)) {
+          var isStatic = (access & Opcodes.ACC_STATIC) != 0;
+          next = hooked(next, hook, new Frame(isStatic, method, descriptor), null);
         }
       }
       return next;
     }
-  }
 
-  private final class HookedMethod extends MethodVisitor {
-    private final String host;
-    private final Frame frame;
-    private final Hook hook;
-    private final int number;
-
-    HookedMethod(MethodVisitor next, String host, Frame frame, Hook hook, int number) {
-      super(Opcodes.ASM9, next);
-      this.host = host;
-      this.frame = frame;
-      this.hook = hook;
-      this.number = number;
-    }
-
-    @Override
-    public void visitCode() {
-      super.visitCode();
-      if (hook.point() == Hook.Point.ENTRY) {
-        signal();
+    private MethodVisitor hooked(
+        MethodVisitor method, Hook hook, Frame frame, @Nullable StateMachine coroutine) {
+      if (!frame.hasValuesFor(hook)) {
+        return method;
       }
-    }
-
-    @Override
-    public void visitInsn(int opcode) {
-      var normalExit = opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
-      if (normalExit && hook.point() == Hook.Point.EXIT) {
-        signal();
+      if (!hook.isIn(placed)) {
+        placed.add(hook);
       }
-      super.visitInsn(opcode);
-    }
-
-    private void signal() {
-      var condition = hook.condition();
-      var tested = condition == null ? null : condition.tested();
-      if (hook.counts()) {
-        push(hook.takesValue() ? hook.valueToCapture() : null, tested);
-        call("count", COUNTING);
-        return;
-      }
-      if (tested == null) {
-        push(hook.valueToCapture());
-      } else {
-        push(hook.valueToCapture(), tested);
-      }
-      mv.visitLdcInsn(Type.getObjectType(host));
-      call("signal", tested == null ? WITHOUT_CONDITION : WITH_CONDITION);
-    }
-
-    /** A return value can only be copied while it is on top, so it comes first. */
-    private void push(Hook.@Nullable Taken taken, Hook.@Nullable Taken tested) {
-      if (taken == null || !taken.isReturn()) {
-        push(tested);
-        push(taken);
-        mv.visitInsn(Opcodes.SWAP);
-      } else if (tested != null && tested.isReturn()) {
-        push(taken);
-        mv.visitInsn(Opcodes.DUP);
-      } else {
-        push(taken);
-        push(tested);
-      }
-    }
-
-    private void push(Hook.@Nullable Taken value) {
-      if (value == null) {
-        mv.visitInsn(Opcodes.ACONST_NULL);
-      } else {
-        frame.push(mv, value);
-      }
-    }
-
-    private void call(String method, String descriptor) {
-      mv.visitIntInsn(Opcodes.SIPUSH, number);
-      mv.visitMethodInsn(Opcodes.INVOKESTATIC, dispatcher, method, descriptor, false);
-    }
-
-    @Override
-    public void visitMaxs(int maxStack, int maxLocals) {
-      super.visitMaxs(maxStack + Frame.DEEPEST_PUSH, maxLocals);
+      return new HookedMethod(method, dispatcher, frame, hook, numbers.apply(hook), coroutine);
     }
   }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param slot name under which the object is kept
  * @param effect on the slot
  * @param meaning what the event says about the server
+ * @param label the token under which a counter counts this place; mostly empty
  * @param texts of the captured value, which a counter counts one by one; mostly empty
  */
 public record Hook(
@@ -33,6 +34,7 @@ public record Hook(
     String slot,
     Effect effect,
     Meaning meaning,
+    String label,
     List<String> texts) {
 
   /** An exit is a normal return: a start method that throws has not started anything. */
@@ -49,6 +51,8 @@ public record Hook(
     DROP,
     /** Counts one use. */
     COUNT,
+    /** Counts as many uses as the captured number says. */
+    ADD,
     /** Adds one to the level whose peak is reported. */
     RAISE,
     /** Takes one from that level. */
@@ -93,6 +97,8 @@ public record Hook(
     public static final int THIS = 0;
     public static final int RETURN = -1;
 
+    private static final String CLASS = ".class";
+
     /** The value itself. */
     public Taken(int argument) {
       this(argument, "");
@@ -101,11 +107,27 @@ public record Hook(
     public boolean isReturn() {
       return argument == RETURN;
     }
+
+    /** Whether the path ends in {@code class}, which no field can be called. */
+    public boolean isClass() {
+      return ("." + fields).endsWith(CLASS);
+    }
+
+    /** The value whose class is taken, or this one. */
+    public Taken withoutClass() {
+      var end = Math.max(fields.length() - CLASS.length(), 0);
+      return isClass() ? new Taken(argument, fields.substring(0, end)) : this;
+    }
   }
 
   /** Whether it counts, and keeps no object. */
   public boolean counts() {
-    return effect == Effect.COUNT || effect == Effect.RAISE || effect == Effect.LOWER;
+    return countsUses() || effect == Effect.RAISE || effect == Effect.LOWER;
+  }
+
+  /** Whether it counts how often something happens, and not how much of it there is at once. */
+  public boolean countsUses() {
+    return effect == Effect.COUNT || effect == Effect.ADD;
   }
 
   /** Whether it adds the configuration of an application, and does not drop one. */
@@ -115,7 +137,7 @@ public record Hook(
 
   /** Whether it needs {@link #valueToCapture}. */
   public boolean takesValue() {
-    return !counts() || !texts.isEmpty();
+    return !counts() || effect == Effect.ADD || !texts.isEmpty();
   }
 
   /** The same counter, for each of these texts. */
@@ -132,6 +154,7 @@ public record Hook(
         slot,
         effect,
         meaning,
+        label,
         listed);
   }
 

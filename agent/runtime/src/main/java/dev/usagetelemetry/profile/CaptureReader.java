@@ -10,6 +10,7 @@ import dev.usagetelemetry.model.Hook.Point;
 import dev.usagetelemetry.model.Hook.Taken;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,14 +20,19 @@ import org.jspecify.annotations.Nullable;
 final class CaptureReader {
 
   static final List<String> KEYS =
-      List.of("on", "take", "keep", "until", "if", "after", "means", "about");
+      List.of("on", "take", "add", "keep", "until", "if", "after", "means", "about");
   static final List<String> KEEPS = List.of("first", "latest", "all", "count", "peak");
   static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
   /** As many as {@code ProfileReader} allows lets, and for the same reason. */
   private static final int MAX_HOOKS = 200;
 
+  /** Places with a token, which a build lists. Each is woven while the server loads its class. */
+  private static final int MAX_LISTED_PLACES = 5000;
+
   private final String profile;
+
+  private int listedPlaces;
 
   CaptureReader(String profile) {
     this.profile = profile;
@@ -84,6 +90,8 @@ final class CaptureReader {
       if (hooks.get(next).effect() != hooks.get(first).effect()
           || hooks.get(next).meaning() != hooks.get(first).meaning()) {
         throw variant.error("the captures of one name need the same \"keep\" and \"means\"");
+      } else if (hooks.get(next).label().isEmpty() != hooks.get(first).label().isEmpty()) {
+        throw variant.error("either all places of a counter have a token, or none");
       }
     }
   }
@@ -92,20 +100,24 @@ final class CaptureReader {
       throws ProfileException {
     var keys = new Keys(json, KEYS);
     keys.displayText("about");
-    var take = keys.get("take");
+    var take = keys.get(keys.get("add") == null ? "take" : "add");
     var taken = take == null ? new Taken(Taken.THIS) : HookPhrase.taken(Keys.string(take));
     var effect = effect(keys);
     var test = keys.get("if");
     var condition = test == null ? null : HookPhrase.condition(Keys.string(test), names);
     var after = after(keys, slot, names);
     var meaning = Meaning.valueOf(keys.constant("means", MEANINGS, "NOTHING"));
-    if ((effect == Effect.COUNT || effect == Effect.RAISE)
+    if ((effect == Effect.COUNT || effect == Effect.ADD || effect == Effect.RAISE)
         && (meaning != Meaning.NOTHING
             || (condition != null && condition.kind() == Condition.Kind.COMPLETED))) {
       throw json.error("a counter cannot have \"means\", and cannot wait for a future");
     }
     if (meaning == Meaning.CONFIGURATION && effect != Effect.KEEP_ALL) {
       throw json.error("a configuration needs \"keep\": \"all\": each application has its own");
+    }
+    if (keys.require("on") instanceof Jsonc.Obj
+        && (keys.get("take") != null || (effect != Effect.COUNT && effect != Effect.ADD))) {
+      throw json.error("places with tokens need \"keep\": \"count\", and take nothing");
     }
     add(hooks, keys.require("on"), slot, taken, condition, after, effect, meaning);
     var until = keys.get("until");
@@ -122,8 +134,12 @@ final class CaptureReader {
 
   private static Effect effect(Keys keys) throws ProfileException {
     var keep = keys.constant("keep", KEEPS, "LATEST");
+    var amount = keys.get("add");
+    if (amount != null && (!keep.equals("COUNT") || keys.get("take") != null)) {
+      throw amount.error("\"add\" needs \"keep\": \"count\", and stands in place of \"take\"");
+    }
     return switch (keep) {
-      case "COUNT" -> Effect.COUNT;
+      case "COUNT" -> amount == null ? Effect.COUNT : Effect.ADD;
       case "PEAK" -> Effect.RAISE;
       default -> Effect.valueOf("KEEP_" + keep);
     };
@@ -139,10 +155,13 @@ final class CaptureReader {
       Effect effect,
       Meaning meaning)
       throws ProfileException {
-    if (hooks.size() + Keys.strings(places).size() > MAX_HOOKS) {
+    var labels =
+        effect == Effect.COUNT || effect == Effect.ADD ? labels(places) : Map.<String, String>of();
+    var phrases = labels.isEmpty() ? Keys.strings(places) : keysOf(places);
+    if (hooks.size() + phrases.size() - listedPlaces > MAX_HOOKS) {
       throw places.error("a profile has at most " + MAX_HOOKS + " hooks");
     }
-    for (var phrase : Keys.strings(places)) {
+    for (var phrase : phrases) {
       var place = HookPhrase.place(phrase);
       if (place.point() == Point.ENTRY && usesReturnValue(taken, condition)) {
         throw phrase.error(
@@ -161,8 +180,32 @@ final class CaptureReader {
               slot,
               effect,
               meaning,
+              labels.getOrDefault(phrase.text(), ""),
               List.of()));
     }
+  }
+
+  /** The token of each place, if the places are the keys of an object. */
+  private Map<String, String> labels(Jsonc places) throws ProfileException {
+    var labels = new HashMap<String, String>();
+    if (places instanceof Jsonc.Obj table) {
+      for (var place : table.members().entrySet()) {
+        labels.put(place.getKey(), VocabularyReader.token(Keys.string(place.getValue()), false));
+      }
+    }
+    listedPlaces += labels.size();
+    if (listedPlaces > MAX_LISTED_PLACES) {
+      throw places.error("a profile has at most " + MAX_LISTED_PLACES + " places with a token");
+    }
+    return labels;
+  }
+
+  private static List<Jsonc.Str> keysOf(Jsonc table) throws ProfileException {
+    var keys = new ArrayList<Jsonc.Str>();
+    for (var member : Keys.object(table).entrySet()) {
+      keys.add(new Jsonc.Str(member.getValue().line(), member.getKey()));
+    }
+    return keys;
   }
 
   private static boolean usesReturnValue(Taken taken, @Nullable Condition condition) {

@@ -4,7 +4,6 @@ import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field.Span;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +19,15 @@ final class CounterFields {
   /** Empty for a let that mixes them. */
   private final Map<String, Optional<Span>> byName = new HashMap<>();
 
-  private final List<Expr> counters = new ArrayList<>();
+  private final List<Hook> counting;
 
   /**
    * @param lets in their order: each uses only those before it
    */
   CounterFields(List<Hook> hooks, Map<String, List<Expr>> lets) {
-    for (var hook : hooks) {
-      if (hook.counts()) {
-        counters.add(new Expr.Name(hook.slot()));
-        var isUses = hook.effect() == Hook.Effect.COUNT;
-        byName.put(hook.slot(), Optional.of(isUses ? Span.USES : Span.PEAK));
-      }
+    counting = hooks.stream().filter(Hook::counts).toList();
+    for (var hook : counting) {
+      byName.put(hook.slot(), Optional.of(hook.countsUses() ? Span.USES : Span.PEAK));
     }
     lets.forEach((name, let) -> byName.put(name, common(let)));
   }
@@ -48,18 +44,40 @@ final class CounterFields {
     }
     var span = common(expressions).orElse(null);
     if (span == null) {
-      throw at.error("uses can only be added to other uses, and a peak only be compared");
+      throw at.error(
+          isNumber
+              ? "uses can only be added to other uses, and a peak only be compared"
+              : "a counter keeps no objects, so a tally names it and nothing else; to count by"
+                  + " class, let it take \"argument 1.class\"");
     } else if (span == Span.NOW || isNumber) {
       return span;
     } else if (span != Span.USES
         || !(kind instanceof FieldKind.Tally tally)
-        || !expressions.stream().allMatch(counters::contains)) {
+        || expressions.stream().anyMatch(each -> hooksOf(each).findAny().isEmpty())) {
       throw at.error("a counter is read as a count, or by its name as a tally of listed tokens");
+    } else if (expressions.stream()
+        .flatMap(this::hooksOf)
+        .anyMatch(hook -> hook.effect() == Hook.Effect.ADD && hook.label().isEmpty())) {
+      throw at.error("a counter with \"add\" takes no text: read it as a count");
     } else if (!tally.vocabulary().tokens().keySet().stream().allMatch(ShownText::isPrintable)) {
       // Its hook becomes one line of the index, with tabs between the texts.
       throw at.error("a counted text cannot contain tabs or line breaks");
     }
     return span;
+  }
+
+  /** The tokens of the places of the counters that these expressions name. */
+  List<String> labelsOf(List<Expr> expressions) {
+    return expressions.stream()
+        .flatMap(this::hooksOf)
+        .map(Hook::label)
+        .filter(label -> !label.isEmpty())
+        .toList();
+  }
+
+  private Stream<Hook> hooksOf(Expr expr) {
+    return counting.stream()
+        .filter(hook -> expr instanceof Expr.Name name && name.name().equals(hook.slot()));
   }
 
   /** What all of these expressions are; empty if they differ. */

@@ -148,7 +148,12 @@ final class FieldReader {
     var kindKey = kindKey(keys, json);
     var about = keys.displayText("about");
     var written = keys.require(kindKey);
-    var kind = kind(kindKey, keys);
+    var labels =
+        kindKey.equals("tally") ? counters.labelsOf(expressions(written)) : List.<String>of();
+    var kind =
+        labels.isEmpty() || keys.get("of") != null
+            ? kind(kindKey, keys)
+            : new FieldKind.Tally(VocabularyReader.ofPlaces(keys, labels));
     var source = CASES.contains(kindKey) ? source(written) : new Alternatives(expressions(written));
     var unit = Field.Unit.valueOf(keys.constant("unit", UNITS, "NONE"));
     if (unit != Field.Unit.NONE

@@ -12,7 +12,7 @@ import java.util.Set;
  * construction of a.b.C(..)}, {@code argument 2}, {@code this.options.workers}, {@code return =
  * 'true'}, {@code this = server}, {@code return completes}.
  */
-final class HookPhrase {
+public final class HookPhrase {
 
   private static final String EXIT = "exit of ";
   private static final String ENTRY = "entry of ";
@@ -38,8 +38,19 @@ final class HookPhrase {
    */
   record Place(Point point, String className, String method, String parameters) {}
 
+  /** Whether a profile can have this phrase: some compilers make names that Java does not allow. */
+  public static boolean isPlace(String phrase) {
+    try {
+      place(new Jsonc.Str(1, phrase));
+      return true;
+    } catch (ProfileException unwritable) {
+      return false;
+    }
+  }
+
   static Place place(Jsonc.Str phrase) throws ProfileException {
     var text = phrase.text();
+    BuildLists.requireMade(phrase);
     var open = text.indexOf('(');
     if (open < 0 || !text.endsWith(")")) {
       throw phrase.error(

@@ -92,7 +92,8 @@ public final class ProfileReader {
     return read(JsoncReader.read(text));
   }
 
-  private static Profile read(Jsonc json) throws ProfileException {
+  /** Reads a profile from its JSON. */
+  public static Profile read(Jsonc json) throws ProfileException {
     var keys = new Keys(json, KEYS);
     var id = id(Keys.string(keys.require("id")));
     var captures = keys.require("capture");

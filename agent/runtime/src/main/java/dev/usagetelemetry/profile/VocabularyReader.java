@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.StringShape;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads which tokens a field can have. The agent sends no text outside this closed list. */
@@ -33,6 +34,14 @@ final class VocabularyReader {
     return new Vocabulary(tokens, otherwise == null ? null : token(Keys.string(otherwise), states));
   }
 
+  /** The tokens of a counter's places, for a tally that lists none itself. */
+  static Vocabulary ofPlaces(Keys keys, List<String> labels) throws ProfileException {
+    var tokens = new LinkedHashMap<String, String>();
+    labels.forEach(label -> tokens.put(label, label));
+    var otherwise = keys.get("else");
+    return new Vocabulary(tokens, otherwise == null ? null : token(Keys.string(otherwise), false));
+  }
+
   /** {@code "of"}: a table from texts to tokens, or a list of texts that are tokens themselves. */
   private static void listed(Jsonc of, boolean states, Map<String, String> tokens)
       throws ProfileException {
@@ -48,7 +57,8 @@ final class VocabularyReader {
     }
   }
 
-  private static String token(Jsonc.Str json, boolean states) throws ProfileException {
+  static String token(Jsonc.Str json, boolean states) throws ProfileException {
+    BuildLists.requireMade(json);
     var token = json.text();
     ProfileReader.requireShort(token, json.line());
     if (!StringShape.TOKEN.fits(token)) {

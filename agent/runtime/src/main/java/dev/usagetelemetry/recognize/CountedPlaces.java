@@ -2,8 +2,9 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.instrument.HookSite;
 import dev.usagetelemetry.model.Hook;
-import dev.usagetelemetry.model.Hook.Effect;
+import dev.usagetelemetry.model.JvmClasses;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Tells a feature that nobody has used from one that this version of the server does not have. Both
@@ -11,23 +12,45 @@ import java.util.List;
  */
 public final class CountedPlaces {
 
-  private CountedPlaces() {}
+  private final List<Hook> hooks;
+  private final Server server;
+  private final JvmClasses jvm;
+
+  /**
+   * @param hooks all of the profile
+   */
+  public CountedPlaces(List<Hook> hooks, Server server, JvmClasses jvm) {
+    this.hooks = hooks;
+    this.server = server;
+    this.jvm = jvm;
+  }
 
   /**
    * Whether the hooks of a counter are in place, or would be if the server loaded their class. A
    * peak needs its way down too.
-   *
-   * @param hooks all of the profile
    */
-  public static boolean exist(String capture, List<Hook> hooks, Server server) {
-    var own = hooks.stream().filter(hook -> hook.slot().equals(capture)).toList();
-    return own.stream().map(Hook::effect).distinct().allMatch(effect -> has(own, effect, server));
+  public boolean exist(String capture) {
+    var byEffect =
+        hooks.stream()
+            .filter(hook -> hook.slot().equals(capture))
+            .collect(Collectors.groupingBy(Hook::effect));
+    return byEffect.values().stream().allMatch(this::hasOneOf);
   }
 
-  private static boolean has(List<Hook> hooks, Effect effect, Server server) {
-    return hooks.stream()
-        .filter(hook -> hook.effect() == effect)
-        .anyMatch(
-            hook -> server.hasPlaced(hook) || HookSite.exists(hook, server.captured().loader()));
+  private boolean hasOneOf(List<Hook> places) {
+    var loader = server.captured().loader();
+    if (places.stream().anyMatch(server::hasPlaced)
+        || places.stream().anyMatch(hook -> HookSite.exists(hook, loader))) {
+      return true;
+    }
+    var hooked = hooks.stream().map(Hook::className).collect(Collectors.toSet());
+    var modules = new ModuleClassFiles(jvm, hooked);
+    for (var hook : places) {
+      var classFile = modules.find(hook.className());
+      if (classFile != null && HookSite.isIn(classFile, hook)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ public final class Server {
 
   private final List<Hook> missed = new CopyOnWriteArrayList<>();
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
+
+  /** Why a hook was not placed although its method exists, by its slot. */
+  private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
 
   private volatile List<String> starters = List.of();
   private volatile boolean everStarted;
@@ -72,6 +76,15 @@ public final class Server {
   /** The method of a hook does not exist; fields that depend on its capture are absent. */
   public void recordUnavailable(Hook hook) {
     add(hook, missed);
+  }
+
+  /** Notes why a hook will be unavailable although its method exists. */
+  public void recordRefusal(Hook hook, String why) {
+    refusals.put(hook.slot(), why);
+  }
+
+  private String whyMissed(Hook hook) {
+    return refusals.getOrDefault(hook.slot(), "this version does not have it");
   }
 
   private static void add(Hook hook, List<Hook> to) {
@@ -130,7 +143,7 @@ public final class Server {
     var missing = new TreeMap<String, String>();
     for (var hook : missed) {
       if (!haveSlot(placed, hook.slot())) {
-        missing.put("capture " + hook.slot(), "this version does not have it");
+        missing.put("capture " + hook.slot(), whyMissed(hook));
       }
     }
     return missing;
@@ -226,7 +239,7 @@ public final class Server {
     } else if (placed.contains(hook)) {
       return fired.contains(hook) ? "has fired" : "in place, but " + whyNotTaken(hook);
     }
-    return missed.contains(hook) ? "this version does not have it" : "its class is not loaded";
+    return missed.contains(hook) ? whyMissed(hook) : "its class is not loaded";
   }
 
   /** A hook at the end of a method cannot tell whether it still runs or was never called. */

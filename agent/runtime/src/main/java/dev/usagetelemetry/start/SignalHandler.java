@@ -2,6 +2,8 @@ package dev.usagetelemetry.start;
 
 import dev.usagetelemetry.attach.AnswerFile;
 import dev.usagetelemetry.attach.Answers;
+import dev.usagetelemetry.bytecode.Obstacle;
+import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.capture.HookedFields;
 import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.Modules;
@@ -53,6 +55,17 @@ final class SignalHandler implements SignalReceiver {
         // The jar is for this product, but this version of it never signals its start.
         wake();
       }
+    }
+  }
+
+  /** Other places of a counter may stand in for a forwarder, but not for a method of its own. */
+  @Override
+  public void refused(Hook hook, Placement.Refused why) {
+    var server = server(hook);
+    var advice = why.advice(hook.point());
+    server.recordRefusal(hook, advice);
+    if (hook.counts() && why.obstacle() != Obstacle.FORWARDER) {
+      server.captured().recordUnknown(hook.slot(), "cannot be counted: " + advice);
     }
   }
 

@@ -56,6 +56,7 @@ final class ServerReaders {
    */
   Readings readings(Profile profile, boolean endsPeriod) {
     var instrumentation = context.instrumentation();
+    var classes = new InstrumentedClasses(instrumentation);
     return new Readings(
         profile.lets(),
         server.captured(),
@@ -64,9 +65,9 @@ final class ServerReaders {
             profile.hooks(),
             server.nanosSinceFirstStart(),
             endsPeriod,
-            capture -> CountedPlaces.exist(capture, profile.hooks(), server)),
+            new CountedPlaces(profile.hooks(), server, classes)::exist),
         type -> Modules.open(instrumentation, type),
-        new InstrumentedClasses(instrumentation));
+        classes);
   }
 
   /**

@@ -120,7 +120,7 @@ class StandInsTest {
     var readings = new Readings(PROFILE.lets(), captured, type -> {}, () -> new Class<?>[0]);
     var exists = OneServer.alternatives(PROFILE, "server exists");
 
-    captured.recordUnknown("server", new ReadingFailed("is a field of a proxy"));
+    captured.recordUnknown("server", "is a field of a proxy");
     assertThatThrownBy(() -> readings.holds(exists)).hasMessage("is a field of a proxy");
 
     captured.keep(PROFILE.hooks().get(0), getClass(), 8);

@@ -180,6 +180,23 @@ public class WeaverTest { // public for the classes that it weaves
   }
 
   @Test
+  void a_new_object_counts_once_whichever_constructors_it_runs() throws Exception {
+    var target = woven(counter("<init>", THIS, null));
+    var unused = target.getClass().getConstructor().newInstance();
+    assertThat(FIRED).hasSize(2);
+  }
+
+  @Test
+  void a_class_file_from_before_java_5_gets_its_counters() throws Exception {
+    var old = CopyingLoader.classFile(Bodied.class);
+    old[7] = Opcodes.V1_4;
+    var counter = counter("bodied", THIS, null);
+    var capture = hook(Point.EXIT, "bodied", "()", THIS, null);
+    assertThat(weave(old, counter, capture)).isNotNull();
+    assertThat(placed).containsExactly(counter);
+  }
+
+  @Test
   void every_normal_exit_of_a_method_with_wide_arguments_fires() throws Exception {
     var target = woven(hook(Point.EXIT, "early", "", new Taken(3), null));
     assertThat(call(target, "early", -5, 1L, "a")).isEqualTo(-1);
@@ -392,6 +409,7 @@ public class WeaverTest { // public for the classes that it weaves
         "slot",
         Effect.KEEP_LATEST,
         Meaning.NOTHING,
+        "",
         List.of());
   }
 
@@ -409,6 +427,7 @@ public class WeaverTest { // public for the classes that it weaves
         "slot",
         Effect.COUNT,
         Meaning.NOTHING,
+        "",
         List.of(texts));
   }
 

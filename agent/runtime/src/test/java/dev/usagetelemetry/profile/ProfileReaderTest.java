@@ -80,6 +80,7 @@ class ProfileReaderTest {
                 "jobs",
                 Effect.KEEP_ALL,
                 Meaning.NOTHING,
+                "",
                 List.of()));
     assertThat(profile.hooks().get(2).parameters()).isEmpty();
     assertThat(profile.hooks().get(3).requiredSlot()).isEmpty();

@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import net.bytebuddy.ByteBuddy;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,9 @@ class CountingTest {
         "deliveries": { "on": "exit of a.B.deliver()", "keep": "count" },
         "accepted": { "on": "exit of a.B.offer()", "keep": "count", "if": "return = 'true'", "after": "server" },
         "connects": { "on": "exit of a.B.connect(..)", "keep": "count", "take": "argument 1.protocol" },
+        "kinds": { "on": "entry of a.B.run(..)", "keep": "count", "take": "argument 1.class" },
+        "bytes": { "on": "entry of a.B.write(long)", "keep": "count", "add": "argument 1" },
+        "routes": { "on": { "entry of a.B.get()": "Read", "entry of a.B.head()": "Read", "entry of a.B.put()": "Write" }, "keep": "count" },
         "open": { "on": "exit of a.B.open()", "until": "exit of a.B.close()", "keep": "peak" }
       }
       """;
@@ -44,10 +48,17 @@ class CountingTest {
       "accepted": { "count": "accepted" },
       "connects": { "count": "connects" },
       "protocols": { "tally": "connects", "of": { "mqtt3": "Old", "mqtt5": "New" }, "else": "Other" },
+      "kinds": { "tally": "kinds", "of": { "dev.usagetelemetry.report.CountingTest$Job": "Job" }, "else": "Other" },
+      "bytes": { "count": "bytes" },
+      "routes": { "tally": "routes" },
       "mostOpen": { "count": "open" }
       """;
 
   private record Client(@Nullable String protocol) {}
+
+  public static class Job {}
+
+  private static final class OfACustomer extends Job {}
 
   private final Profile profile = profile(MESSAGE);
   private final Counters counters = new Counters();
@@ -90,6 +101,37 @@ class CountingTest {
         .contains("\"connects\":5", "\"protocols\":{\"New\":2,\"Old\":1,\"Other\":2}")
         .doesNotContain("secret");
     assertThat(report(Occasion.MESSAGE)).contains("\"protocols\":{}");
+  }
+
+  @Test
+  void counts_a_proxy_as_its_class_and_any_other_subclass_as_other() throws Exception {
+    var proxy = new ByteBuddy().subclass(Job.class).make().load(Job.class.getClassLoader());
+    var run = hook("run");
+    run.accept(new Job(), null);
+    run.accept(proxy.getLoaded().getConstructor().newInstance(), null);
+    run.accept(new OfACustomer(), null);
+    run.accept(new Job() {}, null);
+    run.accept(null, null);
+    assertThat(report(Occasion.MESSAGE)).contains("\"kinds\":{\"Job\":2,\"Other\":3}");
+  }
+
+  @Test
+  void counts_each_place_under_its_token() {
+    fire("get", 2);
+    fire("head", 1);
+    assertThat(report(Occasion.MESSAGE)).contains("\"routes\":{\"Read\":3}");
+    fire("put", 1);
+    assertThat(report(Occasion.MESSAGE)).contains("\"routes\":{\"Write\":1}");
+  }
+
+  @Test
+  void adds_a_number_and_has_no_sum_once_one_was_negative() {
+    var write = hook("write");
+    write.accept(5_000_000_000L, null);
+    write.accept(7, null);
+    assertThat(report(Occasion.MESSAGE)).contains("\"bytes\":5000000007");
+    write.accept(-1L, null);
+    assertThat(report(Occasion.MESSAGE)).doesNotContain("bytes");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.usagetelemetry.cli.brand;
 
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
+import dev.usagetelemetry.cli.ListsOption;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -73,6 +75,8 @@ public final class BrandCommand extends Command {
             + " of only these components, such as hikaricp."
       })
   private List<String> profiles = List.of();
+
+  @Mixin private ListsOption lists;
 
   @Option(
       names = "--facts",
@@ -148,7 +152,7 @@ public final class BrandCommand extends Command {
     }
     var added = new TreeMap<String, NamedProfile>();
     for (var name : profiles) {
-      var profile = NamedProfile.of(name);
+      var profile = lists.read(name, err());
       if (added.put(profile.profile().id(), profile) != null) {
         throw usageError("--profile names two profiles with the id " + profile.profile().id());
       }

@@ -1,7 +1,10 @@
 package dev.usagetelemetry.cli.brand;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.usagetelemetry.instrument.HookLine;
 import java.util.Collection;
+import java.util.List;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.ClassWriter;
@@ -18,6 +21,12 @@ final class HookedNames {
   /** The class with the constant. */
   static final String CLASS_FILE = "dev/usagetelemetry/entry/Dormant.class";
 
+  /**
+   * A constant has at most 65,535 bytes, in an encoding that may need half as much again. With more
+   * names, the agent wakes in premain.
+   */
+  private static final int LONGEST = 43_000;
+
   private HookedNames() {}
 
   /**
@@ -27,7 +36,8 @@ final class HookedNames {
    *     is
    */
   static byte[] replaceIn(byte[] classFile, Collection<String> index) {
-    var names = HookLine.classNames(index);
+    var all = HookLine.classNames(index);
+    var names = all.getBytes(UTF_8).length <= LONGEST ? all : HookLine.classNames(List.of());
     var writer = new ClassWriter(0);
     var eachMethod =
         new ClassVisitor(Opcodes.ASM9, writer) {

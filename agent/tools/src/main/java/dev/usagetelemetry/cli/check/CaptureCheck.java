@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Hook;
@@ -33,6 +34,7 @@ final class CaptureCheck {
     for (var hook : profile.hooks()) {
       if (hook.effect() == Hook.Effect.DROP) {
         check.alternative(hook);
+        check.findings.addAll(check.misled("capture." + hook.slot(), List.of(hook)));
       } else if (hook.effect() == Hook.Effect.LOWER) {
         // A peak without its way down is absent, so that is checked like a capture of its own.
         bySlot.computeIfAbsent(hook.slot() + ".until", slot -> new ArrayList<>()).add(hook);
@@ -58,6 +60,15 @@ final class CaptureCheck {
     var starts =
         hooks.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STARTED)
             && lackingAll(otherStarts).stream().anyMatch(without::contains);
+    var misled = misled(where, hooks);
+    var refused =
+        misled.stream().filter(each -> each.severity() == Finding.Severity.ERROR).toList();
+    if (!refused.isEmpty() && hooks.stream().allMatch(this::isNowhere)) {
+      causes.addCapture(
+          slot, refused.stream().map(Finding::what).collect(Collectors.joining("; ")), true);
+      return;
+    }
+    findings.addAll(misled);
     if (hooks.stream().allMatch(this::isNowhere)) {
       var why = hooks.stream().map(this::nowhere).collect(Collectors.joining("; "));
       causes.addCapture(slot, starts ? why + "; so no server is recognized" : why, starts);
@@ -73,15 +84,31 @@ final class CaptureCheck {
     }
   }
 
+  private List<Finding> misled(String where, List<Hook> hooks) {
+    return versions.all().stream()
+        .flatMap(
+            paths ->
+                hooks.stream()
+                    .flatMap(
+                        hook ->
+                            SourceMethodCheck.finding(where, hook, hooks, paths.hooked()).stream()))
+        .distinct()
+        .toList();
+  }
+
   private List<String> lackingAll(List<Hook> hooks) {
     return versions.matching(paths -> hooks.stream().allMatch(hook -> takesNothing(paths, hook)));
   }
 
   /** Notes a hook that no version has, although other hooks do its job. */
   private void alternative(Hook hook) {
-    if (isNowhere(hook)) {
+    if (isNowhere(hook) && versions.matching(paths -> isRefused(paths, hook)).isEmpty()) {
       findings.add(Finding.note("capture." + hook.slot(), nowhere(hook)));
     }
+  }
+
+  private static boolean isRefused(Paths paths, Hook hook) {
+    return paths.hooked().placementOf(hook) instanceof Placement.Refused;
   }
 
   private boolean isNowhere(Hook hook) {

@@ -71,14 +71,15 @@ public final class CheckCommand extends Command {
 
   @Override
   public Integer call() throws IOException {
-    var named = NamedProfile.of(profile.toString());
-    var read = named.profile();
     var versions = versions();
+    var named = NamedProfile.of(profile.toString(), versions.values());
+    var read = named.profile();
     Progress.show("Reading class files");
     var check = new ProfileCheck(read, versions);
     var known = accepted.stream().map(KnownDifference::of).toList();
     var findings = new ArrayList<>(KnownDifference.accept(known, check.findings()));
     findings.addAll(check.uncheckedNames());
+    named.notes().forEach(note -> findings.add(Finding.note("capture", note)));
     findings.addAll(unknownParts(read));
     findings.addAll(IdKeys.notes(read));
     findings.addAll(SortedCases.notes(json(named)));

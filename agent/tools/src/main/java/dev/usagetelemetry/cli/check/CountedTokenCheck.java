@@ -1,14 +1,23 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.cli.classfile.JavaType;
 import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.profile.NearestKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Finds the texts in a tally of uses that the counted value can never have. */
 final class CountedTokenCheck {
+
+  /** One mistake may show in each of hundreds of texts. */
+  private static final int MOST_FINDINGS = 10;
 
   private CountedTokenCheck() {}
 
@@ -17,8 +26,20 @@ final class CountedTokenCheck {
         profile.hooks().stream()
             .filter(hook -> tally.captureNames().contains(hook.slot()))
             .toList();
+    var tokens = ((FieldKind.Tally) tally.kind()).vocabulary().tokens().keySet();
+    var labels = hooks.stream().map(Hook::label).filter(label -> !label.isEmpty()).toList();
+    if (!labels.isEmpty()) {
+      var known = Set.copyOf(labels);
+      return tokens.stream()
+          .filter(text -> !known.contains(text))
+          .map(
+              text ->
+                  Finding.error(
+                      where, "no place has the token " + text + NearestKey.hint(text, known)))
+          .toList();
+    }
     var findings = new ArrayList<Finding>();
-    for (var text : ((FieldKind.Tally) tally.kind()).vocabulary().tokens().keySet()) {
+    for (var text : tokens) {
       var reasons =
           versions.all().stream()
               .flatMap(
@@ -28,6 +49,23 @@ final class CountedTokenCheck {
         findings.add(Finding.error(where, reasons.get(0)));
       }
     }
-    return findings;
+    if (findings.isEmpty()) {
+      askedForItsText(hooks, versions)
+          .map(type -> "counts by the toString() of " + type + ", which class files do not show")
+          .ifPresent(what -> findings.add(Finding.note(where, what)));
+    }
+    return findings.stream().limit(MOST_FINDINGS).toList();
+  }
+
+  private static Optional<JavaType> askedForItsText(List<Hook> hooks, Versions versions) {
+    return versions.all().stream()
+        .map(Paths::hooked)
+        .flatMap(
+            version ->
+                hooks.stream()
+                    .filter(hook -> !hook.valueToCapture().isClass())
+                    .flatMap(hook -> version.capturedTypes(hook).stream())
+                    .filter(type -> !version.isOwnText(type)))
+        .findFirst();
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.classfile;
 
+import dev.usagetelemetry.bytecode.ClassCode;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.NearestKey;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.ClassReader;
 import org.jspecify.annotations.Nullable;
 
 /** The classes of one version of a server and their hierarchy, including the JDK's classes. */
@@ -21,6 +24,7 @@ public final class ClassFiles {
   private final ClassPath path;
   private final Map<String, byte[]> bytes;
   private final Map<String, Optional<ClassShape>> shapes = new HashMap<>();
+  private final Map<String, Optional<ClassCode>> codes = new HashMap<>();
   private final Map<String, List<String>> subtypes = new HashMap<>();
   private final Map<String, List<ClassShape>> above = new HashMap<>();
 
@@ -58,14 +62,20 @@ public final class ClassFiles {
 
   /** Finds a class of the server or of the JDK. */
   public Optional<ClassShape> find(String name) {
-    return shapes.computeIfAbsent(name, this::read);
+    return shapes.computeIfAbsent(name, any -> read(name, ClassShape::read));
   }
 
-  private Optional<ClassShape> read(String name) {
+  /** The code of a class of the server or of the JDK. */
+  public Optional<ClassCode> code(String name) {
+    return codes.computeIfAbsent(
+        name, any -> read(name, classFile -> ClassCode.read(new ClassReader(classFile))));
+  }
+
+  private <T> Optional<T> read(String name, Function<byte[], T> reader) {
     var own = bytes.get(name);
     if (own != null) {
       try {
-        return Optional.of(ClassShape.read(own));
+        return Optional.of(reader.apply(own));
       } catch (RuntimeException damaged) {
         throw new UncheckedIOException(
             new IOException("the class file of " + name + " is damaged", damaged));
@@ -75,7 +85,7 @@ public final class ClassFiles {
     try (var in = ClassLoader.getSystemResourceAsStream(file)) {
       return in == null || !isOfTheJdk(name)
           ? Optional.empty()
-          : Optional.of(ClassShape.read(in.readAllBytes()));
+          : Optional.of(reader.apply(in.readAllBytes()));
     } catch (IOException unreadable) {
       return Optional.empty();
     }

@@ -160,7 +160,9 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     if (hook.effect() == Hook.Effect.DROP) {
       return "removes one from " + slot;
     } else if (hook.counts()) {
-      return (hook.effect() == Hook.Effect.LOWER ? "counts down " : "counts ") + slot;
+      return (hook.effect() == Hook.Effect.LOWER ? "counts down " : "counts ")
+          + slot
+          + (hook.label().isEmpty() ? "" : " as " + hook.label());
     }
     return switch (hook.meaning()) {
       case STARTED -> slot + ", the server has started";

@@ -2,7 +2,7 @@ package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Documents;
-import dev.usagetelemetry.cli.NamedProfile;
+import dev.usagetelemetry.cli.ListsOption;
 import dev.usagetelemetry.settings.BadSetting;
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -58,6 +59,8 @@ public final class DictionaryCommand extends Command {
       })
   private Format format;
 
+  @Mixin private ListsOption lists;
+
   @Option(
       names = "--facts",
       paramLabel = "FILE",
@@ -97,7 +100,7 @@ public final class DictionaryCommand extends Command {
     }
     var processing =
         Processing.of(
-            NamedProfile.read(name.toString()),
+            lists.read(name.toString(), err()).profile(),
             facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts));
     var id = processing.dictionary().profile().id();
     var changes = old == null ? null : new FieldChanges(OldFields.in(old, id), processing.fields());

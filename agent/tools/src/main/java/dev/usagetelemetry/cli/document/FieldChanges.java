@@ -1,13 +1,20 @@
 package dev.usagetelemetry.cli.document;
 
+import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.report.FieldSet;
+import dev.usagetelemetry.report.SentType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The fields that are new, changed or gone between two releases. */
 record FieldChanges(FieldSet old, FieldSet now) {
+
+  private static final int TOKENS_AT_A_GLANCE = 12;
 
   /** What has happened to a field. */
   enum Kind {
@@ -35,12 +42,10 @@ record FieldChanges(FieldSet old, FieldSet now) {
         .forEach(
             (key, type) -> {
               var before = old.fields().get(key);
-              var words = TypeDescriptions.of(type);
               if (before == null) {
-                all.add(new Change(Kind.ADDED, key, " (%s)".formatted(words)));
+                all.add(new Change(Kind.ADDED, key, " (%s)".formatted(TypeDescriptions.of(type))));
               } else if (!before.equals(type)) {
-                var detail = " (%s, was %s)".formatted(words, TypeDescriptions.of(before));
-                all.add(new Change(Kind.CHANGED, key, detail));
+                all.add(new Change(Kind.CHANGED, key, " (%s)".formatted(change(before, type))));
               }
             });
     for (var key : old.fields().keySet()) {
@@ -49,6 +54,28 @@ record FieldChanges(FieldSet old, FieldSet now) {
       }
     }
     return all;
+  }
+
+  /** Nobody finds the difference between two long lists. */
+  private static String change(SentType before, SentType now) {
+    if (before.reduction() == now.reduction()
+        && before.type() instanceof FieldType.Listed had
+        && now.type() instanceof FieldType.Listed has
+        && had.listing() == has.listing()
+        && had.tokens().size() + has.tokens().size() > TOKENS_AT_A_GLANCE) {
+      return Stream.of(only("new", has, had), only("gone", had, has))
+          .flatMap(Optional::stream)
+          .collect(Collectors.joining("; "));
+    }
+    return TypeDescriptions.of(now) + ", was " + TypeDescriptions.of(before);
+  }
+
+  private static Optional<String> only(String word, FieldType.Listed one, FieldType.Listed other) {
+    var tokens = new TreeSet<>(one.tokens());
+    other.tokens().forEach(tokens::remove);
+    return tokens.isEmpty()
+        ? Optional.empty()
+        : Optional.of(word + ": " + String.join(", ", tokens));
   }
 
   String markdown() {

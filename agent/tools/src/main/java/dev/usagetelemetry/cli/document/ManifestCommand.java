@@ -2,11 +2,12 @@ package dev.usagetelemetry.cli.document;
 
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Documents;
-import dev.usagetelemetry.cli.NamedProfile;
+import dev.usagetelemetry.cli.ListsOption;
 import dev.usagetelemetry.settings.BadSetting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,9 +44,12 @@ public final class ManifestCommand extends Command {
       })
   private Format format;
 
+  @Mixin private ListsOption lists;
+
   @Override
   public Integer call() throws BadSetting {
-    var processing = Processing.of(NamedProfile.read(profile.toString()), VendorFacts.ofThisJar());
+    var processing =
+        Processing.of(lists.read(profile.toString(), err()).profile(), VendorFacts.ofThisJar());
     out()
         .print(
             format == Format.TOPTOUT

@@ -58,7 +58,8 @@ public final class MembersCommand extends Command {
       return NextSteps.fromClass(what, places);
     }
     try {
-      return NextSteps.from(NamedProfile.read(profile.toString()), what, places);
+      var read = NamedProfile.of(profile.toString(), List.of(places)).profile();
+      return NextSteps.from(read, what, places);
     } catch (ProfileException mistyped) {
       throw new Failed(String.valueOf(mistyped.getMessage()), mistyped);
     }

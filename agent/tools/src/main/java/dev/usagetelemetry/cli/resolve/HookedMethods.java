@@ -1,5 +1,7 @@
 package dev.usagetelemetry.cli.resolve;
 
+import dev.usagetelemetry.bytecode.Placement;
+import dev.usagetelemetry.bytecode.SourceMethods;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape.Method;
 import dev.usagetelemetry.cli.classfile.DeclaredMembers;
@@ -10,6 +12,7 @@ import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
 import dev.usagetelemetry.cli.classfile.Signature;
+import dev.usagetelemetry.cli.classfile.ValueTypes;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Condition.Kind;
 import dev.usagetelemetry.model.Hook.Taken;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HookedMethods {
 
+  private static final Placement NOWHERE = new Placement.At(List.of());
+
   private final ClassFiles classes;
   private final DeclaredMembers members;
 
@@ -39,10 +44,19 @@ public final class HookedMethods {
 
   /** The types of the values that a hook takes, for each method that it matches; may be empty. */
   public Set<JavaType> capturedTypes(Hook hook) {
+    var taken = hook.countsUses() ? hook.valueToCapture().withoutClass() : hook.valueToCapture();
     return matchingMethods(hook)
         .filter(method -> mayHold(hook, method))
-        .flatMap(method -> typesAt(hook, hook.valueToCapture(), method).stream())
+        .flatMap(method -> typesAt(hook, taken, method).stream())
+        .filter(type -> hook.effect() != Hook.Effect.ADD || mayBeAmount(type))
         .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private boolean mayBeAmount(JavaType type) {
+    return type.isUnknown()
+        || Set.of("long", "int", "short").contains(type.name())
+        || Stream.of("Long", "Integer", "Short")
+            .anyMatch(box -> classes.isA("java.lang." + box, type.name()));
   }
 
   /**
@@ -52,17 +66,71 @@ public final class HookedMethods {
    */
   public Stream<String> whyNeverTaken(Hook hook, String text) {
     var types = capturedTypes(hook);
-    return types.isEmpty()
-        ? Stream.empty()
-        : Stream.of(
-            Objects.requireNonNullElse(new ListedValues(classes).whyNever(types, text), ""));
+    if (types.isEmpty()) {
+      return Stream.empty();
+    }
+    var why =
+        hook.valueToCapture().isClass()
+            ? whyNeverTheClass(types, text)
+            : whyNeverTheText(types, text);
+    return Stream.of(Objects.requireNonNullElse(why, ""));
   }
 
-  /** The methods that a hook names, whatever it takes there. */
+  private @Nullable String whyNeverTheClass(Set<JavaType> types, String name) {
+    if (classes.find(name).isEmpty()) {
+      return "there is no class " + name + classes.suggestName(name);
+    }
+    return types.stream().anyMatch(type -> type.isUnknown() || classes.isA(name, type.name()))
+        ? null
+        : name + " is not a " + types.iterator().next();
+  }
+
+  private @Nullable String whyNeverTheText(Set<JavaType> types, String text) {
+    for (var type : types) {
+      if (!isOwnText(type) && namesSubtype(text, type.name())) {
+        return "%s is a class, but a counter goes by toString(): add .class to its \"take\", and write \"of\": \"subtypes of %s\""
+            .formatted(text, type.name());
+      }
+    }
+    return new ListedValues(classes).whyNever(types, text);
+  }
+
+  private boolean namesSubtype(String text, String type) {
+    return classes.subtypesOf(type).stream()
+        .anyMatch(
+            name -> name.equals(text) || name.endsWith("." + text) || name.endsWith("$" + text));
+  }
+
+  /** Whether the agent has the text of such a value without calling the server's code. */
+  public boolean isOwnText(JavaType type) {
+    return ValueTypes.isText(type)
+        || ValueTypes.isNumber(type)
+        || !new ListedValues(classes).of(type).isEmpty();
+  }
+
+  /** Where the weaver puts a hook. */
+  public Placement placementOf(Hook hook) {
+    return source(hook).map(source -> source.placementOf(hook)).orElse(NOWHERE);
+  }
+
+  /** Where a hook would fire exactly once for each call. */
+  public Placement onceForEachCall(Hook hook) {
+    return source(hook).map(source -> source.onceForEachCall(hook)).orElse(NOWHERE);
+  }
+
+  private Optional<SourceMethods> source(Hook hook) {
+    return classes.code(hook.className()).map(SourceMethods::new);
+  }
+
+  /** The methods that get a hook, whatever it takes there. */
   Stream<Method> matchingMethods(Hook hook) {
+    var descriptors =
+        placementOf(hook) instanceof Placement.At at
+            ? at.sites().stream().map(site -> site.declared().name().descriptor()).toList()
+            : List.<String>of();
     return classes.find(hook.className()).stream()
         .flatMap(shape -> shape.methods().stream())
-        .filter(method -> method.hasBody() && fits(hook, method));
+        .filter(method -> fits(hook, method) && descriptors.contains(method.descriptor()));
   }
 
   /** The classes that say "started", as far as this version has them. */

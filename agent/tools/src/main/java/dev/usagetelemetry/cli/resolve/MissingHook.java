@@ -57,8 +57,12 @@ final class MissingHook {
       return "that method returns nothing: take this, or an argument";
     } else if (never.isPresent()) {
       return never.get();
-    } else if (!hook.valueToCapture().fields().isEmpty()) {
-      return "the value that it takes has no " + hook.valueToCapture().fields();
+    } else if (hook.valueToCapture().isClass() && !hook.countsUses()) {
+      return "only \"keep\": \"count\" takes a class: take the object, and read simpleName() of it";
+    } else if (hook.effect() == Hook.Effect.ADD) {
+      return "it has no long or int there to add";
+    } else if (!hook.valueToCapture().withoutClass().fields().isEmpty()) {
+      return "the value that it takes has no " + hook.valueToCapture().withoutClass().fields();
     } else if (hook.condition() != null && hook.condition().kind() == Kind.COMPLETED) {
       return "that method does not return a CompletableFuture";
     }

@@ -1,0 +1,124 @@
+package dev.usagetelemetry.bytecode;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.Attribute;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+import org.jspecify.annotations.Nullable;
+
+/** A class file, as far as it tells who wrote what. */
+public final class ClassCode extends ClassVisitor {
+
+  private static final Set<String> ATTRIBUTES_OF_SCALA = Set.of("Scala", "ScalaSig", "TASTY");
+
+  private final Set<String> annotations = new HashSet<>();
+  private final List<MethodCode> methods = new ArrayList<>();
+
+  private String name = "";
+  private int version;
+  private int access;
+  private boolean isScala;
+  private boolean isLocal;
+
+  private ClassCode() {
+    super(Opcodes.ASM9);
+  }
+
+  public static ClassCode read(ClassReader classFile) {
+    var code = new ClassCode();
+    classFile.accept(code, ClassReader.SKIP_FRAMES);
+    return code;
+  }
+
+  /** Whether it has one of these access flags. */
+  public boolean is(int flags) {
+    return (access & flags) != 0;
+  }
+
+  /** Whether it is declared inside a method or an expression, so that its name is a number. */
+  public boolean isLocal() {
+    return isLocal;
+  }
+
+  /** The names of the classes of its annotations, with dots. */
+  public Set<String> annotations() {
+    return annotations;
+  }
+
+  public List<MethodCode> methods() {
+    return methods;
+  }
+
+  /** Null if the method is of another class, or inherited. */
+  @Nullable MethodCode find(MethodName wanted) {
+    for (var method : methods) {
+      var each = method.name();
+      if (each.name().equals(wanted.name())
+          && each.descriptor().equals(wanted.descriptor())
+          && name.equals(wanted.owner())) {
+        return method;
+      }
+    }
+    return null;
+  }
+
+  boolean isBeforeJava5() {
+    return (version & 0xFFFF) < Opcodes.V1_5;
+  }
+
+  boolean isKotlin() {
+    return annotations.contains("kotlin.Metadata");
+  }
+
+  boolean isScala() {
+    return isScala;
+  }
+
+  @Override
+  public void visit(
+      int version,
+      int access,
+      String name,
+      @Nullable String signature,
+      @Nullable String superName,
+      String @Nullable [] interfaces) {
+    this.version = version;
+    this.access = access;
+    this.name = name;
+  }
+
+  @Override
+  public void visitOuterClass(String owner, @Nullable String method, @Nullable String descriptor) {
+    isLocal = true;
+  }
+
+  @Override
+  public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+    annotations.add(Type.getType(descriptor).getClassName());
+    return null;
+  }
+
+  @Override
+  public void visitAttribute(Attribute attribute) {
+    isScala |= ATTRIBUTES_OF_SCALA.contains(attribute.type);
+  }
+
+  @Override
+  public MethodVisitor visitMethod(
+      int access,
+      String method,
+      String descriptor,
+      @Nullable String signature,
+      String @Nullable [] exceptions) {
+    var code = new MethodCode(new MethodName(name, method, descriptor), access, new StateMachine());
+    methods.add(code);
+    return code;
+  }
+}

@@ -1,0 +1,139 @@
+package dev.usagetelemetry.bytecode;
+
+import net.bytebuddy.jar.asm.Opcodes;
+import org.jspecify.annotations.Nullable;
+
+/** Recognizes the methods that javac, ecj, Kotlin, Scala and Groovy add to call another one. */
+final class Forwarders {
+
+  /** Kotlin's method that fills in default arguments. */
+  private static final String WITH_DEFAULTS = "$default";
+
+  /** No compiler makes a longer chain, but a class file may have a circle. */
+  private static final int LONGEST_CHAIN = 8;
+
+  private final ClassCode code;
+
+  Forwarders(ClassCode code) {
+    this.code = code;
+  }
+
+  /** The method in which a call of this one ends up; null if an author wrote this one. */
+  @Nullable MethodName targetOf(MethodCode method) {
+    var target = next(method);
+    for (var step = 0; target != null && step < LONGEST_CHAIN; step++) {
+      var own = code.find(target);
+      var further = own == null ? null : next(own);
+      if (further == null) {
+        break;
+      }
+      target = further;
+    }
+    return target;
+  }
+
+  /**
+   * Whether a forwarder stands for a method that its class inherits, from a class that is not
+   * public or from a trait. Each call of that method on an object of this class goes through it.
+   */
+  boolean inherits(MethodCode forwarder, MethodName target) {
+    var own = forwarder.name();
+    var hasSameParameters =
+        target.descriptor().equals(own.descriptor())
+            || (target.descriptor().startsWith("(L")
+                && target.descriptor().endsWith(";" + own.descriptor().substring(1)));
+    return !forwarder.is(Opcodes.ACC_STATIC)
+        && !target.owner().equals(own.owner())
+        && hasSameParameters;
+  }
+
+  private @Nullable MethodName next(MethodCode method) {
+    var own = method.name();
+    var name = own.name();
+    if (own.isConstructor()) {
+      var isAdded =
+          method.is(Opcodes.ACC_SYNTHETIC)
+              || isMarkedAsAdded(method)
+              || (code.isKotlin() && !method.hasLines());
+      return isAdded && method.delegates() ? lastCall(method, name) : null;
+    } else if (method.is(Opcodes.ACC_BRIDGE)) {
+      return first(lastCall(method, name), lastCall(method, ""));
+    } else if (method.is(Opcodes.ACC_SYNTHETIC) && name.endsWith(WITH_DEFAULTS)) {
+      return lastCall(method, name.substring(0, name.length() - WITH_DEFAULTS.length()));
+    } else if (method.is(Opcodes.ACC_SYNTHETIC) && name.startsWith("access$")) {
+      return lastCall(method, "");
+    } else if (code.isKotlin()) {
+      return first(ofKotlin(method), toCompanion(method));
+    } else if (code.isScala()) {
+      return first(ofScala(method), toCompanion(method));
+    }
+    return isMarkedAsAdded(method) ? lastCall(method, name) : null;
+  }
+
+  /** Kotlin has its annotation on the original too, but only that names its default arguments. */
+  private boolean isMarkedAsAdded(MethodCode method) {
+    return method.annotations().contains("groovy.transform.Generated")
+        || (method.annotations().contains("kotlin.jvm.JvmOverloads") && !hasDefaults(method));
+  }
+
+  /** Whether Kotlin's method for default arguments ends in this one. */
+  private boolean hasDefaults(MethodCode method) {
+    var own = method.name();
+    var name = own.isConstructor() ? own.name() : own.name() + WITH_DEFAULTS;
+    for (var each : code.methods()) {
+      var isForDefaults = each.is(Opcodes.ACC_SYNTHETIC) && each.name().name().equals(name);
+      var call = isForDefaults ? lastCall(each, own.name()) : null;
+      if (call != null && call.descriptor().equals(own.descriptor())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private @Nullable MethodName ofKotlin(MethodCode method) {
+    var own = method.name();
+    var toInterface = lastCall(method, "access$" + own.name() + "$jd");
+    if (toInterface != null) {
+      var afterThis = own.descriptor().substring(own.descriptor().indexOf(';') + 1);
+      return new MethodName(toInterface.owner(), own.name(), "(" + afterThis);
+    }
+    return isMarkedAsAdded(method) ? lastCall(method, own.name() + WITH_DEFAULTS) : null;
+  }
+
+  private static @Nullable MethodName ofScala(MethodCode method) {
+    var own = method.name();
+    if (method.is(Opcodes.ACC_VARARGS)) {
+      return lastCall(method, own.name());
+    }
+    var ofValueClass = lastCall(method, own.name() + "$extension");
+    return ofValueClass != null && ofValueClass.owner().equals(own.owner() + "$")
+        ? ofValueClass
+        : null;
+  }
+
+  /** A static method for callers in Java. The language itself calls the object. */
+  private static @Nullable MethodName toCompanion(MethodCode method) {
+    var own = method.name();
+    var call = method.calls().size() == 1 ? lastCall(method, own.name()) : null;
+    return call != null
+            && method.is(Opcodes.ACC_STATIC)
+            && call.owner().startsWith(own.owner() + "$")
+        ? call
+        : null;
+  }
+
+  /** The last method of this name that it calls; of any name if that is empty. */
+  static @Nullable MethodName lastCall(MethodCode method, String name) {
+    var calls = method.calls();
+    for (var i = calls.size() - 1; i >= 0; i--) {
+      if (name.isEmpty() || calls.get(i).name().equals(name)) {
+        return calls.get(i);
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable MethodName first(@Nullable MethodName one, @Nullable MethodName other) {
+    return one == null ? other : one;
+  }
+}

@@ -1,0 +1,212 @@
+package dev.usagetelemetry.bytecode;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+import org.jspecify.annotations.Nullable;
+
+/** The traces that compilers leave in one method, collected while its instructions are read. */
+public final class MethodCode extends MethodVisitor {
+
+  private static final String GROOVY_TAIL_CALL =
+      "org/codehaus/groovy/transform/tailrec/GotoRecurHereException";
+
+  private final MethodName name;
+  private final int access;
+
+  /** The number of local variables that hold {@code this} and the arguments. */
+  private final int parameterSlots;
+
+  private final Set<String> annotations = new HashSet<>();
+  private final List<MethodName> calls = new ArrayList<>();
+  private final List<MethodName> superCalls = new ArrayList<>();
+  private final Set<Label> passed = new HashSet<>();
+  private final StateMachine stateMachine;
+  private final BitSet read = new BitSet();
+  private final BitSet assigned = new BitSet();
+
+  private @Nullable Label labelAtTheEnd;
+  private int ownInstances;
+  private boolean hasLines;
+  private boolean isInline;
+  private boolean jumpsBackWithNewArguments;
+  private boolean catchesGroovyTailCall;
+  private boolean hasJustAssignedParameter;
+
+  MethodCode(MethodName name, int access, StateMachine stateMachine) {
+    super(Opcodes.ASM9, stateMachine);
+    this.stateMachine = stateMachine;
+    this.name = name;
+    this.access = access;
+    var withThis = Type.getArgumentsAndReturnSizes(name.descriptor()) >> 2;
+    this.parameterSlots = is(Opcodes.ACC_STATIC) ? withThis - 1 : withThis;
+  }
+
+  public MethodName name() {
+    return name;
+  }
+
+  /** Whether it has one of these access flags. */
+  public boolean is(int flags) {
+    return (access & flags) != 0;
+  }
+
+  public boolean hasBody() {
+    return !is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE);
+  }
+
+  /** The names of the classes of its annotations, with dots. */
+  public Set<String> annotations() {
+    return annotations;
+  }
+
+  /** The methods that it calls, in their order. */
+  public List<MethodName> calls() {
+    return calls;
+  }
+
+  /** Those that it calls as {@code super.method()}. */
+  public List<MethodName> superCalls() {
+    return superCalls;
+  }
+
+  /** Whether it is a constructor that begins with {@code this(...)}. */
+  boolean delegates() {
+    var ownConstructors = 0;
+    for (var call : calls) {
+      ownConstructors += call.isConstructor() && call.owner().equals(name.owner()) ? 1 : 0;
+    }
+    return name.isConstructor() && ownConstructors > ownInstances;
+  }
+
+  /** Whether it has the shape of one of Kotlin's {@code suspend} functions. */
+  boolean isSuspend() {
+    return name.descriptor().endsWith("Lkotlin/coroutines/Continuation;)Ljava/lang/Object;");
+  }
+
+  /** Null unless it is a {@code suspend} function that is entered again after a suspension. */
+  public @Nullable StateMachine stateMachine() {
+    return isSuspend() && stateMachine.isFound() ? stateMachine : null;
+  }
+
+  boolean hasLines() {
+    return hasLines;
+  }
+
+  /** Whether Kotlin copies its body into its callers. */
+  boolean isInline() {
+    return isInline;
+  }
+
+  /**
+   * Whether it assigns its parameters and jumps back. In a language whose parameters are constant,
+   * the source has a call there.
+   */
+  boolean isTailRecursive(boolean hasConstantParameters) {
+    return catchesGroovyTailCall || (hasConstantParameters && jumpsBackWithNewArguments);
+  }
+
+  boolean readsLastParameter() {
+    return read.get(parameterSlots - 1);
+  }
+
+  boolean assignsFirstVariable() {
+    return assigned.get(0);
+  }
+
+  @Override
+  public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+    annotations.add(Type.getType(descriptor).getClassName());
+    return null;
+  }
+
+  @Override
+  public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
+    catchesGroovyTailCall |= GROOVY_TAIL_CALL.equals(type);
+  }
+
+  @Override
+  public void visitLabel(Label label) {
+    passed.add(label);
+    labelAtTheEnd = label;
+  }
+
+  @Override
+  public void visitInsn(int opcode) {
+    labelAtTheEnd = null;
+    super.visitInsn(opcode);
+  }
+
+  @Override
+  public void visitLineNumber(int line, Label start) {
+    hasLines = true;
+  }
+
+  @Override
+  public void visitVarInsn(int opcode, int variable) {
+    if (opcode >= Opcodes.ISTORE && opcode <= Opcodes.ASTORE) {
+      assign(variable);
+    } else {
+      read.set(variable);
+    }
+    super.visitVarInsn(opcode, variable);
+  }
+
+  @Override
+  public void visitIincInsn(int variable, int increment) {
+    assign(variable);
+  }
+
+  private void assign(int variable) {
+    assigned.set(variable);
+    hasJustAssignedParameter |= variable < parameterSlots;
+  }
+
+  @Override
+  public void visitJumpInsn(int opcode, Label target) {
+    jumpsBackWithNewArguments |=
+        opcode == Opcodes.GOTO && hasJustAssignedParameter && passed.contains(target);
+    hasJustAssignedParameter = false;
+    super.visitJumpInsn(opcode, target);
+  }
+
+  @Override
+  public void visitTypeInsn(int opcode, String type) {
+    ownInstances += opcode == Opcodes.NEW && type.equals(name.owner()) ? 1 : 0;
+    super.visitTypeInsn(opcode, type);
+  }
+
+  @Override
+  public void visitMethodInsn(
+      int opcode, String owner, String method, String descriptor, boolean isInterface) {
+    var call = new MethodName(owner, method, descriptor);
+    calls.add(call);
+    if (opcode == Opcodes.INVOKESPECIAL && !call.isConstructor() && !owner.equals(name.owner())) {
+      superCalls.add(call);
+    }
+    hasJustAssignedParameter = false;
+    super.visitMethodInsn(opcode, owner, method, descriptor, isInterface);
+  }
+
+  @Override
+  public void visitLocalVariable(
+      String variable,
+      String descriptor,
+      @Nullable String signature,
+      Label start,
+      Label end,
+      int index) {
+    // A caller has such a marker too, for the part that was copied into it.
+    isInline |=
+        variable.equals("$i$f$" + name.name())
+            && index == parameterSlots
+            && (end.equals(labelAtTheEnd) || isSuspend());
+  }
+}

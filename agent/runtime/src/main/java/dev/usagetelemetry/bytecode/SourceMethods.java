@@ -1,0 +1,153 @@
+package dev.usagetelemetry.bytecode;
+
+import dev.usagetelemetry.bytecode.Placement.At;
+import dev.usagetelemetry.bytecode.Placement.Refused;
+import dev.usagetelemetry.bytecode.Placement.Site;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Hook.Taken;
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.Opcodes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule for where a hook goes: it means the method that the author wrote, and fires once for
+ * each call in the source (docs/decisions/0031).
+ *
+ * <p>It has no lambdas, since it runs while the JVM loads a class of the server.
+ */
+public final class SourceMethods {
+
+  private final ClassCode code;
+  private final Forwarders forwarders;
+
+  public SourceMethods(ClassCode code) {
+    this.code = code;
+    this.forwarders = new Forwarders(code);
+  }
+
+  /**
+   * Where the weaver puts a hook. One that keeps an object does no harm by firing twice, and a
+   * start may well go through a forwarder, such as Scala's {@code main}. So it goes into each
+   * method that it names, unless that is a coroutine.
+   */
+  public Placement placementOf(Hook hook) {
+    var named = namedBy(hook);
+    if (!hook.counts() && !named.isEmpty() && code.isBeforeJava5()) {
+      return new Refused(Obstacle.BEFORE_JAVA_5, null);
+    }
+    var sites = new ArrayList<Site>();
+    for (var method : named) {
+      if (hook.counts() || method.isSuspend() || resumes(method)) {
+        return onceForEachCall(hook);
+      }
+      sites.add(new Site(method, method));
+    }
+    return new At(sites);
+  }
+
+  /** Where a hook fires exactly once for each call. */
+  public Placement onceForEachCall(Hook hook) {
+    var written = new ArrayList<MethodCode>();
+    var inherited = new ArrayList<MethodCode>();
+    @Nullable MethodName missed = null;
+    for (var method : namedBy(hook)) {
+      var target = forwarders.targetOf(method);
+      if (target == null) {
+        // Of the constructors that one "new" runs, one does not call another.
+        if (!(hook.parameters().isEmpty() && method.delegates())) {
+          written.add(method);
+        }
+      } else if (forwarders.inherits(method, target)) {
+        inherited.add(method);
+      } else if (!target.isNamedBy(hook) || code.find(target) == null) {
+        missed = target;
+      }
+    }
+    if (written.isEmpty() && missed != null) {
+      return new Refused(Obstacle.FORWARDER, missed);
+    }
+    var sites = new ArrayList<Site>();
+    for (var method : written.isEmpty() ? inherited : written) {
+      var site = new Site(method, bodyOf(method));
+      var obstacle = obstacleAt(site, hook);
+      if (obstacle != null) {
+        return new Refused(obstacle, null);
+      }
+      sites.add(site);
+    }
+    return new At(sites);
+  }
+
+  private List<MethodCode> namedBy(Hook hook) {
+    var named = new ArrayList<MethodCode>();
+    for (var method : code.methods()) {
+      if (method.hasBody() && hook.matches(method.name().name(), method.name().descriptor())) {
+        named.add(method);
+      }
+    }
+    return named;
+  }
+
+  /** Kotlin moves the code of an open suspend function to where no override gets a resumption. */
+  private MethodCode bodyOf(MethodCode method) {
+    var body = twin(method, "$suspendImpl");
+    return body == null ? method : body;
+  }
+
+  /** The method of this class that it calls, and whose name is its own with a suffix. */
+  private @Nullable MethodCode twin(MethodCode method, String suffix) {
+    var call = Forwarders.lastCall(method, method.name().name() + suffix);
+    return call == null ? null : code.find(call);
+  }
+
+  private @Nullable Obstacle obstacleAt(Site site, Hook hook) {
+    var body = site.body();
+    if (resumes(body)) {
+      return Obstacle.RESUMPTION;
+    } else if (code.isKotlin() && twin(body, "-impl") != null) {
+      return Obstacle.VALUE_CLASS;
+    } else if (code.isScala() && isSpecialized(body)) {
+      return Obstacle.SPECIALIZED;
+    } else if (body.isInline()) {
+      return Obstacle.INLINE;
+    } else if (hook.counts() && body.isTailRecursive(code.isKotlin() || code.isScala())) {
+      return Obstacle.TAIL_RECURSION;
+    } else if (!body.isSuspend() || hook.point() == Hook.Point.ENTRY) {
+      return null;
+    } else if (body.stateMachine() == null) {
+      return body.readsLastParameter() ? Obstacle.HANDED_OVER : null;
+    }
+    return needsLostValue(hook, site) ? Obstacle.LOST_ARGUMENTS : null;
+  }
+
+  private boolean resumes(MethodCode method) {
+    return code.isKotlin() && method.name().name().equals("invokeSuspend");
+  }
+
+  /** A class that implements a function type has such methods too, which only call the trait. */
+  private boolean isSpecialized(MethodCode method) {
+    for (var each : code.methods()) {
+      var name = each.name().name();
+      if (name.startsWith(method.name().name() + "$m")
+          && name.endsWith("$sp")
+          && Forwarders.lastCall(each, name + "$") == null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A resumption passes zeros as arguments, and restores only what the function still needs. */
+  private static boolean needsLostValue(Hook hook, Site site) {
+    var losesThis = site.body().is(Opcodes.ACC_STATIC) && site.body().assignsFirstVariable();
+    var condition = hook.condition();
+    // An object that was not kept is absent, but a count by it would be wrong.
+    return (hook.takesValue() && isLost(hook.valueToCapture(), losesThis && hook.counts()))
+        || (condition != null && isLost(condition.tested(), losesThis));
+  }
+
+  private static boolean isLost(Taken value, boolean losesThis) {
+    return value.argument() == Taken.THIS ? losesThis : !value.isReturn();
+  }
+}

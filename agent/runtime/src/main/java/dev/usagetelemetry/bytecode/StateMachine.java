@@ -1,0 +1,98 @@
+package dev.usagetelemetry.bytecode;
+
+import java.util.BitSet;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * Where a call of one of Kotlin's {@code suspend} functions begins and ends.
+ *
+ * <p>The method returns at each suspension, and is called again to go on. It first asks whether its
+ * last argument is its own continuation, and creates one only in the first of these calls. It then
+ * keeps the marker of a suspension in a variable, and returns that variable whenever it suspends.
+ */
+public final class StateMachine extends MethodVisitor {
+
+  /** The steps of the beginning, in their order. */
+  private enum Expected {
+    TYPE_TEST,
+    CREATION,
+    MARKER,
+    VARIABLE,
+    RETURNS,
+    NOTHING
+  }
+
+  private final BitSet suspensions = new BitSet();
+
+  private Expected expected = Expected.TYPE_TEST;
+  private String continuation = "";
+  private int marker;
+  private int returns;
+  private boolean hasJustLoadedMarker;
+
+  StateMachine() {
+    super(Opcodes.ASM9);
+  }
+
+  boolean isFound() {
+    return expected == Expected.RETURNS;
+  }
+
+  /** Whether the function was called, and not resumed, once it has called this method. */
+  public boolean beginsWith(String owner, String method) {
+    return owner.equals(continuation) && method.equals(MethodName.CONSTRUCTOR);
+  }
+
+  /**
+   * Whether a return is only a suspension.
+   *
+   * @param number of returns before it
+   */
+  public boolean suspendsAt(int number) {
+    return suspensions.get(number);
+  }
+
+  @Override
+  public void visitTypeInsn(int opcode, String type) {
+    if (expected == Expected.TYPE_TEST) {
+      expected = opcode == Opcodes.INSTANCEOF ? Expected.CREATION : Expected.NOTHING;
+      continuation = type;
+    }
+    hasJustLoadedMarker = false;
+  }
+
+  @Override
+  public void visitMethodInsn(
+      int opcode, String owner, String method, String descriptor, boolean isInterface) {
+    if (expected == Expected.CREATION && beginsWith(owner, method)) {
+      expected = Expected.MARKER;
+    } else if (expected == Expected.MARKER && method.equals("getCOROUTINE_SUSPENDED")) {
+      expected = Expected.VARIABLE;
+    }
+    hasJustLoadedMarker = false;
+  }
+
+  @Override
+  public void visitVarInsn(int opcode, int variable) {
+    if (expected == Expected.VARIABLE) {
+      expected = opcode == Opcodes.ASTORE ? Expected.RETURNS : Expected.NOTHING;
+      marker = variable;
+    }
+    hasJustLoadedMarker = isFound() && opcode == Opcodes.ALOAD && variable == marker;
+  }
+
+  @Override
+  public void visitJumpInsn(int opcode, Label target) {
+    hasJustLoadedMarker = false;
+  }
+
+  @Override
+  public void visitInsn(int opcode) {
+    if (opcode == Opcodes.ARETURN) {
+      suspensions.set(returns++, hasJustLoadedMarker);
+    }
+    hasJustLoadedMarker = false;
+  }
+}

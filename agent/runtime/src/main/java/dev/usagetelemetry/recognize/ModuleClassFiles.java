@@ -1,0 +1,111 @@
+package dev.usagetelemetry.recognize;
+
+import dev.usagetelemetry.model.JvmClasses;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the file of a class that is not loaded, in a module that has a class loader of its own. A
+ * module of which no class is loaded is not there, as far as anybody can tell.
+ */
+final class ModuleClassFiles {
+
+  /** Fewer than in {@code com.example.reports} may be shared by unrelated projects. */
+  private static final int SEGMENTS_OF_A_MODULE = 3;
+
+  private final JvmClasses jvm;
+  private final Collection<String> hooked;
+  private Class<?> @Nullable [] loaded;
+
+  /**
+   * @param hooked the names of the classes that the profile hooks, which show its modules too
+   */
+  ModuleClassFiles(JvmClasses jvm, Collection<String> hooked) {
+    this.jvm = jvm;
+    this.hooked = hooked;
+  }
+
+  /** Null unless the loader of a class near it has the file. */
+  byte @Nullable [] find(String className) {
+    if (loaded == null) {
+      loaded = jvm.loaded();
+    }
+    Set<ClassLoader> asked = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (var type : loaded) {
+      var loader = type.getClassLoader();
+      if (loader != null && isNear(type.getName(), className) && asked.add(loader)) {
+        var file = read(loader, className.replace('.', '/') + ".class");
+        if (file != null) {
+          return file;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** In the same package, in one above it, or in one beside it. */
+  private boolean isNear(String name, String wanted) {
+    var own = packageOf(wanted);
+    var above = packageOf(own);
+    var isModule = above.split("\\.", -1).length >= SEGMENTS_OF_A_MODULE;
+    return name.startsWith((isModule ? above : own) + ".")
+        || (name.indexOf('.') > 0 && wanted.startsWith(packageOf(name) + "."))
+        || hooked.contains(name);
+  }
+
+  private static String packageOf(String name) {
+    return name.substring(0, Math.max(name.lastIndexOf('.'), 0));
+  }
+
+  private static byte @Nullable [] read(ClassLoader loader, String file) {
+    try {
+      if (loader instanceof URLClassLoader ofUrls && areFiles(ofUrls.getURLs())) {
+        // The loader of an undeployed application would complain in Tomcat's log.
+        return read(ofUrls.getURLs(), file);
+      }
+      try (var in = loader.getResourceAsStream(file)) {
+        return in == null ? null : in.readAllBytes();
+      }
+    } catch (IOException | URISyntaxException | RuntimeException closedOrGone) {
+      return null;
+    }
+  }
+
+  private static boolean areFiles(URL[] places) {
+    for (var place : places) {
+      if (!place.getProtocol().equals("file")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static byte @Nullable [] read(URL[] places, String file)
+      throws IOException, URISyntaxException {
+    for (var place : places) {
+      var root = new File(place.toURI());
+      if (new File(root, file).isFile()) {
+        try (var in = new File(root, file).toURI().toURL().openStream()) {
+          return in.readAllBytes();
+        }
+      } else if (root.isFile()) {
+        try (var jar = new ZipFile(root)) {
+          var entry = jar.getEntry(file);
+          if (entry != null) {
+            return jar.getInputStream(entry).readAllBytes();
+          }
+        }
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,216 @@
+package dev.usagetelemetry.cli.list;
+
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.profile.BuildLists;
+import dev.usagetelemetry.profile.Jsonc;
+import dev.usagetelemetry.profile.ProfileException;
+import dev.usagetelemetry.profile.ShownText;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces each request for a list in a profile by the list. The result is a profile that somebody
+ * could have written by hand, so the agent, the documents and the schema need nothing else. What is
+ * not a request stays as it is, also if it is wrong: the profile's reader says so.
+ */
+public final class ListMaker {
+
+  /** Each entry may be in each message, and has its row in the documents. */
+  static final int MAX_ENTRIES = 1000;
+
+  private static final String OTHER = "Other";
+
+  private final Supplier<List<ClassFiles>> loader;
+  private final Set<String> notes = new LinkedHashSet<>();
+
+  /** The methods of each counter that asks for a list, with their tokens. */
+  private final Map<String, Map<Listed, String>> methods = new HashMap<>();
+
+  private final Set<String> countersByClass = new LinkedHashSet<>();
+  private @Nullable List<ClassFiles> versions;
+
+  /**
+   * @param loader reads the classes of each version of the server, if a list needs them. A list has
+   *     the entries of all. Without any version, requests stay
+   */
+  public ListMaker(Supplier<List<ClassFiles>> loader) {
+    this.loader = loader;
+  }
+
+  /** What the lists lack, and why. */
+  public List<String> notes() {
+    return notes.stream().map(ShownText::printable).toList();
+  }
+
+  /** The profile with its lists; an equal one if it asks for none. */
+  public Jsonc withLists(Jsonc profile) throws ProfileException {
+    var captured = withEach(profile, "capture", this::capture);
+    return withEach(captured, "message", (key, entry) -> entry(entry));
+  }
+
+  private interface Change {
+    Jsonc of(String key, Jsonc value) throws ProfileException;
+  }
+
+  private static Jsonc withEach(Jsonc json, String key, Change change) throws ProfileException {
+    var part = member(json, key);
+    return part == null ? json : with(json, key, withEach(part, change));
+  }
+
+  private static Jsonc withEach(Jsonc json, Change change) throws ProfileException {
+    if (!(json instanceof Jsonc.Obj object)) {
+      return json;
+    }
+    var members = new LinkedHashMap<String, Jsonc>();
+    for (var member : object.members().entrySet()) {
+      members.put(member.getKey(), change.of(member.getKey(), member.getValue()));
+    }
+    return new Jsonc.Obj(json.line(), members);
+  }
+
+  private Jsonc capture(String name, Jsonc capture) throws ProfileException {
+    var variants = capture instanceof Jsonc.Arr array ? array.items() : List.of(capture);
+    if (variants.stream().anyMatch(each -> text(each, "take").endsWith(".class"))) {
+      countersByClass.add(name);
+    }
+    var on = text(capture, "on");
+    var point = on.startsWith("exit ") ? Hook.Point.EXIT : Hook.Point.ENTRY;
+    var words = (point == Hook.Point.EXIT ? "exit of " : "entry of ") + BuildLists.METHODS;
+    var request = member(capture, "on");
+    if (request == null || !on.startsWith(words) || versions().isEmpty()) {
+      return capture;
+    }
+    var scope = Scope.of(on.substring(words.length()).strip().replaceFirst("^@", ""));
+    if (scope.within().isEmpty()) {
+      throw request.error("say where your own methods are: \"" + on + " in com.example\"");
+    }
+    var tokens =
+        tokens(
+            request,
+            OTHER,
+            classes -> new AnnotatedMethods(classes, scope, point, notes::add).list());
+    methods.put(name, tokens);
+    return with(capture, "on", table(request, tokens));
+  }
+
+  private Jsonc entry(Jsonc entry) throws ProfileException {
+    if (member(entry, "tally") instanceof Jsonc.Str) {
+      return text(entry, "of").startsWith(BuildLists.SUBTYPES) ? byClass(entry) : byMethod(entry);
+    }
+    return count(withEach(entry, (key, field) -> count(field)));
+  }
+
+  private Jsonc byClass(Jsonc tally) throws ProfileException {
+    var request = member(tally, "of");
+    if (request == null || versions().isEmpty()) {
+      return tally;
+    } else if (!countersByClass.contains(text(tally, "tally"))) {
+      throw request.error(
+          "a list of subtypes needs a counter that takes a class, as in \"take\": \"argument"
+              + " 1.class\"");
+    }
+    var scope = Scope.of(text(tally, "of").substring(BuildLists.SUBTYPES.length()));
+    if (versions().stream().allMatch(classes -> classes.find(scope.subject()).isEmpty())) {
+      throw request.error(
+          "there is no class " + scope.subject() + versions().get(0).suggestName(scope.subject()));
+    }
+    var otherwise = text(tally, "else").isEmpty() ? OTHER : text(tally, "else");
+    var tokens = tokens(request, otherwise, classes -> Subtypes.in(classes, scope));
+    var listed = with(tally, "of", table(request, tokens));
+    return marked(with(listed, "else", new Jsonc.Str(request.line(), otherwise)), tokens);
+  }
+
+  private Jsonc byMethod(Jsonc tally) {
+    var tokens = methods.get(text(tally, "tally"));
+    return tokens == null || member(tally, "of") != null ? tally : marked(tally, tokens);
+  }
+
+  /** A sum of calls is deprecated if each of them is. */
+  private Jsonc count(Jsonc field) {
+    var tokens = methods.get(text(field, "count"));
+    return tokens != null
+            && member(field, "deprecated") == null
+            && tokens.keySet().stream().allMatch(Listed::isDeprecated)
+        ? with(field, "deprecated", new Jsonc.Obj(field.line(), Map.of()))
+        : field;
+  }
+
+  /** The author's own marks come first: one of the whole tally, or those of some tokens. */
+  private static Jsonc marked(Jsonc tally, Map<Listed, String> tokens) {
+    var marks = new LinkedHashMap<String, Jsonc>();
+    var own = member(tally, "deprecated");
+    if (own instanceof Jsonc.Obj object
+        && object.members().values().stream().anyMatch(Jsonc.Obj.class::isInstance)) {
+      marks.putAll(object.members());
+    } else if (own != null) {
+      return tally;
+    }
+    tokens.forEach(
+        (entry, token) -> {
+          if (entry.isDeprecated()) {
+            marks.putIfAbsent(token, new Jsonc.Obj(tally.line(), Map.of()));
+          }
+        });
+    return marks.isEmpty() ? tally : with(tally, "deprecated", new Jsonc.Obj(tally.line(), marks));
+  }
+
+  private Map<Listed, String> tokens(
+      Jsonc request, String reserved, Function<ClassFiles, List<Listed>> search)
+      throws ProfileException {
+    var byName = new TreeMap<String, Listed>();
+    versions()
+        .forEach(each -> search.apply(each).forEach(one -> byName.putIfAbsent(one.name(), one)));
+    if (byName.isEmpty()) {
+      throw request.error(
+          "the class path has nothing for this list"
+              + notes().stream().findFirst().map(note -> "; " + note).orElse(""));
+    } else if (byName.size() > MAX_ENTRIES) {
+      throw request.error(
+          "a list has at most %d entries, not %d: name fewer packages after \"in\""
+              .formatted(MAX_ENTRIES, byName.size()));
+    }
+    return ListTokens.of(byName.values(), reserved);
+  }
+
+  /** A method that overrides several listed ones counts for the first. */
+  private static Jsonc table(Jsonc request, Map<Listed, String> tokens) {
+    var table = new LinkedHashMap<String, Jsonc>();
+    tokens.forEach(
+        (entry, token) ->
+            entry
+                .keys()
+                .forEach(key -> table.putIfAbsent(key, new Jsonc.Str(request.line(), token))));
+    return new Jsonc.Obj(request.line(), table);
+  }
+
+  private List<ClassFiles> versions() {
+    if (versions == null) {
+      versions = loader.get();
+    }
+    return versions;
+  }
+
+  private static @Nullable Jsonc member(Jsonc json, String key) {
+    return json instanceof Jsonc.Obj object ? object.members().get(key) : null;
+  }
+
+  /** Empty unless there is such a string. */
+  private static String text(Jsonc json, String key) {
+    return member(json, key) instanceof Jsonc.Str string ? string.text() : "";
+  }
+
+  private static Jsonc with(Jsonc object, String key, Jsonc value) {
+    var members = new LinkedHashMap<>(((Jsonc.Obj) object).members());
+    members.put(key, value);
+    return new Jsonc.Obj(object.line(), members);
+  }
+}
