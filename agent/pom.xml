@@ -169,6 +169,7 @@
                 <include>**/report/*Test.java</include>
                 <include>**/settings/*Test.java</include>
                 <include>**/consent/*Test.java</include>
+                <include>**/notice/*Test.java</include>
                 <include>**/wiring/*Test.java</include>
               </includes>
               <excludes>

@@ -16,6 +16,7 @@ import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -72,9 +73,8 @@ class TomcatNoticesIT {
   }
 
   @Test
-  void after_an_opt_out_it_opens_no_socket_and_still_says_the_jars_end_of_support()
+  void after_an_opt_out_it_opens_no_socket_and_says_the_jars_end_of_support_once_for_a_ledger()
       throws Exception {
-    var tomcat = new Tomcat(Run.of("10.1.30"), directory);
     var jar = directory.resolve("branded.jar");
     try (var receiver = new Receiver()) {
       var endpoint = "--set=endpoint=" + receiver.url();
@@ -82,16 +82,24 @@ class TomcatNoticesIT {
           command(
               "brand", jar.toString(), endpoint, "--set=notices=true", "--support-ends=2025-01-31");
       assertThat(branded.exit()).isZero();
-      var command = tomcat.bootstrap("start").agent(jar, QUICKLY).variable("DO_NOT_TRACK", "1");
-      var calls = SystemCalls.traceCommand(command, directory);
-      try (var process = tomcat.start(command)) {
-        Wait.until(() -> tomcat.log(process).split("Usage telemetry, not sent", -1).length > 3);
 
-        assertThat(OurLines.complaints(tomcat.log()))
-            .containsExactly(
-                "Usage telemetry: support for this version of Apache Tomcat ended on 2025-01-31");
-        assertThat(calls.portsContacted()).isEmpty();
-      }
+      assertThat(linesOfAnOptedOutStart(jar, "first"))
+          .containsExactly(
+              "Usage telemetry: support for this version of Apache Tomcat ended on 2025-01-31");
+      assertThat(linesOfAnOptedOutStart(jar, "second")).isEmpty();
+    }
+  }
+
+  private List<String> linesOfAnOptedOutStart(Path jar, String name) throws Exception {
+    var folder = Files.createDirectory(directory.resolve(name));
+    var tomcat = new Tomcat(Run.of("10.1.30"), folder);
+    var settings = QUICKLY + ",ledger=" + directory.resolve("ledger.jsonl");
+    var command = tomcat.bootstrap("start").agent(jar, settings).variable("DO_NOT_TRACK", "1");
+    var calls = SystemCalls.traceCommand(command, folder);
+    try (var process = tomcat.start(command)) {
+      Wait.until(() -> tomcat.log(process).split("Usage telemetry, not sent", -1).length > 3);
+      assertThat(calls.portsContacted()).isEmpty();
+      return OurLines.complaints(tomcat.log());
     }
   }
 

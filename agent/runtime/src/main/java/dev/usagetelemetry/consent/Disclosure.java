@@ -18,7 +18,7 @@ public final class Disclosure {
 
   private static final String NO_NOTICES = "unless you set USAGE_TELEMETRY_NOTICES=false";
   private static final String NOTICES =
-      "In return, it tells you of advisories, newer releases and the end of support, "
+      "The answer can tell you of advisories, newer releases and the end of support, "
           + NO_NOTICES
           + ".";
 

@@ -26,6 +26,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param leftOut the reason for each part that could not be read; mostly empty
  * @param outcome in words; null on the line that is written before sending
  * @param evidence why it was or was not sent; null on a line with only the outcome
+ * @param notices that a log has had, once for each start; mostly empty
  */
 public record Entry(
     Instant time,
@@ -34,7 +35,24 @@ public record Entry(
     @Nullable String message,
     Map<String, String> leftOut,
     @Nullable String outcome,
-    @Nullable Evidence evidence) {
+    @Nullable Evidence evidence,
+    List<String> notices) {
+
+  /** Without notices. */
+  public Entry(
+      Instant time,
+      UUID id,
+      String profile,
+      @Nullable String message,
+      Map<String, String> leftOut,
+      @Nullable String outcome,
+      @Nullable Evidence evidence) {
+    this(time, id, profile, message, leftOut, outcome, evidence, List.of());
+  }
+
+  Entry with(List<String> logged) {
+    return new Entry(time, id, profile, message, leftOut, outcome, evidence, List.copyOf(logged));
+  }
 
   /**
    * Why a message was allowed to be sent, or why it was not.
@@ -93,8 +111,22 @@ public record Entry(
         evidence.optOuts().forEach(json::writeString);
         json.writeEndArray();
       }
+      if (!notices.isEmpty()) {
+        json.writeArrayPropertyStart("notices");
+        notices.forEach(json::writeString);
+        json.writeEndArray();
+      }
       json.writeStringProperty("before", before);
       json.writeEndObject();
+    }
+    return text.toString();
+  }
+
+  /** A text as a line has it. */
+  static String quoted(String value) {
+    var text = new StringWriter();
+    try (var json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
+      json.writeString(value);
     }
     return text.toString();
   }

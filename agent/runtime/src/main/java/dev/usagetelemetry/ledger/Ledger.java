@@ -7,11 +7,13 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.file.OpenFiles;
 import dev.usagetelemetry.file.UnusableFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Appends each message to a file, for people who have to account for what was sent. Every line has
@@ -63,20 +65,43 @@ public final class Ledger {
     }
   }
 
-  private void appendNow(Entry entry) throws IOException {
+  /** Whether an entry of the newest file has this notice; false if that cannot be read. */
+  boolean has(String notice) {
+    var quoted = Entry.quoted(notice);
+    try {
+      var lock = lock();
+      try {
+        return end().stream().anyMatch(line -> line.text().contains(quoted));
+      } finally {
+        lock.close();
+      }
+    } catch (IOException reportedByAppend) {
+      return false;
+    }
+  }
+
+  private Closeable lock() throws IOException {
     if (OpenFiles.isStandardStream(files.file().toFile())) {
       throw new NotALedger();
     }
     SharedAccess.createLike(files.file(), files.lock());
-    var lock = LedgerLock.take(files.lock(), timeout);
+    return LedgerLock.take(files.lock(), timeout);
+  }
+
+  private List<LedgerLine> end() throws IOException {
+    // A file that the host writes to or has locked is the host's. Reading it would also release
+    // these locks.
+    var file = files.file().toFile();
+    if (!isOurs && file.exists() && OpenFiles.isInUse(file)) {
+      throw new NotALedger();
+    }
+    return files.end();
+  }
+
+  private void appendNow(Entry entry) throws IOException {
+    var lock = lock();
     try {
-      // A file that the host writes to or has locked is the host's. Reading it would also release
-      // these locks.
-      var file = files.file().toFile();
-      if (!isOurs && file.exists() && OpenFiles.isInUse(file)) {
-        throw new NotALedger();
-      }
-      var end = files.end();
+      var end = end();
       var last = end.isEmpty() ? null : end.get(end.size() - 1);
       var isClosed = last == null || last.isClosed();
       if (isClosed && files.isFull()) {

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ public final class LedgerRecorder implements CycleListener {
   private final String profile;
   private final Function<Consent, Evidence> evidence;
   private final Clock clock;
+  private final List<String> noticed = new ArrayList<>();
   private @Nullable UUID underWay;
   private boolean hasGivenUp;
 
@@ -58,6 +61,16 @@ public final class LedgerRecorder implements CycleListener {
   }
 
   @Override
+  public boolean remembers(String notice) {
+    return !hasGivenUp && ledger.has(notice);
+  }
+
+  @Override
+  public void noticed(String notice) {
+    noticed.add(notice);
+  }
+
+  @Override
   public void ended(Report report, CycleOutcome ending, Consent consent) {
     var id = underWay;
     underWay = null;
@@ -72,6 +85,8 @@ public final class LedgerRecorder implements CycleListener {
       throw new NotRecorded(why(foreign), foreign);
     } catch (IOException notWritten) {
       throw new NotRecorded(why(notWritten), notWritten);
+    } finally {
+      noticed.clear();
     }
   }
 
@@ -90,7 +105,7 @@ public final class LedgerRecorder implements CycleListener {
 
   private void append(Entry entry) throws IOException {
     if (!hasGivenUp) {
-      ledger.append(entry);
+      ledger.append(entry.with(noticed));
     }
   }
 

@@ -66,7 +66,7 @@ final class Cycle {
   void run(boolean disclosed, Pause pause) throws Exception {
     if (sender.consent() instanceof Consent.Over over) {
       end(over);
-      sender.logNotices(log);
+      sender.logNotices(this::logNotice);
       return;
     }
     Report whole = sender.report();
@@ -94,8 +94,18 @@ final class Cycle {
       log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
     }
     var ending = sendIfAllowed(consent, disclosed && shown, report, payload, pause);
+    sender.logNotices(this::logNotice);
     notifyListeners(listener -> listener.ended(report, ending, consent));
-    sender.logNotices(log);
+  }
+
+  /** Whether it is in a log, now or since an earlier start. */
+  private boolean logNotice(LogText notice) {
+    var text = notice.body();
+    var isShown = listeners.stream().anyMatch(each -> each.remembers(text)) || log.info(notice);
+    if (isShown) {
+      notifyListeners(listener -> listener.noticed(text));
+    }
+    return isShown;
   }
 
   private static String reasons(Report report) {

@@ -18,6 +18,14 @@ public interface CycleListener {
    */
   default void retrying(Report report, String reason, Duration delay) {}
 
+  /** Whether its record shows that a log has had this notice, also before this start. */
+  default boolean remembers(String notice) {
+    return false;
+  }
+
+  /** A notice is in a log, now or since an earlier start. The message's outcome follows. */
+  default void noticed(String notice) {}
+
   /**
    * The outcome of a message, sent or not.
    *

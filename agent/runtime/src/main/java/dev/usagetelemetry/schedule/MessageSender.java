@@ -1,10 +1,11 @@
 package dev.usagetelemetry.schedule;
 
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.logging.TelemetryLog;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
+import java.util.function.Predicate;
 
 /** Makes and sends the messages of one server. */
 public interface MessageSender {
@@ -26,6 +27,10 @@ public interface MessageSender {
   /** Makes one attempt. */
   Outcome send(Consent.Granted consent, Payload payload);
 
-  /** Logs the notices that are new. That needs no consent, and opens no connection. */
-  default void logNotices(TelemetryLog log) {}
+  /**
+   * Logs the notices that are new. That needs no consent, and opens no connection.
+   *
+   * @param log tells whether a line was shown
+   */
+  default void logNotices(Predicate<LogText> log) {}
 }

@@ -2,7 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.logging.TelemetryLog;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
 import dev.usagetelemetry.recognize.Server;
@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,9 +113,9 @@ public final class Reporting implements MessageSender {
   }
 
   @Override
-  public void logNotices(TelemetryLog log) {
+  public void logNotices(Predicate<LogText> log) {
     if (context.settings().asksForNotices() || context.settings().supportEnds().isPresent()) {
-      notices().sayChanges(log::info);
+      notices().sayChanges(log);
     }
   }
 

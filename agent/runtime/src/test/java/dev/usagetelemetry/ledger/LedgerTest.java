@@ -57,6 +57,20 @@ class LedgerTest {
   @TempDir Path folder;
 
   @Test
+  void a_later_start_remembers_a_notice() throws Exception {
+    var notice = "\"Müller\" 1.10 is available";
+    var first = listener(file());
+    assertThat(first.remembers(notice)).isFalse();
+    first.noticed(notice);
+    first.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.OPTED_OUT), GRANTED);
+    first.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.OPTED_OUT), GRANTED);
+
+    assertThat(listener(file()).remembers(notice)).isTrue();
+    assertThat(listener(file()).remembers("1.10 is available")).isFalse();
+    assertThat(Files.readAllLines(file()).get(1)).doesNotContain("notices");
+  }
+
+  @Test
   void writes_a_line_before_and_after_sending_a_message() throws Exception {
     var listener = listener(file());
     listener.sending(REPORT, GRANTED);
