@@ -167,6 +167,7 @@ class AdvisoriesTest {
   @ParameterizedTest
   @CsvSource({
     "MODERATE, CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:H/I:H/A:H, MEDIUM",
+    "High., '', HIGH",
     "Unknown, CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:H/I:H/A:H, CRITICAL",
     "'', CVSS:3.0/AV:N/AC:H/PR:N/UI:N/S:U/C:L/I:N/A:N, LOW",
     "'', CVSS:4.0/AV:N/AC:L/AT:N/PR:N/UI:N/VC:N/VI:N/VA:H/SC:N/SI:N/SA:N, HIGH",
@@ -179,6 +180,31 @@ class AdvisoriesTest {
     var keys = "\"database_specific\": {\"severity\": \"%s\"}, \"severity\": [{\"score\": \"%s\"}]";
     var json = Osv.with("A", keys.formatted(word, vector), Osv.affected("", OLD));
     assertThat(read(json).get(0).severity()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2026-03-04",
+    "2026-03-04T10:00:00.123456Z",
+    "2026-03-04 10:00",
+    "2026-03-05T00:30:00+01:00",
+    "2026-03-05T00:30:00+0100"
+  })
+  void a_time_may_be_written_in_any_usual_way(String time) throws IOException {
+    var json = Osv.with("A", "\"published\": \"%s\"".formatted(time), Osv.affected("", OLD));
+    assertThat(read(json).get(0).published()).isEqualTo("2026-03-04");
+  }
+
+  @Test
+  void records_in_yaml_are_not_left_out_in_silence() throws IOException {
+    Files.writeString(folder.resolve("a.json"), RECORD);
+    var yaml = Files.writeString(folder.resolve("b.yaml"), "id: CVE-2026-2");
+
+    Osv.read("tomcat", folder, products, warnings::add);
+
+    assertThat(warnings).singleElement().asString().endsWith("not read, such as " + yaml);
+    assertThatThrownBy(() -> Osv.read("tomcat", yaml, products, warnings::add))
+        .hasMessageEndingWith("is YAML: convert it to JSON");
   }
 
   @Test

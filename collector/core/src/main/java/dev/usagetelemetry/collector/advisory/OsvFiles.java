@@ -50,6 +50,7 @@ final class OsvFiles {
   private final List<OsvRecord> records = new ArrayList<>();
   private final List<Path> skipped = new ArrayList<>();
   private final Set<Path> folders = new HashSet<>();
+  private final List<Path> unread = new ArrayList<>();
   private boolean hasOtherFiles;
 
   private OsvFiles() {}
@@ -73,6 +74,11 @@ final class OsvFiles {
           "%s has JSON that is no OSV record, in %d places, first in %s"
               .formatted(path, files.skipped.size(), files.skipped.get(0)));
     }
+    if (!files.unread.isEmpty()) {
+      warnings.accept(
+          "%s has YAML or archives, which are not read, such as %s"
+              .formatted(path, files.unread.get(0)));
+    }
     return files.records;
   }
 
@@ -92,14 +98,28 @@ final class OsvFiles {
           file(entry);
         } else {
           hasOtherFiles = true;
+          if (isYaml(name) || isArchive(name)) {
+            unread.add(entry);
+          }
         }
       }
     }
   }
 
+  private static boolean isYaml(String name) {
+    return name.endsWith(".yaml") || name.endsWith(".yml");
+  }
+
+  private static boolean isArchive(String name) {
+    return name.endsWith(".zip") || name.endsWith(".gz") || name.endsWith(".tgz");
+  }
+
   private void file(Path file) throws IOException {
-    if (String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT).endsWith(".zip")) {
-      throw new IOException(file + " is an archive: unpack it, and name the folder");
+    var name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+    if (isArchive(name)) {
+      throw new IOException(file + " is an archive: unpack it first");
+    } else if (isYaml(name)) {
+      throw new IOException(file + " is YAML: convert it to JSON");
     }
     try (var json = MAPPER.createParser(TextFile.read(file))) {
       if (json.nextToken() == null) {

@@ -1,5 +1,9 @@
 package dev.usagetelemetry.collector.advisory;
 
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
+import java.util.Locale;
 import dev.usagetelemetry.collector.advisory.VersionRange.End;
 import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
 import java.time.Instant;
@@ -35,6 +39,17 @@ record OsvRecord(
 
   /** In characters: a row of a table. */
   private static final int LONGEST_TEXT = 200;
+
+  /** People who write a record also leave out the time or its offset, which is then UTC. */
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .appendPattern("uuuu-MM-dd[['T'][ ]HH:mm[:ss]")
+          .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+          .appendPattern("[ ][XXX][X]]")
+          .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)
+          .parseDefaulting(ChronoField.OFFSET_SECONDS, 0)
+          .toFormatter(Locale.ROOT);
 
   /**
    * The affected versions of one package.
@@ -125,14 +140,14 @@ record OsvRecord(
     return line.length() < all.length() ? line + "..." : line.toString();
   }
 
-  /** Null if there is none. People who write a record also write a plain date. */
+  /** Null if there is none. */
   private static @Nullable Instant time(JsonNode json, @Nullable Instant ifUnreadable) {
     var text = json.stringValue("").strip();
     if (text.isEmpty()) {
       return null;
     }
     try {
-      var time = OffsetDateTime.parse(text.length() == 10 ? text + "T00:00Z" : text);
+      var time = OffsetDateTime.parse(text, TIME);
       return time.getYear() >= 0 && time.getYear() <= 9999 ? time.toInstant() : ifUnreadable;
     } catch (DateTimeParseException unreadable) {
       return ifUnreadable;

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.advisory;
 
+import java.text.Normalizer;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import us.springett.cvss.Cvss;
@@ -22,7 +23,8 @@ public enum Severity {
 
   /** By the words of GitHub, Bitnami, Apache and Red Hat. */
   static Severity ofWord(String word) {
-    return switch (word.strip().toLowerCase(Locale.ROOT)) {
+    var plain = Normalizer.normalize(word, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    return switch (plain.replaceAll("[^a-z]", "")) {
       case "critical" -> CRITICAL;
       case "high", "important" -> HIGH;
       case "medium", "moderate" -> MEDIUM;

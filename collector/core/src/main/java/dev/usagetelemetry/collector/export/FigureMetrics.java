@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.export;
 
+import dev.usagetelemetry.collector.figures.FixSpread;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Exposure;
@@ -33,7 +34,7 @@ public final class FigureMetrics {
   private static final String PREFIX = "usage_telemetry_";
 
   /** Prometheus has no past right after its setup, so a dashboard takes these from the labels. */
-  private static final Set<String> WITH_HISTORY = Set.of("nodes", "installations", "versions");
+  private static final Set<String> WITH_HISTORY = Set.of("nodes", "installations", "versions", FixSpread.CHART);
 
   private static final int HISTORY_DAYS = 60;
 
@@ -49,7 +50,7 @@ public final class FigureMetrics {
     declare("group_installations", "Installations with a value in a field");
     declare(
         "history",
-        "The numbers of the last 60 days in the charts of nodes, installations and versions");
+        "The numbers of the last 60 days in the charts of nodes, installations, versions and fixes");
     declare("feature_users", "Installations, or nodes, that use a feature at all");
     declare("feature_users_percent", "The same as a share of those that count the feature");
     declare("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");

@@ -16,7 +16,7 @@ final class WhoIsExposed {
       <figure class="exposure"><figcaption><h3>Who is exposed</h3></figcaption>
       <div class="scroll"><table><thead><tr><th>version</th><th>%s</th><th>percent</th><th></th></tr></thead><tbody>
       %s</tbody></table></div>
-      <p>By the version on %s and its most severe advisory. Whether a server uses the affected feature is not known.%s</p>
+      <p>By the version on %s and its most severe advisory%s. Whether a server uses the affected feature is not known.%s</p>
       %s</figure>
       """;
 
@@ -41,6 +41,7 @@ final class WhoIsExposed {
             .map(group -> row(group, threshold))
             .collect(Collectors.joining()),
         product.day(),
+        product.tests() != null && product.tests().isZero() ? "" : ", without tests",
         threshold.isOwnFleet()
             ? ""
             : " Each count is rounded to %s.".formatted(threshold.multiple()),
