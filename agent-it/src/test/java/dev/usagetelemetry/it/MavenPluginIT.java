@@ -8,6 +8,7 @@ import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.host.VendorsProject;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,11 +46,16 @@ class MavenPluginIT {
       terminal.run(installation());
       project.serverHas("count");
       project.profileReads("count");
-      writePom(project, "1.0", "");
+      writePom(project, "1.0", "<supportEnds>2028-06-30</supportEnds>");
       terminal.run(PACKAGE.replace("package", "install"));
       assertThat(project.folder().resolve("target/usage-telemetry/TELEMETRY.md"))
           .content(UTF_8)
           .contains("Müller \"M\" Söhne", "queues.count");
+      var branded = project.folder().resolve("target/usage-telemetry/telemetry.jar");
+      try (var jar = FileSystems.newFileSystem(branded)) {
+        assertThat(Files.readString(jar.getPath("agent/brand.properties")))
+            .contains("support-ends=2028-06-30");
+      }
 
       writePom(project, "2.0", blocks("builds.md", "xml"));
       project.serverHas("count", "pausedCount");

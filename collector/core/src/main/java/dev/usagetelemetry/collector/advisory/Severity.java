@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.advisory;
 
-import java.text.Normalizer;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.text.Normalizer;
 import java.util.Locale;
 import us.springett.cvss.Cvss;
 import us.springett.cvss.CvssV2;

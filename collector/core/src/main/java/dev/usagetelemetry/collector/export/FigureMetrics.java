@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.export;
 
-import dev.usagetelemetry.collector.figures.FixSpread;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Exposure;
@@ -9,6 +8,7 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Figures.Total;
 import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.figures.FixSpread;
 import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
@@ -34,7 +34,8 @@ public final class FigureMetrics {
   private static final String PREFIX = "usage_telemetry_";
 
   /** Prometheus has no past right after its setup, so a dashboard takes these from the labels. */
-  private static final Set<String> WITH_HISTORY = Set.of("nodes", "installations", "versions", FixSpread.CHART);
+  private static final Set<String> WITH_HISTORY =
+      Set.of("nodes", "installations", "versions", FixSpread.CHART);
 
   private static final int HISTORY_DAYS = 60;
 
