@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.assertj.core.api.SoftAssertions;
@@ -55,6 +56,16 @@ final class Comparison {
     var holder = pointer.substring(0, pointer.lastIndexOf('/'));
     softly.assertThat(own.get(field)).as(field + " and " + pointer).isEqualTo(Long.toString(sum));
     return matches(field, holder, (theirs, ours) -> ours.isObject());
+  }
+
+  /** The uses of each token of a tally, over all messages; without the tokens that have none. */
+  Map<String, Long> sums(String tally) {
+    var sums = new TreeMap<String, Long>();
+    for (var message : messages) {
+      message.at(tally).forEachEntry((token, uses) -> sums.merge(token, uses.asLong(), Long::sum));
+    }
+    sums.values().removeIf(uses -> uses == 0);
+    return sums;
   }
 
   /** Their text has our token in it; if they have no text, we have no token. */

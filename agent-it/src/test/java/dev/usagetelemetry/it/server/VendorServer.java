@@ -33,22 +33,39 @@ final class VendorServer implements AutoCloseable {
   private static final String OWN = "own ";
 
   private final String id;
+  private final AgentTool agent;
   private final Receiver receiver;
   private final SystemCalls calls;
   private final JavaProcess process;
 
   /** Starts a command, without waiting for the server. */
   VendorServer(String id, JavaCommand command, Path directory) throws IOException {
+    this(id, AgentTool.in(directory), ",profiles=" + profile(id), command);
+  }
+
+  private VendorServer(String id, AgentTool agent, String settings, JavaCommand command)
+      throws IOException {
     this.id = id;
+    this.agent = agent;
+    var directory = agent.directory();
     var names = "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n";
     command.option("-Djdk.net.hosts.file=" + Files.writeString(directory.resolve("hosts"), names));
     calls = SystemCalls.traceCommand(command, directory);
     receiver = new Receiver();
     process =
         command
-            .agent(QuickSettings.reportingTo(receiver) + ",profiles=" + profile(id))
+            .agent(agent.jar(), QuickSettings.reportingTo(receiver) + settings)
             .planted()
             .start();
+  }
+
+  /** The same with a vendor's jar, for a profile whose lists the build makes. */
+  static VendorServer branded(String id, String classPath, JavaCommand command, Path directory)
+      throws IOException {
+    var jar = directory.resolve("telemetry.jar");
+    AgentTool.in(directory)
+        .succeed("brand %s --profile %s --classpath %s", jar, profile(id), classPath);
+    return new VendorServer(id, new AgentTool(directory, jar), "", command);
   }
 
   static Path profile(String id) {
@@ -104,7 +121,9 @@ final class VendorServer implements AutoCloseable {
     }
     assertThat(OurLines.complaints(process.console())).isEmpty();
     Planted.assertNotInMessages(messages);
-    PrintedSchema.of(profile(id).toString()).assertValid(messages);
+    var named = agent.jar().equals(Built.agent()) ? profile(id) : id;
+    new PrintedSchema(agent.succeed("dictionary %s --format json-schema", named))
+        .assertValid(messages);
     return new Comparison(id, own, messages.stream().map(Receiver::parse).toList());
   }
 
