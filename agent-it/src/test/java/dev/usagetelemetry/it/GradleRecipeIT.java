@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GradleRecipeIT {
 
   private static final String PROJECT =
-      "plugins { id 'java' }\nrepositories { flatDir { dirs '.' } }\n";
+      "plugins { id 'java' }\nrepositories { flatDir { dirs '.' } }\n"
+          + "dependencies { compileOnly files('platform.jar') }\n";
 
   @TempDir Path directory;
 
@@ -38,6 +39,7 @@ class GradleRecipeIT {
     Files.writeString(directory.resolve("build.gradle"), PROJECT + recipe.text());
     Files.writeString(directory.resolve("settings.gradle"), "rootProject.name = 'job-server'");
     var project = new VendorsProject(directory);
+    project.writePlatform();
     project.serverHas("count");
     project.profileReads("count");
 
@@ -45,7 +47,7 @@ class GradleRecipeIT {
       terminal.run(assemble);
       assertThat(directory.resolve("build/usage-telemetry/TELEMETRY.md"))
           .content()
-          .contains("Example Ltd", "queues.count");
+          .contains("Example Ltd", "queues.count", "NightlyBackup");
 
       project.serverHas("total");
       assertThat(terminal.fail(assemble)).contains("message.queues.count: resolves in no version");

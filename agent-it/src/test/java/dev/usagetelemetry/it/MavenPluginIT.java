@@ -36,6 +36,18 @@ class MavenPluginIT {
       </plugin>
       """;
 
+  private static final String INSTALL_PLATFORM =
+      "mvn -q install:install-file '-Dfile=job server/platform.jar' -DgroupId=com.example"
+          + " -DartifactId=platform -Dversion=1 -Dpackaging=jar -DgeneratePom";
+
+  private static final String PLATFORM =
+      """
+      <dependencies><dependency>
+        <groupId>com.example</groupId><artifactId>platform</artifactId><version>1</version>
+        <scope>provided</scope>
+      </dependency></dependencies>
+      """;
+
   @TempDir Path directory;
 
   @Test
@@ -44,13 +56,15 @@ class MavenPluginIT {
     var project = new VendorsProject(Files.createDirectory(directory.resolve("job server")));
     try (var terminal = new Terminal(directory, Optional.empty()).withOwnMavenRepository()) {
       terminal.run(installation());
+      project.writePlatform();
+      terminal.run(INSTALL_PLATFORM);
       project.serverHas("count");
       project.profileReads("count");
       writePom(project, "1.0", "<supportEnds>2028-06-30</supportEnds>");
       terminal.run(PACKAGE.replace("package", "install"));
       assertThat(project.folder().resolve("target/usage-telemetry/TELEMETRY.md"))
           .content(UTF_8)
-          .contains("Müller \"M\" Söhne", "queues.count");
+          .contains("Müller \"M\" Söhne", "queues.count", "NightlyBackup");
       var branded = project.folder().resolve("target/usage-telemetry/telemetry.jar");
       try (var jar = FileSystems.newFileSystem(branded)) {
         assertThat(Files.readString(jar.getPath("agent/brand.properties")))
@@ -65,10 +79,18 @@ class MavenPluginIT {
 
       project.serverHas("total", "pausedCount");
       assertThat(terminal.fail(PACKAGE))
-          .contains("job-server.json:4: differs  message.queues.count: absent in this build");
+          .contains("job-server.json:5: differs  message.queues.count: absent in this build");
 
       project.profileReads("pausedCount");
       assertThat(terminal.fail(PACKAGE)).contains("queues.count was removed");
+
+      // As in a parent POM, which binds the goals for its modules.
+      var parent =
+          blocks("vendors.md", "xml")
+              .replaceFirst("(?s)<dependencies>.*</dependencies>", "")
+              .replaceFirst("<profile>.*</profile>", "<skip>true</skip>");
+      Files.writeString(project.folder().resolve("pom.xml"), parent);
+      assertThat(terminal.run(PACKAGE)).contains("Skipped");
     }
   }
 
@@ -85,7 +107,7 @@ class MavenPluginIT {
     Files.writeString(
         project.folder().resolve("pom.xml"),
         blocks("vendors.md", "xml")
-            .replaceFirst("(?s)<packaging>.*</dependencies>", "")
+            .replaceFirst("(?s)<packaging>.*</dependencies>", PLATFORM)
             .replace("distribution", "job-server")
             .replace("hsqldb", "job-server")
             .replace("<version>1.0<", "<version>" + version + "<")

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.maven;
 
+import org.apache.maven.plugins.annotations.ResolutionScope;
 import java.io.File;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Writes your own agent jar, with the profile and your settings baked in, and attaches it to the
  * project.
  */
-@Mojo(name = "brand", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, threadSafe = true)
+@Mojo(name = "brand", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 public final class BrandMojo extends TelemetryMojo {
 
   /** The settings to bake in, such as {@code company}, {@code endpoint} or {@code consent}. */
@@ -44,6 +45,7 @@ public final class BrandMojo extends TelemetryMojo {
     var brand = new JarCommand(agent(), "brand", jar);
     brand.option("--profile", profile());
     otherProfiles.forEach(other -> brand.option("--profile", idOrFile(other)));
+    addClassPath(brand);
     for (var setting : settings.entrySet()) {
       // Maven also gives null for a property that nobody has defined.
       if (setting.getValue() == null) {

@@ -3,9 +3,7 @@ package dev.usagetelemetry.maven;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -32,7 +30,7 @@ public final class CheckMojo extends TelemetryMojo {
   @Override
   JarCommand command() throws MojoExecutionException {
     var check = new JarCommand(agent(), "check", profile());
-    check.option("--release", "this build=" + String.join(File.pathSeparator, ownClassPath()));
+    check.option("--release", "this build=" + ownClassPath());
     for (var older : olderVersions) {
       var name = older.artifact;
       if (name == null) {
@@ -63,17 +61,5 @@ public final class CheckMojo extends TelemetryMojo {
       places.addAll(provided.values());
     }
     return places;
-  }
-
-  /** A module that only assembles a distribution has no folder of classes. */
-  private List<String> ownClassPath() throws MojoExecutionException {
-    var places = new LinkedHashSet<String>();
-    try {
-      places.addAll(project.getRuntimeClasspathElements());
-      places.addAll(project.getCompileClasspathElements());
-    } catch (DependencyResolutionRequiredException unresolved) {
-      throw new MojoExecutionException(unresolved.getMessage(), unresolved);
-    }
-    return places.stream().filter(place -> new File(place).exists()).toList();
   }
 }

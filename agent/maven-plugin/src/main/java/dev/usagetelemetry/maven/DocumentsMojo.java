@@ -1,5 +1,6 @@
 package dev.usagetelemetry.maven;
 
+import org.apache.maven.plugins.annotations.ResolutionScope;
 import java.io.File;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -11,7 +12,7 @@ import org.apache.maven.plugins.annotations.Parameter;
  * Writes the documents and the JSON Schema of the jar that {@code brand} has written, and compares
  * its fields with those of the last release.
  */
-@Mojo(name = "documents", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, threadSafe = true)
+@Mojo(name = "documents", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 public final class DocumentsMojo extends TelemetryMojo {
 
   /** Where the documents go. */
@@ -34,6 +35,7 @@ public final class DocumentsMojo extends TelemetryMojo {
       throw new MojoExecutionException("failOn needs lastRelease");
     }
     var dictionary = new JarCommand(jar, "dictionary", profile());
+    addClassPath(dictionary);
     dictionary.option("--to", outputDirectory);
     dictionary.option("--diff", last);
     failOn.forEach(change -> dictionary.option("--fail-on", change.strip()));

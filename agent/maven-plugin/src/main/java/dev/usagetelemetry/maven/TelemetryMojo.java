@@ -1,5 +1,7 @@
 package dev.usagetelemetry.maven;
 
+import java.util.LinkedHashSet;
+import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,6 +72,25 @@ public abstract class TelemetryMojo extends AbstractMojo {
   final File agent() throws MojoExecutionException {
     return new Repositories(system, session, project.getRemotePluginRepositories())
         .jar("dev.usagetelemetry:usage-telemetry-agent:" + version);
+  }
+
+  /** The module's classes and dependencies. One that only assembles a distribution has no folder. */
+  final String ownClassPath() throws MojoExecutionException {
+    var places = new LinkedHashSet<String>();
+    try {
+      places.addAll(project.getRuntimeClasspathElements());
+      places.addAll(project.getCompileClasspathElements());
+    } catch (DependencyResolutionRequiredException unresolved) {
+      throw new MojoExecutionException(unresolved.getMessage(), unresolved);
+    }
+    places.removeIf(place -> !new File(place).exists());
+    return String.join(File.pathSeparator, places);
+  }
+
+  /** Passes them, if there are any, for the lists of subtypes or methods that a profile asks for. */
+  final void addClassPath(JarCommand command) throws MojoExecutionException {
+    var classPath = ownClassPath();
+    command.option("--classpath", classPath.isEmpty() ? null : classPath);
   }
 
   final Repositories repositories() {
