@@ -1,11 +1,12 @@
 package dev.usagetelemetry.it.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.spi.ToolProvider;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /** The sources of a server whose fields come and go, and its profile. */

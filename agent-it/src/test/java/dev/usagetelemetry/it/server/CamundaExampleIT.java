@@ -82,7 +82,8 @@ class CamundaExampleIT {
   private static void compareUse(Comparison comparison) {
     var webapps = comparison.sums("/webapps").keySet().toString().toLowerCase(Locale.ROOT);
     var commands = comparison.sums("/commands");
-    // Camunda counts the question only after its answer, and leaves out lambdas and anonymous classes.
+    // Camunda counts the question only after its answer, and leaves out lambdas and anonymous
+    // classes.
     commands.remove("GetTelemetryDataCmd");
     commands.remove("Other");
     assertThat(commands).hasSizeGreaterThan(20);

@@ -1,18 +1,22 @@
 package dev.usagetelemetry.maven;
 
-import org.apache.maven.plugins.annotations.ResolutionScope;
 import java.io.File;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
  * Writes the documents and the JSON Schema of the jar that {@code brand} has written, and compares
  * its fields with those of the last release.
  */
-@Mojo(name = "documents", defaultPhase = LifecyclePhase.PREPARE_PACKAGE, requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
+@Mojo(
+    name = "documents",
+    defaultPhase = LifecyclePhase.PREPARE_PACKAGE,
+    requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME,
+    threadSafe = true)
 public final class DocumentsMojo extends TelemetryMojo {
 
   /** Where the documents go. */

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.maven;
 
-import java.util.LinkedHashSet;
-import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import javax.inject.Inject;
+import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -74,7 +74,9 @@ public abstract class TelemetryMojo extends AbstractMojo {
         .jar("dev.usagetelemetry:usage-telemetry-agent:" + version);
   }
 
-  /** The module's classes and dependencies. One that only assembles a distribution has no folder. */
+  /**
+   * The module's classes and dependencies. One that only assembles a distribution has no folder.
+   */
   final String ownClassPath() throws MojoExecutionException {
     var places = new LinkedHashSet<String>();
     try {
@@ -87,7 +89,9 @@ public abstract class TelemetryMojo extends AbstractMojo {
     return String.join(File.pathSeparator, places);
   }
 
-  /** Passes them, if there are any, for the lists of subtypes or methods that a profile asks for. */
+  /**
+   * Passes them, if there are any, for the lists of subtypes or methods that a profile asks for.
+   */
   final void addClassPath(JarCommand command) throws MojoExecutionException {
     var classPath = ownClassPath();
     command.option("--classpath", classPath.isEmpty() ? null : classPath);
