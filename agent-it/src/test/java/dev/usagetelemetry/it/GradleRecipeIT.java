@@ -20,8 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 class GradleRecipeIT {
 
   private static final String PROJECT =
-      "plugins { id 'java' }\nrepositories { flatDir { dirs '.' } }\n"
-          + "dependencies { compileOnly files('platform.jar') }\n";
+      """
+      plugins { id 'java' }
+      repositories { flatDir { dirs '.' } }
+      dependencies { compileOnly files('platform.jar') }
+      """;
 
   @TempDir Path directory;
 
