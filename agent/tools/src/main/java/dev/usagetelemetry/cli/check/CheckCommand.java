@@ -7,10 +7,7 @@ import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.cli.classfile.ClassPath;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.Jsonc;
-import dev.usagetelemetry.profile.JsoncReader;
 import dev.usagetelemetry.profile.NearestKey;
-import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ShownText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +79,7 @@ public final class CheckCommand extends Command {
     named.notes().forEach(note -> findings.add(Finding.note("capture", note)));
     findings.addAll(unknownParts(read));
     findings.addAll(IdKeys.notes(read));
-    findings.addAll(SortedCases.notes(json(named)));
+    findings.addAll(SortedCases.notes(named.written()));
     Progress.done();
     if (json) {
       print(findings, check, versions);
@@ -119,16 +116,8 @@ public final class CheckCommand extends Command {
     if (named.isBuiltIn()) {
       return finding -> "";
     }
-    var lines = json(named);
+    var lines = named.written();
     return finding -> profile + ":" + lines.lineOf(finding.where()) + ": ";
-  }
-
-  private static Jsonc json(NamedProfile named) {
-    try {
-      return JsoncReader.read(named.text());
-    } catch (ProfileException impossible) {
-      throw new IllegalStateException("a profile that was read is not JSON", impossible);
-    }
   }
 
   private String line(Finding finding) {
