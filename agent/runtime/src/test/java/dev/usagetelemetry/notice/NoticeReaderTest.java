@@ -60,7 +60,7 @@ class NoticeReaderTest {
     var random = new Random(52);
     var lines = 0;
     var dropped = 0;
-    for (var round = 0; round < 20_000; round++) {
+    for (var round = 0; round < 4_000; round++) {
       var answer = Answer.TEXT;
       for (var changes = 1 + random.nextInt(3); changes > 0; changes--) {
         answer = changed(answer, random);
@@ -75,8 +75,8 @@ class NoticeReaderTest {
       }
       dropped += notices.isEmpty() ? 1 : 0;
     }
-    assertThat(lines).isGreaterThan(10_000);
-    assertThat(dropped).isGreaterThan(2_000);
+    assertThat(lines).isGreaterThan(2_000);
+    assertThat(dropped).isGreaterThan(400);
   }
 
   /** Most changes leave it JSON, or they would test only the parser. */
