@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Stores messages of any day. For each node, only the last message of a day counts. */
+/** Stores messages of any day. A day keeps one for each node: {@link LastMessages}. */
 public interface DayStore extends AutoCloseable {
 
   /**

@@ -17,6 +17,9 @@ public final class DuckDb {
   /** So that tools of the last two years can read a day's file; a newer format gains nothing. */
   private static final String OLDEST_READER = "v1.2.0";
 
+  /** More than these come from a large tally. */
+  static final int MANY_COLUMNS = 200;
+
   private DuckDb() {}
 
   /** In memory, for queries over Parquet. */
@@ -43,6 +46,17 @@ public final class DuckDb {
     settings.setProperty("autoinstall_known_extensions", "false");
     settings.setProperty("duckdb.read_only", String.valueOf(readOnly));
     return (DuckDBConnection) new DuckDBDriver().connect(url, settings);
+  }
+
+  /**
+   * Prepares a database for files with so many columns. To order joins, DuckDB reads the statistics
+   * of each column in each file, whether a query needs it or not: a second for 15 files of 1,000.
+   */
+  public static void expectColumns(Connection connection, int columns) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(
+          "SET disabled_optimizers = " + quoteLiteral(columns > MANY_COLUMNS ? "join_order" : ""));
+    }
   }
 
   /** The messages in some Parquet files, as SQL. Older ones may lack a column. */

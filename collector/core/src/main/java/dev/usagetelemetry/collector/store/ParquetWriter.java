@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes the messages of a day as Parquet: one row per node, with its last message. */
+/** Writes the messages of a day as Parquet: one row per node, with {@link LastMessages}. */
 final class ParquetWriter {
 
   /**
@@ -27,13 +27,10 @@ final class ParquetWriter {
   private static final String ROWS =
       """
       COPY (
-        WITH newest AS (
-          SELECT node, json_transform(last(body ORDER BY rowid), %s) AS m
-          FROM messages WHERE product = %s GROUP BY node
-        ),
+        WITH newest AS (SELECT node, json_transform(body, %s) AS m FROM (FROM (%s) %s)),
         rows AS (SELECT DATE %s AS day, node, %s FROM newest)
-        FROM (SELECT * FROM rows %s) ORDER BY %s
-      ) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE 122880,
+        FROM (SELECT * FROM rows %s) %s
+      ) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE %d,
         KV_METADATA {format: '1'})
       """;
 
@@ -42,6 +39,11 @@ final class ParquetWriter {
 
   /** The members of a cluster list the same ids, which take far less space side by side. */
   private static final String BY_CLUSTER = "list_min(map_keys(gossip)), node";
+
+  private static final int ROWS_IN_A_GROUP = 122_880;
+
+  /** A group of rows is written from memory. */
+  private static final int CELLS_IN_A_WIDE_GROUP = 4_000_000;
 
   private final DataFolder data;
   private final Products products;
@@ -119,16 +121,21 @@ final class ParquetWriter {
     try {
       var existing = data.packedDay(product.id(), day);
       var older = Files.exists(existing) ? OLDER.formatted(DuckDb.quoteLiteral(existing)) : "";
+      // Rows with many columns are too large to sort, so their messages are sorted instead.
+      var isWide = product.fields().size() > DuckDb.MANY_COLUMNS;
+      var order = product.field("gossip").isPresent() ? BY_CLUSTER : "node";
       try (var statement = connection.createStatement()) {
         statement.execute(
             ROWS.formatted(
                 DuckDb.quoteLiteral(Columns.structure(product)),
-                DuckDb.quoteLiteral(product.id()),
+                LastMessages.of(product),
+                isWide ? "ORDER BY node" : "",
                 DuckDb.quoteLiteral(day),
                 Columns.select(product),
                 older,
-                product.field("gossip").isPresent() ? BY_CLUSTER : "node",
-                DuckDb.quoteLiteral(incomplete)));
+                isWide ? "" : "ORDER BY " + order,
+                DuckDb.quoteLiteral(incomplete),
+                isWide ? CELLS_IN_A_WIDE_GROUP / product.fields().size() : ROWS_IN_A_GROUP));
       }
       try (var written = FileChannel.open(incomplete, StandardOpenOption.WRITE)) {
         written.force(true);

@@ -1,0 +1,75 @@
+package dev.usagetelemetry.collector.store;
+
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import java.util.stream.Collectors;
+
+/**
+ * The message that a day keeps of each node, as SQL: its last one. With a short interval that
+ * covers only the last minutes, so it gets the uses and peaks of the day's other messages.
+ */
+final class LastMessages {
+
+  private static final String LAST =
+      "SELECT node, last(body ORDER BY rowid) AS body FROM messages WHERE product = %s GROUP BY node";
+
+  /**
+   * A retry has the same text. A span without a fraction is of a coarse message, whose counts must
+   * stay on their steps. A process's first message alone does not show a short interval.
+   */
+  private static final String ADDED =
+      """
+      WITH repeated AS (
+        SELECT DISTINCT node, body, body ->> 'countedFor' AS span FROM messages
+        WHERE product = %2$s AND node IN
+          (SELECT node FROM messages WHERE product = %2$s GROUP BY node HAVING count(*) > 1)
+      ), frequent AS (
+        FROM repeated WHERE regexp_matches(span, ':\\d\\d\\.') AND node IN (
+          SELECT node FROM repeated WHERE regexp_matches(span, '^[01]\\d:.*\\.') GROUP BY node
+          HAVING count(*) > 1 AND bool_or(span <> (body ->> 'uptime')))
+      ), counts AS (
+        SELECT node, path, key, least(9223372036854775807,
+          CASE WHEN fullkey IN %4$s THEN max(atom::BIGINT) ELSE sum(atom::BIGINT) END)::BIGINT AS n
+        FROM frequent, json_tree(body)
+        WHERE atom IS NOT NULL AND (fullkey IN %3$s OR path IN %3$s OR fullkey IN %4$s)
+        GROUP BY node, path, key, fullkey
+      ), spans AS (
+        SELECT node, round(sum(epoch(
+          TRY_CAST(regexp_replace(span, '^(\\d+)\\.', '\\1 days ') AS INTERVAL))))::BIGINT AS s
+        FROM frequent GROUP BY node
+      ), patches AS (
+        SELECT node, list_reduce(list(patch), lambda a, b: json_merge_patch(a, b)) AS patch FROM (
+          SELECT node, CASE WHEN path = '$' THEN json_group_object(key, n)
+            ELSE json_object(path[3:], json_group_object(key, n)) END AS patch
+          FROM counts GROUP BY node, path
+          UNION ALL SELECT node, json_object('countedFor',
+            format('{}.{:02d}:{:02d}:{:02d}', s // 86400, s // 3600 %% 24, s // 60 %% 60, s %% 60))
+          FROM spans
+        ) GROUP BY node
+      )
+      SELECT node, CASE WHEN patch IS NULL THEN body ELSE json_merge_patch(body, patch)::VARCHAR END AS body
+      FROM (%1$s) LEFT JOIN patches USING (node)
+      """;
+
+  private LastMessages() {}
+
+  /** A query with the columns {@code node} and {@code body}. */
+  static String of(Product product) {
+    var id = DuckDb.quoteLiteral(product.id());
+    var last = LAST.formatted(id);
+    return product.field(SchemaField.COUNTED_FOR).isEmpty()
+        ? last
+        : ADDED.formatted(last, id, paths(product, Meaning.USES), paths(product, Meaning.PEAK));
+  }
+
+  /** As a list in SQL, which is never empty. A tally stands for its tokens. */
+  private static String paths(Product product, Meaning meaning) {
+    return product.fields().stream()
+        .filter(field -> field.meaning() == meaning)
+        .map(field -> field.isToken() ? field.path().get(0) : field.column())
+        .distinct()
+        .map(path -> ", " + DuckDb.quoteLiteral("$." + path))
+        .collect(Collectors.joining("", "(''", ")"));
+  }
+}
