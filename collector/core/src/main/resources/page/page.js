@@ -150,7 +150,7 @@
 
   function offer(element, chart, drawing) {
     var figure = element.closest('figure');
-    var old = figure.querySelector('.downloads');
+    var old = figure.querySelector(':scope > .downloads');
     if (old) { old.remove(); }
     var name = element.closest('section').id + '-' + chart.id.replace(/[^a-zA-Z0-9.]+/g, '-');
     var links = document.createElement('p');
@@ -183,7 +183,7 @@
     var product = figures.products.find(function (each) { return each.id === section.dataset.product; });
     product.charts.forEach(function (chart) {
       var element = section.querySelector('[data-chart="' + CSS.escape(chart.id) + '"]');
-      if (element && element.offsetWidth > 0 && !element.firstChild) { draw(element, chart, product); }
+      if (element && element.offsetWidth > 0 && !element.firstChild && chart.rows.length > 0) { draw(element, chart, product); }
     });
     var chooser = section.querySelector('.crosses select');
     if (chooser && chooser.offsetWidth > 0) { cross(chooser, product); }

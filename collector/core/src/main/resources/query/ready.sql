@@ -18,6 +18,10 @@ SELECT product, value AS version, nodes,
   round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1) AS percent, installations
 FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
 
+-- deprecations: Can we remove it? Who has used each deprecated feature in the last week?
+SELECT * EXCLUDE (since, until) FROM deprecations
+WHERE (product, until) IN (SELECT (product, day) FROM products)
+
 -- exposure: How many installations run a version with a known vulnerability? It needs --advisories.
 SELECT * FROM exposure
 

@@ -24,6 +24,8 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A vendor's product with every kind of count, and a folder of its messages. */
 public final class JobMq {
@@ -40,6 +42,21 @@ public final class JobMq {
     this.products = Products.with(List.of(schema)).only(List.of("job-mq"));
     this.data = DataFolder.in(folder);
     this.reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
+  }
+
+  /** Its schema with each kind of deprecation: a flag, a count, a tally, a token of each. */
+  public static JsonNode withDeprecations() {
+    var schema = JsonMapper.shared().readTree(SCHEMA);
+    var flag = schema.withObject("/properties/configuration/properties/webSocketTls");
+    flag.put("deprecated", true).withObject("/$defs/removal").put("const", "9.0");
+    flag.withObject("/$defs/instead").put("const", "Use <b>TLS.");
+    for (var path : List.of("backups", "jobs", "logins/properties/Stomp")) {
+      schema.withObject("/properties/" + path).put("deprecated", true);
+    }
+    var words = schema.withArray("/properties/environment/properties/linuxDistribution/anyOf");
+    words.addObject().put("const", "Debian").put("deprecated", true);
+    words.addObject();
+    return schema;
   }
 
   /** Stores a synthetic fleet for the days before today. */

@@ -94,6 +94,39 @@ public final class Truth {
         .count();
   }
 
+  /**
+   * Installations, tests apart, and a deprecated feature.
+   *
+   * @param reporting those with a version that reports it
+   * @param users those of them that use it, even if no message has counted a use
+   */
+  public record Using(long all, long reporting, long users) {}
+
+  /** Of those that reported in some days. */
+  public Using deprecated(String feature, LocalDate from, LocalDate to) {
+    var deprecation =
+        product.deprecations().stream().filter(each -> each.feature().equals(feature)).findFirst();
+    var reporting =
+        from.datesUntil(to.plusDays(1))
+            .flatMap(
+                day ->
+                    nodes(day)
+                        .map(
+                            node ->
+                                new SyntheticDeprecation(
+                                    node, deprecation.orElseThrow(), day.toEpochDay())))
+            .filter(each -> !each.node().of().isTest() && each.isReported())
+            .toList();
+    return new Using(
+        inUse(from, to).installations(),
+        installations(reporting.stream()),
+        installations(reporting.stream().filter(SyntheticDeprecation::isUsed)));
+  }
+
+  private static long installations(Stream<SyntheticDeprecation> some) {
+    return some.map(each -> each.node().of().seed()).distinct().count();
+  }
+
   /** The uses of a feature on a day, by all nodes but tests, even those that did not report. */
   public double usesADay(String feature, LocalDate day) {
     return uses(feature, day).mapToDouble(SyntheticUse::rate).sum();

@@ -99,8 +99,9 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         var visit = browser.visit(collector.uri("/#" + id + "/all"));
         assertThat(visit.console()).as("the console, of %s", id).isEmpty();
         assertThat(visit.hosts()).containsExactly("http://127.0.0.1:" + collector.port());
-        requireDrawn(visit.dom(), product);
-        requireTables(visit.dom(), product);
+        var shown = shown(visit.dom(), product);
+        requireDrawn(visit.dom(), shown);
+        requireTables(visit.dom(), shown);
       }
       screenshots(browser, collector.uri("/"));
     }
@@ -179,6 +180,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             List.of(),
             List.of("2.0", "1.0"),
             Map.of(),
+            List.of(),
+            List.of(),
             null);
 
     assertThat(dom(product, COLORS))
@@ -210,6 +213,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         List.of(),
         List.of(),
         Map.of(),
+        List.of(),
+        List.of(),
         null);
   }
 
@@ -254,6 +259,23 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         }
       }
     }
+  }
+
+  /** The product as the page has it: with each chart, but for those that a tally's stands for. */
+  private static JsonNode shown(String dom, JsonNode product) {
+    var json = between(dom, "id=\"figures\">", "</script>").replaceFirst(".*?>", "");
+    var shown =
+        JsonMapper.shared()
+            .readTree(json)
+            .path("products")
+            .valueStream()
+            .filter(each -> each.path("id").equals(product.path("id")))
+            .findFirst()
+            .orElseThrow();
+    assertThat(product.path("charts").findValuesAsString("id"))
+        .filteredOn(id -> !shown.path("charts").findValuesAsString("id").contains(id))
+        .allMatch(id -> id.matches("(transactions|logins|jobs)\\.\\w+|uses:all"));
+    return shown;
   }
 
   private static void requireDrawn(String dom, JsonNode product) {

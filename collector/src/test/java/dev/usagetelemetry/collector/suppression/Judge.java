@@ -89,6 +89,7 @@ final class Judge {
           enough(what, Math.min(number, count(during(day, day.plusMonths(1)))));
       case "daily:deliveries", "daily:backups", "sum:queues.count" ->
           sum(chart.substring(chart.indexOf(':') + 1), number, on(day).and(isInUse));
+      case "daily:logins" -> sum("logins." + series, number, on(day).and(isInUse));
       case "advisories.spread" -> percent(what, number, on(day));
       default -> fail("unknown chart " + chart);
     }
@@ -100,6 +101,20 @@ final class Judge {
       enough("those that run " + versions, Math.min(number, count(running(versions))));
       assertThat(isEverybody || number % minGroup == 0).as("%d is rounded", number).isTrue();
     }
+  }
+
+  /**
+   * Some of the nodes of some days, as a multiple of the smallest group. Zero stands for nobody.
+   */
+  void rounded(String what, long number, Predicate<Report> who, LocalDate first, LocalDate last) {
+    if (number > 0) {
+      enough(what, Math.min(number, count(during(first, last.plusDays(1)).and(isInUse).and(who))));
+      assertThat(number % minGroup).as("%s is rounded", what).isZero();
+    }
+  }
+
+  int minGroup() {
+    return minGroup;
   }
 
   private Predicate<Report> running(List<String> versions) {
@@ -118,7 +133,7 @@ final class Judge {
     var what = field + " " + value;
     var members = having(field, value);
     enough(what, Math.min(nodes, count(isCharted.and(members))));
-    if (!field.equals("clients") && !value.equals("other")) {
+    if (!List.of("clients", "jobs").contains(field) && !value.equals("other")) {
       assertThat(nodes)
           .as(what)
           .isBetween(count(on(LAST).and(members).and(isInUse)), count(on(LAST).and(members)));
@@ -258,13 +273,15 @@ final class Judge {
       if (field.equals("clients")) {
         return report.number("clients/" + value) > 0;
       }
-      if (field.equals("components")) {
+      if (field.equals("jobs")) {
+        return report.number("jobs." + value) > 0;
+      } else if (field.equals("components")) {
         return report.values().containsKey("components/" + value);
       } else if (field.equals("version") && value.endsWith(".x")) {
         return report.values().get(field) instanceof String version
             && RandomFleet.line(version).equals(value);
       }
-      var actual = field.equals("gossip") ? report.members().size() : report.values().get(field);
+      var actual = field.equals("gossip") ? report.members().size() : report.value(field);
       if (value.equals("other")) {
         return true;
       } else if (actual instanceof Integer number && isRange) {

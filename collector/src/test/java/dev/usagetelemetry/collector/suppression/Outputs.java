@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads each output as its users get it, and hands every figure in it to a {@link Judge}. */
 final class Outputs {
@@ -32,6 +33,7 @@ final class Outputs {
               "crosses",
               "changes",
               "trends",
+              "deprecations",
               "exposure",
               "advisories",
               "fleet_answers",
@@ -54,11 +56,13 @@ final class Outputs {
 
   private final InventoryOutputs inventory;
   private final ExposureOutputs exposure;
+  private final DeprecationOutputs deprecations;
 
   Outputs(Judge judge, JsonNode product, InventoryOutputs inventory) {
     this.inventory = inventory;
     this.judge = judge;
     this.exposure = new ExposureOutputs(judge, product);
+    this.deprecations = new DeprecationOutputs(judge, product);
     for (var chart : product.path("charts")) {
       for (var row : chart.path("rows")) {
         if (List.of("LINE", "STACK").contains(text(chart, "kind"))
@@ -104,6 +108,12 @@ final class Outputs {
     var name = row.get(0).asString();
     if (id.equals("uses:all")) {
       use(name, row.get(1), row.get(3), row.get(4));
+    } else if (id.equals("uses-of:logins")) {
+      use("logins." + name, row.get(1), row.get(3), row.get(4));
+    } else if (id.equals("jobs")) {
+      group(id, name, row.get(1), installations);
+      ifShown(row.get(3), sum -> judge.total("jobs." + name, "", Over.NODES, sum));
+      ifShown(row.get(4), sum -> judge.total("jobs." + name, "", Over.COARSE_NODES, sum));
     } else if (List.of("BARS", "SHARES").contains(text(chart, "kind"))) {
       group(id, name, row.get(1), installations);
       if (id.equals("clients")) {
@@ -135,10 +145,14 @@ final class Outputs {
     }
   }
 
-  /** The page draws from figures.json. Its tables must have no other numbers than that. */
-  void page(String html, String json) {
-    assertThat(html).contains("id=\"figures\">" + json.strip() + "</script>");
+  /**
+   * The page draws from a part of figures.json. Its tables must have no other numbers than that.
+   */
+  void page(String html, String all) {
+    var json = html.replaceFirst("(?s).*?id=\"figures\">(.*?)</script>.*", "$1");
+    requirePart(JsonMapper.shared().readTree(json), JsonMapper.shared().readTree(all));
     exposure.page(html);
+    deprecations.page(html);
     HEADLINE
         .matcher(html)
         .results()
@@ -168,6 +182,25 @@ final class Outputs {
               .toList());
     }
     assertThat(tables).isEqualTo(expected);
+  }
+
+  /** Only charts may differ, and each row of one has cells of one row of the original. */
+  private static void requirePart(JsonNode part, JsonNode all) {
+    if (all.at("/products/0") instanceof ObjectNode product) {
+      var charts = product.remove("charts");
+      for (var chart : part.withObject("/products/0").remove("charts")) {
+        var original =
+            charts.valueStream().filter(each -> each.path("id").equals(chart.path("id"))).findAny();
+        var rows = original.orElseThrow().path("rows");
+        assertThat(chart.path("installations"))
+            .isEqualTo(original.orElseThrow().path("installations"));
+        for (var row : chart.path("rows")) {
+          var cells = row.valueStream().skip(1).toList();
+          assertThat(rows).anyMatch(whole -> whole.valueStream().toList().containsAll(cells));
+        }
+      }
+    }
+    assertThat(part).isEqualTo(all);
   }
 
   /** The lines of figures.txt. */
@@ -207,6 +240,12 @@ final class Outputs {
         var over = text(labels, "over").equals("nodes") ? Over.NODES : Over.INSTALLATIONS;
         judge.total(field, text(labels, "version"), isUpper ? Over.COARSE_NODES : over, number);
       }
+      case "deprecated_users",
+          "deprecated_users_fewer_than",
+          "deprecated_reporting",
+          "deprecated_not_reporting",
+          "deprecated_users_percent" ->
+          deprecations.metric(name, labels, value);
       case "exposure", "advisory_affected" -> exposure.repeated(labels, LongNode.valueOf(number));
       case "fleet_nodes" ->
           inventory.answer(text(labels, "question"), text(labels, "answer"), number);
@@ -245,6 +284,7 @@ final class Outputs {
               text(row, "series"),
               LocalDate.parse(text(row, "since")),
               row.path("number").asLong());
+      case "deprecations" -> deprecations.table(row);
       case "exposure", "advisories" -> exposure.repeated(row, row.path("count"));
       case "fleet_answers" -> inventory.answers(row, "nodes", "others");
       case "fleet_versions" -> inventory.item(row);
@@ -259,7 +299,7 @@ final class Outputs {
   }
 
   private void group(String field, String value, JsonNode nodes, JsonNode installations) {
-    judge.group(field, value, nodes.asLong());
+    ifShown(nodes, count -> judge.group(field, value, count));
     ifShown(installations, count -> judge.installations(field, value, count));
   }
 

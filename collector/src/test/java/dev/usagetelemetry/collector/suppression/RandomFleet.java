@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,6 +52,14 @@ final class RandomFleet {
 
     long number(String field) {
       return values.get(field) instanceof Integer number ? number : 0;
+    }
+
+    /** A token that its tally lacks is 0. */
+    @Nullable Object value(String field) {
+      var tally = field.replaceFirst("\\.[A-Z]\\w*$", ".");
+      var isListed =
+          tally.endsWith(".") && values.keySet().stream().anyMatch(key -> key.startsWith(tally));
+      return values.getOrDefault(field, isListed ? 0 : null);
     }
 
     boolean has(String field, String value) {
@@ -106,6 +115,9 @@ final class RandomFleet {
     var later = new Random(new SplittableRandom(groupSize).nextLong());
     fields.put(INSECURE, orAbsent(later, List.of(true, false)));
     fields.put("components/tomcat", orAbsent(later, COMPONENT_VERSIONS));
+    // A tally has only one token here, since a missing one is stored as 0 beside another.
+    fields.put("jobs.Running", orAbsent(later, List.of(0, 3)));
+    fields.put("logins.Stomp", orAbsent(later, List.of(0, 2)));
     return fields;
   }
 
@@ -169,7 +181,7 @@ final class RandomFleet {
 
   /** JobMQ's schema, with the state of a node and what the inventory reads. */
   static Path schema(Path folder) throws IOException {
-    var schema = JsonMapper.shared().readTree(JobMq.SCHEMA);
+    var schema = JobMq.withDeprecations();
     schema
         .withObject("/properties/cluster/properties/nodeState")
         .putArray("enum")

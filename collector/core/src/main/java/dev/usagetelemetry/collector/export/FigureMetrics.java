@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.export;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.figures.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.Exposure;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
@@ -56,6 +57,11 @@ public final class FigureMetrics {
     declare("feature_users_percent", "The same as a share of those that count the feature");
     declare("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
     declare("summed", "The sum of a count over the nodes or installations of that day");
+    declare("deprecated_users", "Installations, or nodes, that use a deprecated feature");
+    declare("deprecated_users_fewer_than", "In place of that number, if they are too few");
+    declare("deprecated_reporting", "Those whose messages tell whether they use it");
+    declare("deprecated_not_reporting", "Those whose messages do not");
+    declare("deprecated_users_percent", "The users as a share of those that tell, week by week");
     declare("exposure", "Installations, or nodes, by the most severe advisory of their version");
     declare("advisory_affected", "Installations, or nodes, whose version an advisory affects");
     declare("fleet_nodes", "Nodes of all products, by their answer to a question");
@@ -99,7 +105,20 @@ public final class FigureMetrics {
     }
     product.uses().forEach(use -> use(product.id(), use));
     product.totals().forEach(total -> total(product.id(), total));
+    product.deprecations().forEach(feature -> deprecated(product.id(), feature));
     Optional.ofNullable(product.exposure()).ifPresent(each -> exposure(product.id(), each));
+  }
+
+  private void deprecated(String product, DeprecatedFeature feature) {
+    var of = List.of("product", product, "feature", feature.feature(), "among", feature.among());
+    put("deprecated_users", feature.lately().users(), of);
+    put("deprecated_users_fewer_than", feature.lately().fewerThan(), of);
+    put("deprecated_reporting", feature.lately().reporting(), of);
+    put("deprecated_not_reporting", feature.lately().notReporting(), of);
+    for (var ago = 0; ago < feature.weeks().size(); ago++) {
+      var labels = and(of, "weeks_ago", String.valueOf(ago));
+      put("deprecated_users_percent", feature.weeks().get(ago).percent(), labels);
+    }
   }
 
   private void exposure(String product, Exposure exposure) {

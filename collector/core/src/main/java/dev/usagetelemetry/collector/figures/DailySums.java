@@ -1,11 +1,12 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.identity.Rounding;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The sums of some counts on each of the last days, without tests; of uses, their rates. */
 final class DailySums {
@@ -31,29 +31,28 @@ final class DailySums {
       NodeIdentity identity,
       InstallationCounts counts)
       throws SQLException {
-    var sums =
-        fields.stream()
-            .map(field -> sql(field, identity.rounding()))
-            .collect(Collectors.joining(", "));
     // Shares read the members of each cluster, which is slow, and lasting ids need no factor.
     var share = counts.estimates().areNamed() ? "0" : identity.share().most();
-    for (var row :
-        recent.messages().select("day, sum(%s), %s".formatted(share, sums), "GROUP BY 1")) {
-      var day = LocalDate.parse(String.valueOf(row.get(0)));
-      var factor = factor(counts, day, Rows.real(row.get(1)));
-      var ofDay = new HashMap<SchemaField, RoundedSum>();
-      for (var at = 0; at < fields.size(); at++) {
-        ofDay.put(fields.get(at), RoundedSum.of(row, 2 + at * RoundedSum.COLUMNS).times(factor));
+    var kept =
+        "day, \"countedFor\", %s AS share, %s AS coarse"
+            .formatted(share, identity.rounding().isCoarse());
+    for (var alike : fields.stream().collect(groupingBy(SchemaField::meaning)).values()) {
+      var sum =
+          RoundedSum.sql(
+              FieldRows.VALUE,
+              count -> alike.get(0).meaning() == Meaning.USES ? UseRate.of(count) : count,
+              new Rounding("coarse"));
+      var columns = "day, %s, sum(share), %s".formatted(FieldRows.PLACE, sum);
+      for (var batch : FieldRows.of(recent.messages(), kept, alike)) {
+        for (var row : batch.select(columns, "GROUP BY 1, 2")) {
+          var day = LocalDate.parse(String.valueOf(row.get(0)));
+          days.computeIfAbsent(day, none -> new HashMap<>())
+              .put(
+                  alike.get((int) Rows.number(row.get(1))),
+                  RoundedSum.of(row, 3).times(factor(counts, day, Rows.real(row.get(2)))));
+        }
       }
-      days.put(day, ofDay);
     }
-  }
-
-  private static String sql(SchemaField field, Rounding rounding) {
-    return RoundedSum.sql(
-        DuckDb.quoteIdentifier(field.column()),
-        count -> field.meaning() == Meaning.USES ? UseRate.of(count) : count,
-        rounding);
   }
 
   /**
@@ -62,7 +61,7 @@ final class DailySums {
    *
    * @param counted the installations that the day's rows add up to
    */
-  private static double factor(InstallationCounts counts, LocalDate day, double counted) {
+  static double factor(InstallationCounts counts, LocalDate day, double counted) {
     var estimated = counts.estimates().in(DaySpan.day(day), counts.counted()).atMost();
     return counted < 1 || Math.abs(estimated - counted) < 1 ? 1 : estimated / counted;
   }

@@ -11,11 +11,12 @@ import dev.usagetelemetry.collector.suppression.Divisions;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,8 +64,9 @@ final class DayFields {
     if (present.containsAll(SURROUNDINGS)) {
       all.add(divisions.surroundings());
     }
-    var sizes = divisions.sizes(shown.stream().flatMap(field -> size(field).stream()).toList());
-    for (var field : shown) {
+    var divided = divided();
+    var sizes = divisions.sizes(divided.stream().flatMap(field -> size(field).stream()).toList());
+    for (var field : divided) {
       (sizes.containsKey(field) ? Optional.of(sizes.get(field)) : byName(field))
           .filter(Division::isInformative)
           .ifPresent(all::add);
@@ -72,9 +74,12 @@ final class DayFields {
     return all;
   }
 
-  /** The first fields of the schema, the common ones, and those that the vendor has named. */
+  /**
+   * The first fields of the schema, the common ones, and those that the vendor has named. A tally
+   * counts as one.
+   */
   private List<SchemaField> fields() {
-    var all = product.fields();
+    var all = product.fields().stream().map(DayFields::key).distinct().toList();
     if (all.size() > MOST_FIELDS) {
       LOG.warn(
           "{} has {} fields. The page shows the first {}, the common ones, and those that --cross names.",
@@ -82,12 +87,31 @@ final class DayFields {
           all.size(),
           MOST_FIELDS);
     }
-    var others =
-        all.stream()
-            .skip(MOST_FIELDS)
-            .filter(
-                field -> COMMON.contains(field.path().get(0)) || policy.isCrossed(field.column()));
-    return Stream.concat(all.stream().limit(MOST_FIELDS), others).toList();
+    var first = all.stream().limit(MOST_FIELDS).collect(Collectors.toSet());
+    return product.fields().stream()
+        .filter(
+            field ->
+                first.contains(key(field))
+                    || COMMON.contains(field.path().get(0))
+                    || policy.isCrossed(field.column()))
+        .toList();
+  }
+
+  private static String key(SchemaField field) {
+    return field.isToken() ? field.path().get(0) : field.column();
+  }
+
+  /**
+   * The first tokens also divide the nodes, for programs. They come last, since of two charts that
+   * reveal a small group together, the later one is withdrawn.
+   */
+  private List<SchemaField> divided() {
+    var first = product.fields().stream().limit(MOST_FIELDS).collect(Collectors.toSet());
+    return shown.stream()
+        .filter(
+            field -> !field.isToken() || first.contains(field) || policy.isCrossed(field.column()))
+        .sorted(Comparator.comparing(SchemaField::isToken))
+        .toList();
   }
 
   /** The number that a field is shown by, if it has one. */

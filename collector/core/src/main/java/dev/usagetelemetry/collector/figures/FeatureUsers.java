@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,18 +16,20 @@ import java.util.List;
 final class FeatureUsers {
 
   /** In seconds: nearly a day. */
-  private static final int LONG_ENOUGH = 20 * 3_600;
+  static final int LONG_ENOUGH = 20 * 3_600;
 
   /** The share of messages that must name their installation, for installations to be counted. */
   private static final double NAMED = 0.9;
 
-  private static final String UNITS =
-      "sum(CASE WHEN %1$s IS NOT NULL THEN coalesce(\"countedFor\", 0) END) AS covered%2$d, bool_or(%1$s > 0) AS used%2$d";
-
-  private static final String COUNTS =
+  private static final String SQL =
       """
-      count(covered%1$d), count(*) FILTER (used%1$d), count(*) FILTER (covered%1$d >= %2$d),
-      count(*) FILTER (used%1$d AND covered%1$d >= %2$d)
+      SELECT place, count(covered), count(*) FILTER (used), count(*) FILTER (covered >= %4$d),
+        count(*) FILTER (used AND covered >= %4$d)
+      FROM (
+        SELECT %1$s AS place, bool_or(%2$s > 0) AS used,
+          sum(CASE WHEN %2$s IS NOT NULL THEN seconds END) AS covered
+        FROM %3$s GROUP BY place, unit
+      ) GROUP BY 1
       """;
 
   /**
@@ -62,37 +63,30 @@ final class FeatureUsers {
             .aggregate("avg(%s::INTEGER)".formatted(identity.isNamed()));
     this.areInstallations = Rows.real(named.get(0)) >= NAMED;
     this.days = areInstallations ? linked : DaySpan.day(week.to());
-    var units = new ArrayList<String>();
-    var counts = new ArrayList<String>();
-    for (var at = 0; at < fields.size(); at++) {
-      units.add(UNITS.formatted(DuckDb.quoteIdentifier(fields.get(at).column()), at));
-      counts.add(COUNTS.formatted(at, LONG_ENOUGH));
-    }
-    var sql =
-        "SELECT %s FROM (SELECT %s FROM %s WHERE %s GROUP BY %s)"
-            .formatted(
-                String.join(", ", counts),
-                String.join(", ", units),
-                recent.during(days),
-                areInstallations ? identity.isNamed() : "true",
-                areInstallations ? identity.installation() : "node");
-    var numbers =
-        Rows.of(recent.messages().connection(), sql).get(0).stream()
-            .mapToLong(Rows::number)
-            .toArray();
-    for (var at = 0; at < numbers.length; at += 4) {
-      users.add(estimate(numbers[at], numbers[at + 1], numbers[at + 2], numbers[at + 3]));
+    var messages = recent.during(days).where(areInstallations ? identity.isNamed() : "true");
+    var kept =
+        "%s AS unit, coalesce(\"countedFor\", 0) AS seconds"
+            .formatted(areInstallations ? identity.installation() : "node");
+    fields.forEach(field -> users.add(new Users(0, 0, 0)));
+    for (var batch : FieldRows.of(messages, kept, fields)) {
+      var sql = SQL.formatted(FieldRows.PLACE, FieldRows.VALUE, batch, LONG_ENOUGH);
+      for (var row : Rows.of(batch.connection(), sql)) {
+        var all = Rows.number(row.get(1));
+        var seen = Rows.number(row.get(2));
+        var estimated =
+            estimate((double) all, (double) seen, Rows.real(row.get(3)), Rows.real(row.get(4)));
+        users.set((int) Rows.number(row.get(0)), new Users(all, seen, Math.round(estimated)));
+      }
     }
   }
 
   /**
-   * Estimates.
+   * How many of all are users.
    *
    * @param watched those that have counted long enough
    */
-  private static Users estimate(long all, long seen, long watched, long seenOfWatched) {
-    var likewise = watched == 0 ? 0 : Math.round((double) all * seenOfWatched / watched);
-    return new Users(all, seen, Math.max(seen, likewise));
+  static double estimate(double all, double seen, double watched, double seenOfWatched) {
+    return Math.max(seen, watched == 0 ? 0 : all * seenOfWatched / watched);
   }
 
   /** In the order of the fields. */

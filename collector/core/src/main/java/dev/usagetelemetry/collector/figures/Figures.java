@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,8 @@ public record Figures(
    * @param totals of the counts that have a chart
    * @param versions that are shown, the newest first: the order and the colors of all charts
    * @param sections the heading of each section of a message, by its key
+   * @param tallies of tokens
+   * @param deprecations the most used first
    * @param exposure null without advisories for the product
    */
   public record ProductFigures(
@@ -56,7 +59,45 @@ public record Figures(
       List<Total> totals,
       List<String> versions,
       Map<String, String> sections,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tally> tallies,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeprecatedFeature> deprecations,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure) {
+
+    /** The one with this id. */
+    public Optional<Chart> chart(String chartId) {
+      return charts.stream().filter(chart -> chart.id().equals(chartId)).findFirst();
+    }
+
+    /** The same with other charts. */
+    public ProductFigures withCharts(List<Chart> others) {
+      return new ProductFigures(
+          id,
+          name,
+          day,
+          nodes,
+          tests,
+          headlines,
+          changes,
+          others,
+          crosses,
+          uses,
+          totals,
+          versions,
+          sections,
+          tallies,
+          deprecations,
+          exposure);
+    }
+  }
+
+  /**
+   * A tally of tokens.
+   *
+   * @param field its key in a message
+   * @param chart the id of its chart, which is missing if too few report the tally
+   * @param unused the tokens that nobody has reported; the chart has the others
+   */
+  public record Tally(String field, String chart, List<String> unused) {}
 
   /**
    * How much a feature is used. A number is null if it is hidden or unknown.
@@ -175,7 +216,12 @@ public record Figures(
 
     /** Whether each row has a value of the chart's field, and its nodes. */
     public boolean hasGroups() {
-      return kind == Kind.BARS || (kind == Kind.SHARES && !id.equals(UseCharts.FEATURES));
+      return kind == Kind.BARS || (kind == Kind.SHARES && !hasUses());
+    }
+
+    /** Whether each row has a feature, and its users. */
+    public boolean hasUses() {
+      return id.equals(UseCharts.FEATURES) || id.startsWith(TallyCharts.OF_USES);
     }
 
     /** The columns that people see. */

@@ -41,6 +41,7 @@ public final class FiguresMaker {
         if (product.isPresent()) {
           // A product's temporary tables end with its connection.
           try (var connection = database.duplicate()) {
+            DuckDb.expectColumns(connection, product.get().fields().size());
             var days = StoredDays.of(connection, entry.getValue(), today);
             var made = new ProductMaker(product.get(), days, policy).make().orElse(null);
             if (made != null) {

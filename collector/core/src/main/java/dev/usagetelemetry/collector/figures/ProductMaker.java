@@ -91,6 +91,8 @@ final class ProductMaker {
     var tallies =
         new VersionTallies(charted.nodes(), fields.all(), headings, identity.rounding(), threshold);
     charts.addAll(tallies.charts());
+    var tokens = new TallyCharts(charted.nodes(), fields.all(), headings, uses, totals, threshold);
+    charts.addAll(tokens.charts());
     lately.change().ifPresent(changes::add);
     changes.addAll(changes(ofDay.divisions(), inUse, weight));
     var figures =
@@ -107,9 +109,13 @@ final class ProductMaker {
                 : List.copyOf(charts),
             new Crosses(policy, ofDay.divisions(), ofDay.overlaps()).charts(),
             uses.uses(),
-            Stream.concat(totals.of(charts).stream(), tallies.totals().stream()).toList(),
+            Stream.concat(totals.of(charts, tokens.shown()).stream(), tallies.totals().stream())
+                .toList(),
             versions.inOrder(),
             sections(headings),
+            tokens.tallies(),
+            DeprecatedFeatures.of(
+                days.messages(), product.deprecations(), headings, identity, installations, policy),
             exposure);
     var census =
         threshold.isOwnFleet()

@@ -7,60 +7,47 @@ import dev.usagetelemetry.collector.identity.Rounding;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Sum;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sums of the counts of a day. */
 final class Totals {
 
-  private static final int COLUMNS = RoundedSum.COLUMNS + Sum.COLUMNS;
-
   private final Map<String, Total> byField = new LinkedHashMap<>();
   private final Map<String, Unit> units = new HashMap<>();
 
-  /** Reads the nodes once for all fields. */
   Totals(NodesOfDay nodes, List<SchemaField> fields, NodeIdentity identity, Threshold threshold)
       throws SQLException {
     var counts = fields.stream().filter(Totals::addsUp).toList();
-    if (counts.isEmpty()) {
-      return;
-    }
-    var rounding = new Rounding("\"is coarse\"");
-    var columns = new ArrayList<String>();
-    // Only peers that know their number share an installation equally.
-    columns.add("avg((\"min share\" = \"max share\" AND \"max share\" > 0)::INTEGER) >= 0.9");
-    for (var field : counts) {
-      var count = DuckDb.quoteIdentifier(field.column());
-      columns.add(RoundedSum.sql(count, UnaryOperator.identity(), rounding));
-      // A client has no share, so it does not contribute to the sum over installations.
-      columns.add(Sum.sql(count + " * \"max share\""));
-    }
-    var sql =
-        "SELECT %s FROM (SELECT *, %s AS %s, %s::DOUBLE AS \"min share\", %s::DOUBLE AS \"max share\" FROM %s)"
+    var kept =
+        "%s AS coarse, %s::DOUBLE AS min_share, %s::DOUBLE AS max_share"
             .formatted(
-                String.join(", ", columns),
-                identity.rounding().isCoarse(),
-                rounding.isCoarse(),
-                identity.share().least(),
-                identity.share().most(),
-                nodes.messages());
-    var row = Rows.of(nodes.messages().connection(), sql).get(0);
-    for (var number = 0; number < counts.size(); number++) {
-      var at = 1 + number * COLUMNS;
-      var weighted = Boolean.TRUE.equals(row.get(0)) ? Sum.of(row, at + RoundedSum.COLUMNS) : null;
-      add(counts.get(number), RoundedSum.of(row, at), weighted, threshold);
+                identity.rounding().isCoarse(), identity.share().least(), identity.share().most());
+    var columns =
+        String.join(
+            ", ",
+            FieldRows.PLACE,
+            // Only peers that know their number share an installation equally.
+            "avg((min_share = max_share AND max_share > 0)::INTEGER) >= 0.9",
+            RoundedSum.sql(FieldRows.VALUE, UnaryOperator.identity(), new Rounding("coarse")),
+            // A client has no share, so it does not contribute to the sum over installations.
+            Sum.sql(FieldRows.VALUE + " * max_share"));
+    for (var batch : FieldRows.of(nodes.messages(), kept, counts)) {
+      for (var row : batch.select(columns, "GROUP BY 1")) {
+        var weighted = Boolean.TRUE.equals(row.get(1)) ? Sum.of(row, 2 + RoundedSum.COLUMNS) : null;
+        add(counts.get((int) Rows.number(row.get(0))), RoundedSum.of(row, 2), weighted, threshold);
+      }
     }
   }
 
@@ -88,11 +75,17 @@ final class Totals {
     }
   }
 
-  /** Those of the fields that these charts show. */
-  List<Total> of(List<Chart> charts) {
-    return charts.stream()
-        .flatMap(chart -> Optional.ofNullable(byField.get(chart.id())).stream())
+  /** Those of the fields that these charts show, and of some more. */
+  List<Total> of(List<Chart> charts, List<String> more) {
+    return Stream.concat(charts.stream().map(Chart::id), more.stream())
+        .distinct()
+        .flatMap(field -> of(field).stream())
         .toList();
+  }
+
+  /** Empty if the field has no total, or if it is hidden. */
+  Optional<Total> of(String field) {
+    return Optional.ofNullable(byField.get(field));
   }
 
   /** A sentence; empty if the field has no total, or if it is hidden. */

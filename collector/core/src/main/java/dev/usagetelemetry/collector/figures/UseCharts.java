@@ -1,5 +1,8 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
 import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.Use;
@@ -14,6 +17,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Who uses which feature, and sums over time: of all uses, and of the counts that are crossed. */
@@ -28,7 +32,7 @@ public final class UseCharts {
   public static final String SUM = "sum:";
 
   /** How far back the sums reach. */
-  private static final int DAYS = 60;
+  static final int DAYS = 60;
 
   private final Headings headings;
   private final Threshold threshold;
@@ -86,6 +90,23 @@ public final class UseCharts {
     return charts;
   }
 
+  /** The rows of some tokens in the chart of all features; empty if there is no such chart. */
+  Optional<TallyCharts.Shares> ofTokens(List<SchemaField> tokens) {
+    var names = tokens.stream().collect(toMap(SchemaField::column, token -> token.path().get(1)));
+    return charts.stream()
+        .filter(chart -> chart.id().equals(FEATURES))
+        .findFirst()
+        .map(
+            all ->
+                new TallyCharts.Shares(
+                    all.words(),
+                    all.columns(),
+                    all.rows().stream()
+                        .filter(row -> names.containsKey(row.name()))
+                        .map(row -> row.renamed(names.getOrDefault(row.name(), "")))
+                        .toList()));
+  }
+
   private void addFeatures(
       List<SchemaField> features, FeatureUsers users, DailySums sums, LocalDate day) {
     var rows = new ArrayList<Row>();
@@ -131,7 +152,7 @@ public final class UseCharts {
 
   /** The tokens of a tally share a chart. */
   private void addUses(List<SchemaField> features, DailySums sums) {
-    var shown = uses.stream().filter(use -> use.users() != null).map(Use::field).toList();
+    var shown = uses.stream().filter(use -> use.users() != null).map(Use::field).collect(toSet());
     var byChart = new LinkedHashMap<String, List<SchemaField>>();
     for (var field : features) {
       if (shown.contains(field.column())) {

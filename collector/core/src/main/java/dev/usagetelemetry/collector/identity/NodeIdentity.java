@@ -73,7 +73,12 @@ public record NodeIdentity(
    * none: older agents gave it an id of its own if that of its cluster was too short.
    */
   public String isInstallation() {
-    return "(max(%s) > 0 OR min(node) <> max(node))".formatted(share.most());
+    return isInstallation(share.most());
+  }
+
+  /** The same, with the largest {@link Share} of each node in a column. */
+  public static String isInstallation(String share) {
+    return "(max(%s) > 0 OR min(node) <> max(node))".formatted(share);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.page;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.Unit;
+import java.util.List;
 import java.util.Locale;
 
 /** Writes the dictionary of a product as a page: every field that is stored, and its meaning. */
@@ -21,13 +22,24 @@ public final class DictionaryPage {
             + " addresses. <a href=\"../\">Figures</a></p>\n");
     body.append("<div class=\"scroll\" style=\"max-height:none\"><table class=\"about\">\n");
     body.append("<tr><th>Field</th><th>Value</th><th>Meaning</th></tr>\n");
+    var tallies = SchemaField.tallies(product.fields());
     for (var field : product.fields()) {
-      body.append(
-          "<tr><td><code>%s</code></td><td>%s</td><td>%s</td></tr>\n"
-              .formatted(Html.escape(field.column()), kind(field), Html.escape(field.about())));
+      var tokens = tallies.getOrDefault(field.path().get(0), List.of());
+      if (!field.isToken()) {
+        body.append(row(field.column(), kind(field), field));
+      } else if (field.equals(tokens.get(0))) {
+        var names = tokens.stream().map(token -> token.path().get(1)).toList();
+        var value = kind(field) + ", for each of " + String.join(", ", names);
+        body.append(row(field.path().get(0), value, field));
+      }
     }
     body.append("</table></div>\n");
     return Html.page(title, body.toString());
+  }
+
+  private static String row(String key, String value, SchemaField field) {
+    return "<tr><td><code>%s</code></td><td>%s</td><td>%s</td></tr>\n"
+        .formatted(Html.escape(key), Html.escape(value), Html.escape(field.about()));
   }
 
   private static String kind(SchemaField field) {

@@ -44,6 +44,7 @@ final class Html {
             escape(title),
             resource("/page/page.css")
                 + resource("/page/inventory.css")
+                + resource("/page/features.css")
                 + resource("/page/exposure.css"),
             body);
   }

@@ -5,6 +5,7 @@ import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Figures.Tally;
 import dev.usagetelemetry.collector.figures.Inventory;
 import dev.usagetelemetry.collector.figures.UseCharts;
 import dev.usagetelemetry.collector.figures.Words;
@@ -44,7 +45,8 @@ public final class Page {
   }
 
   /** The figures as a page. */
-  public static String html(Figures figures) {
+  public static String html(Figures all) {
+    var figures = PageCharts.of(all);
     var body = new StringBuilder("<h1>Usage telemetry</h1>\n");
     body.append(intro(figures));
     body.append(AllProducts.html(figures));
@@ -102,9 +104,10 @@ public final class Page {
       product.changes().forEach(each -> html.append("<li>%s</li>".formatted(Html.escape(each))));
       html.append("</ul>\n");
     }
+    html.append(CanWeRemoveIt.html(product.deprecations(), threshold));
     html.append(WhoIsExposed.html(product, threshold));
     for (var topic : Topic.of(product)) {
-      html.append(topic(topic));
+      html.append(topic(topic, product));
     }
     if (!product.crosses().isEmpty()) {
       html.append(CROSSES);
@@ -133,10 +136,10 @@ public final class Page {
   }
 
   /** What matters most is open. A reader opens the rest. */
-  private static String topic(Topic topic) {
+  private static String topic(Topic topic, ProductFigures product) {
     var isFirst = topic.name().isEmpty();
     var charts = new StringBuilder("<div class=\"charts%s\">\n".formatted(isFirst ? " first" : ""));
-    topic.charts().forEach(chart -> charts.append(figure(chart)));
+    topic.charts().forEach(chart -> charts.append(figure(chart, product)));
     charts.append("</div>\n");
     return isFirst
         ? charts.toString()
@@ -145,26 +148,58 @@ public final class Page {
   }
 
   private static String width(Chart chart) {
-    if (chart.id().equals(UseCharts.FEATURES)) {
+    if (chart.hasUses()) {
       return " style=\"grid-column: 1 / -1\"";
     }
     var isBars = chart.kind() == Kind.BARS || chart.kind() == Kind.SHARES;
     return isBars || chart.rows().size() < FEW ? "" : " class=\"wide\"";
   }
 
-  private static String figure(Chart chart) {
+  private static String figure(Chart chart, ProductFigures product) {
+    var drawing =
+        "<div class=\"drawing\" data-chart=\"%s\"></div>".formatted(Html.escape(chart.id()));
+    return product.tallies().stream()
+        .filter(tally -> tally.chart().equals(chart.id()))
+        .findFirst()
+        .map(
+            tally ->
+                figure(
+                    chart,
+                    " class=\"tally\"",
+                    "<div class=\"bars\">%s</div>%s".formatted(drawing, unused(tally)),
+                    overTime(tally, product)))
+        .orElseGet(() -> figure(chart, width(chart), drawing, ""));
+  }
+
+  private static String figure(Chart chart, String attribute, String drawing, String more) {
     return """
         <figure%s><figcaption><h3>%s</h3></figcaption>
-        <div class="drawing" data-chart="%s"></div>
+        %s
         <p>%s</p>
-        <details><summary>Table</summary><div class="scroll" data-table="%s">%s</div></details></figure>
+        <details><summary>Table</summary><div class="scroll" data-table="%s">%s</div></details>%s</figure>
         """
         .formatted(
-            width(chart),
+            attribute,
             Html.escape(chart.title()),
-            Html.escape(chart.id()),
+            drawing,
             Html.escape(chart.words()),
             Html.escape(chart.id()),
-            Html.table(chart));
+            Html.table(chart),
+            more);
+  }
+
+  private static String unused(Tally tally) {
+    return tally.unused().isEmpty()
+        ? ""
+        : "<details class=\"unused\"><summary>%,d with no use seen</summary><p>%s</p></details>"
+            .formatted(tally.unused().size(), Html.escape(String.join(", ", tally.unused())));
+  }
+
+  private static String overTime(Tally tally, ProductFigures product) {
+    return product
+        .chart(UseCharts.USES + tally.field())
+        .map(chart -> figure(chart, product))
+        .map("<details class=\"topic\"><summary>Over time</summary>%s</details>"::formatted)
+        .orElse("");
   }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
  */
 record Topic(String name, List<Chart> charts) {
 
-  private static final Set<String> FIRST = Set.of("installations", "version", UseCharts.FEATURES);
+  private static final Set<String> FIRST = Set.of("installations", "version");
   private static final Set<String> OVER_TIME =
       Set.of(
           "nodes",
@@ -40,7 +40,10 @@ record Topic(String name, List<Chart> charts) {
       topics.put(name, new ArrayList<>());
     }
     for (var chart : product.charts()) {
-      topics.computeIfAbsent(name(chart, product), none -> new ArrayList<>()).add(chart);
+      // That of a tally is inside the tally's figure.
+      if (PageCharts.tallyOverTime(chart, product).isEmpty()) {
+        topics.computeIfAbsent(name(chart, product), none -> new ArrayList<>()).add(chart);
+      }
     }
     topics.put(MORE, Optional.ofNullable(topics.remove(MORE)).orElse(List.of()));
     return topics.entrySet().stream()
@@ -53,7 +56,9 @@ record Topic(String name, List<Chart> charts) {
     var isUnrecognized = Inventory.UNRECOGNIZED.contains(product.id());
     if (isUnrecognized && chart.id().equals("version")) {
       return MORE; // They are of different products.
-    } else if (FIRST.contains(chart.id()) || (isUnrecognized && chart.id().equals(JAVA))) {
+    } else if (FIRST.contains(chart.id())
+        || chart.hasUses()
+        || (isUnrecognized && chart.id().equals(JAVA))) {
       return "";
     } else if (OVER_TIME.contains(chart.id()) || chart.id().startsWith(UseCharts.SUM)) {
       return "Over time";

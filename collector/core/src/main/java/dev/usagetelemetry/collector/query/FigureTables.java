@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.query;
 
 import dev.usagetelemetry.collector.export.Point;
+import dev.usagetelemetry.collector.figures.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.Exposure;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.Chart;
@@ -87,6 +88,7 @@ final class FigureTables {
               .with(total.atMost())
               .with(total.overInstallations()));
     }
+    product.deprecations().forEach(feature -> deprecated(id, feature));
     Optional.ofNullable(product.exposure()).ifPresent(each -> exposure(id, each));
     for (var cross : product.crosses()) {
       cross(id, cross);
@@ -101,6 +103,25 @@ final class FigureTables {
             "trends",
             ofChart.withDate(point.since()).withText(point.series()).with(point.figure()));
       }
+    }
+  }
+
+  private void deprecated(Row product, DeprecatedFeature feature) {
+    var of =
+        product
+            .withText(feature.feature())
+            .withText(feature.removal().isEmpty() ? null : feature.removal())
+            .withText(feature.among());
+    for (var week : feature.weeks()) {
+      insert(
+          "deprecations",
+          of.withDate(week.since())
+              .withDate(week.until())
+              .with(week.users())
+              .with(week.fewerThan())
+              .with(week.reporting())
+              .with(week.percent())
+              .with(week.notReporting()));
     }
   }
 

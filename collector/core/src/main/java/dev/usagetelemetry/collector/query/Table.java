@@ -102,6 +102,21 @@ record Table(String name, String about, List<Column> columns) {
                   new Column("series", "VARCHAR", "the line, such as a version"),
                   new Column("number", "DOUBLE", ""))),
           new Table(
+              "deprecations",
+              "Who uses each deprecated feature, in each of the last 8 weeks; counts are rounded",
+              List.of(
+                  PRODUCT,
+                  new Column("feature", "VARCHAR", "such as configuration.zooKeeper"),
+                  new Column("removal", "VARCHAR", "the version that removes it"),
+                  new Column("among", "VARCHAR", "'installations' or 'nodes'"),
+                  new Column("since", "DATE", "the first day of the week"),
+                  new Column("until", "DATE", "its last day"),
+                  new Column("users", "BIGINT", "NULL if they are too few"),
+                  new Column("fewer_than", "BIGINT", "in place of users"),
+                  new Column("reporting", "BIGINT", "those whose messages have the field"),
+                  new Column("percent", "DOUBLE", "the users as a share of these"),
+                  new Column("not_reporting", "BIGINT", "the others; NULL if they are too few"))),
+          new Table(
               "exposure",
               "Who runs a version with a known vulnerability, by --advisories",
               List.of(

@@ -68,6 +68,15 @@ public final class Headings {
     return ofSection(path.get(0)) + ": " + (field.isListed() ? key : words(key, field.about()));
   }
 
+  /** The heading of a field, a token or a whole tally. */
+  public String of(Deprecation deprecation) {
+    var field = deprecation.fields().get(0);
+    if (field.isToken() && !deprecation.isToken()) {
+      return ofSection(field.path().get(0));
+    }
+    return (of(field) + " " + deprecation.word()).strip();
+  }
+
   /** The heading of a key at the top of a message. */
   public String ofSection(String key) {
     return capitalized(words(key, ""));

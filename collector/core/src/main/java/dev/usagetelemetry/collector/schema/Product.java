@@ -13,9 +13,15 @@ import tools.jackson.databind.JsonNode;
  * @param document its JSON Schema
  * @param schema the same, for validation
  * @param fields the leaves of the schema, in its order
+ * @param deprecations what it marks as deprecated
  */
 public record Product(
-    String id, String name, JsonNode document, Schema schema, List<SchemaField> fields) {
+    String id,
+    String name,
+    JsonNode document,
+    Schema schema,
+    List<SchemaField> fields,
+    List<Deprecation> deprecations) {
 
   /**
    * The id of the profile whose messages the schema describes. A vendor may have given the product

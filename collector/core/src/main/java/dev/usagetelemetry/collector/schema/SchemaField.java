@@ -1,6 +1,11 @@
 package dev.usagetelemetry.collector.schema;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +77,18 @@ public record SchemaField(
   /** Whether it is the pseudonym of the node that has sent the message. */
   public boolean isNode() {
     return kind == Kind.ID && path.equals(List.of("cluster", "nodeId"));
+  }
+
+  /** Whether it is the count of one token of a tally. */
+  public boolean isToken() {
+    return isListed && kind == Kind.SIZE;
+  }
+
+  /** The tokens among some fields, by the key of their tally, in the same order. */
+  public static Map<String, List<SchemaField>> tallies(List<SchemaField> fields) {
+    return fields.stream()
+        .filter(SchemaField::isToken)
+        .collect(groupingBy(token -> token.path().get(0), LinkedHashMap::new, toList()));
   }
 
   /** Whether the end of its key says that it counts bytes. */

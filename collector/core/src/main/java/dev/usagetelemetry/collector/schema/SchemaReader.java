@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,10 +36,28 @@ final class SchemaReader {
     }
     var fields = new ArrayList<SchemaField>();
     collect(document, List.of(), fields);
+    requireDistinctColumns(fields);
     var title = document.path("title").asString(id);
     var name = title.startsWith(TITLE) ? title.substring(TITLE.length()) : title;
     return new Product(
-        id, name, document, REGISTRY.getSchema(text, InputFormat.JSON), List.copyOf(fields));
+        id,
+        name,
+        document,
+        REGISTRY.getSchema(text, InputFormat.JSON),
+        List.copyOf(fields),
+        DeprecationReader.read(document, fields));
+  }
+
+  /** DuckDB ignores the case of a name, and could not pack the day. */
+  private static void requireDistinctColumns(List<SchemaField> fields) {
+    var columns = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+    for (var field : fields) {
+      var other = columns.put(field.column(), field.column());
+      if (other != null) {
+        throw new IllegalArgumentException(
+            "%s and %s differ only in case; rename one of them".formatted(other, field.column()));
+      }
+    }
   }
 
   private static void collect(JsonNode schema, List<String> path, List<SchemaField> to) {

@@ -112,6 +112,11 @@ public final class Threshold {
     return count < minGroup ? null : new Figure(nearestMultiple(count));
   }
 
+  /** The same, but zero is shown. */
+  public @Nullable Figure roundedOrZero(long count) {
+    return count == 0 ? new Figure(0) : rounded(count);
+  }
+
   /** The same as the next lower multiple, and never zero: for the cells of a cross table. */
   public @Nullable Figure roundedDown(long count) {
     var step = Math.max(1, minGroup);
@@ -148,6 +153,19 @@ public final class Threshold {
     var count =
         new Figure(estimated >= total ? total : Math.min(total, nearestMultiple(estimated)));
     return new Proportion(count, count.percentOf(total));
+  }
+
+  /**
+   * The same of a total that is shown {@link #rounded}. Neither "everybody" nor the percentage may
+   * then tell the exact total.
+   */
+  public @Nullable Proportion proportionOfRounded(long observed, long estimated, long total) {
+    return isTooFew(total) ? null : proportion(observed, estimated, nearestMultiple(total));
+  }
+
+  /** What a hidden count is less than. */
+  public Figure limit() {
+    return new Figure(minGroup);
   }
 
   /**

@@ -43,6 +43,8 @@ public final class SyntheticFigures {
             List.of(),
             List.of(),
             Map.of(),
+            List.of(),
+            List.of(),
             null);
     return new Figures(made, new Threshold(20), null, List.of(kafka), null);
   }

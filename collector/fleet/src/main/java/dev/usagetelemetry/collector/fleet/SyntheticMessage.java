@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.fleet;
 
 import dev.usagetelemetry.collector.schema.SchemaField;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,17 @@ final class SyntheticMessage {
   private final Report report;
   private final Installation installation;
   private final SyntheticIds ids;
+  private final Map<String, SyntheticDeprecation> deprecated = new HashMap<>();
 
   SyntheticMessage(Report report) {
     this.report = report;
     this.installation = report.node().of();
     this.ids = new SyntheticIds(report);
+    for (var each : installation.product().deprecations()) {
+      if (!each.isToken()) {
+        deprecated.put(each.feature(), new SyntheticDeprecation(report.node(), each, report.day()));
+      }
+    }
   }
 
   String text() {
@@ -65,10 +72,14 @@ final class SyntheticMessage {
     } else if (field.isListed() && !new SyntheticUse(report.node(), field.column()).isUsed()) {
       return null;
     }
+    var deprecation = deprecated.get(field.column());
+    if (deprecation != null && !deprecation.isReported()) {
+      return null;
+    }
     return switch (field.kind()) {
-      case SIZE -> number(field, field.column());
+      case SIZE -> deprecation == null || deprecation.isUsed() ? number(field, field.column()) : 0;
       case VERSION_TALLY -> versions(field);
-      case FLAG -> flag(field.column());
+      case FLAG -> deprecation == null ? flag(field.column()) : deprecation.isUsed();
       case WORD -> word(field);
       case TIME_SPAN ->
           timeSpan(

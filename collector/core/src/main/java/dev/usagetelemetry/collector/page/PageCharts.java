@@ -1,0 +1,93 @@
+package dev.usagetelemetry.collector.page;
+
+import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.Figures.Chart;
+import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Figures.Tally;
+import dev.usagetelemetry.collector.figures.Row;
+import dev.usagetelemetry.collector.figures.TallyCharts;
+import dev.usagetelemetry.collector.figures.UseCharts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The charts that people see. To programs, each token of a tally is also a field, with a chart and
+ * a row among the features. On the page, the tally's own chart stands for these.
+ */
+final class PageCharts {
+
+  /** As many as there are colors. */
+  private static final int MOST_LINES = 8;
+
+  private PageCharts() {}
+
+  static Figures of(Figures all) {
+    var products = all.products().stream().map(PageCharts::of).toList();
+    return new Figures(all.made(), all.threshold(), all.fleet(), products, all.inventory());
+  }
+
+  private static ProductFigures of(ProductFigures product) {
+    var charts = new ArrayList<Chart>();
+    for (var chart : product.charts()) {
+      var overTime = tallyOverTime(chart, product);
+      if (chart.id().equals(UseCharts.FEATURES)) {
+        Optional.of(features(chart, product)).filter(PageCharts::hasRows).ifPresent(charts::add);
+      } else if (overTime.isPresent()) {
+        product
+            .chart(overTime.get().chart())
+            .map(shares -> lines(chart, shares))
+            .filter(lines -> lines.columns().size() > 1)
+            .ifPresent(charts::add);
+      } else if (!isToken(chart.id(), product)) {
+        charts.add(chart);
+      }
+    }
+    return product.withCharts(List.copyOf(charts));
+  }
+
+  /** The tally whose uses a day this chart has. */
+  static Optional<Tally> tallyOverTime(Chart chart, ProductFigures product) {
+    return product.tallies().stream()
+        .filter(tally -> chart.id().equals(UseCharts.USES + tally.field()))
+        .findFirst();
+  }
+
+  private static boolean hasRows(Chart chart) {
+    return !chart.rows().isEmpty();
+  }
+
+  private static boolean isToken(String field, ProductFigures product) {
+    return product.tallies().stream().anyMatch(tally -> field.startsWith(tally.field() + "."));
+  }
+
+  private static Chart features(Chart all, ProductFigures product) {
+    var named = all.table();
+    var rows = new ArrayList<Row>();
+    for (var at = 0; at < named.size(); at++) {
+      if (!isToken(all.rows().get(at).name(), product)) {
+        rows.add(named.get(at));
+      }
+    }
+    rows.sort(TallyCharts.BY_USE);
+    return new Chart(all.id(), all.title(), all.words(), all.kind(), all.columns(), rows);
+  }
+
+  /** The lines of the most used tokens. */
+  private static Chart lines(Chart all, Chart shares) {
+    var known = all.columns();
+    var tokens = shares.rows().stream().map(Row::name).filter(known::contains).toList();
+    var columns = new ArrayList<>(known.subList(0, 1));
+    columns.addAll(tokens.subList(0, Math.min(MOST_LINES, tokens.size())));
+    var rows = new ArrayList<Row>();
+    for (var day : all.rows()) {
+      var row = Row.named(day.name());
+      for (var token : columns.subList(1, columns.size())) {
+        row = row.with(day.figure(known.indexOf(token)));
+      }
+      rows.add(row);
+    }
+    var words = tokens.size() > MOST_LINES ? all.words() + " Only the most used." : all.words();
+    return new Chart(all.id(), all.title(), words, all.kind(), columns, rows);
+  }
+}

@@ -1,0 +1,59 @@
+package dev.usagetelemetry.collector.schema;
+
+import dev.usagetelemetry.collector.schema.SchemaField.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Finds JSON Schema's keyword {@code deprecated} at flags, counts, tallies and tokens. */
+final class DeprecationReader {
+
+  private DeprecationReader() {}
+
+  /** In the order of the schema. */
+  static List<Deprecation> read(JsonNode document, List<SchemaField> fields) {
+    var found = new ArrayList<Deprecation>();
+    var tallies = SchemaField.tallies(fields);
+    for (var field : fields) {
+      var path = field.path();
+      var tokens = tallies.getOrDefault(path.get(0), List.of());
+      if (field.isToken() && field.equals(tokens.get(0))) {
+        add(at(document, path.subList(0, 1)), path.subList(0, 1), tokens, "", found);
+      }
+      var schema = at(document, path);
+      if (field.kind() == Kind.FLAG || field.kind() == Kind.SIZE) {
+        add(schema, path, List.of(field), "", found);
+      }
+      for (var alternative : schema.path("anyOf")) {
+        var word = alternative.path("const").stringValue("");
+        if (field.kind() == Kind.WORD && !word.isEmpty()) {
+          var longer = Stream.concat(path.stream(), Stream.of(word)).toList();
+          add(alternative, longer, List.of(field), word, found);
+        }
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  private static JsonNode at(JsonNode document, List<String> path) {
+    var schema = document;
+    for (var key : path) {
+      schema = schema.path("properties").path(key);
+    }
+    return schema;
+  }
+
+  private static void add(
+      JsonNode schema,
+      List<String> path,
+      List<SchemaField> fields,
+      String word,
+      List<Deprecation> to) {
+    if (schema.path("deprecated").booleanValue(false)) {
+      var notes = Annotations.of(schema);
+      var removal = notes.text("removal").orElse("");
+      to.add(new Deprecation(path, fields, word, removal, notes.text("instead").orElse("")));
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package dev.usagetelemetry.collector.fleet;
+
+import dev.usagetelemetry.collector.release.VersionOrder;
+import dev.usagetelemetry.collector.schema.Deprecation;
+
+/**
+ * What a synthetic node does with a deprecated flag or count. Its users leave it over the months,
+ * and the older half of the releases that have the feature do not report it.
+ */
+record SyntheticDeprecation(SyntheticNode node, Deprecation of, long day) {
+
+  /** In this many days, all users would leave it. */
+  private static final double LEAVING = 300;
+
+  /** They begin this many days before the newest release. */
+  private static final int ANNOUNCED = 60;
+
+  boolean isReported() {
+    var releases = node.of().releases();
+    var withFeature = releases.stream().filter(this::hasFeature).count();
+    return release() < releases.size() - withFeature / 2;
+  }
+
+  boolean isUsed() {
+    var releases = node.of().releases();
+    var passed = day - releases.get(0).date().toEpochDay() + ANNOUNCED;
+    return hasFeature(releases.get(release()))
+        && new SyntheticUse(node, of.feature()).isUsed()
+        && Chance.of(node.of().seed(), ~of.feature().hashCode()) >= passed / LEAVING;
+  }
+
+  private int release() {
+    return node.of().release(day, node.number());
+  }
+
+  private boolean hasFeature(SyntheticRelease release) {
+    return of.removal().isEmpty()
+        || new VersionOrder().compare(release.version(), of.removal()) < 0;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.usagetelemetry.collector.suppression;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.suppression.RandomFleet.Report;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Judges "Can we remove it?" by figures.json. No other output may have another number. */
+final class DeprecationOutputs {
+
+  private static final Pattern FEATURE =
+      Pattern.compile("(?s)<li data-feature=\"(.*?)\">(.*?)</li>");
+
+  /** Dates, the version of the removal, the size of a bar, the number of weeks. */
+  private static final String NO_COUNTS =
+      "\\d{4}-\\d\\d-\\d\\d|in 9\\.0\\.|height: \\d+%|\\d weeks";
+
+  private static final Map<String, String> KEYS =
+      Map.of(
+          "users", "users",
+          "fewer_than", "fewerThan",
+          "users_fewer_than", "fewerThan",
+          "reporting", "reporting",
+          "not_reporting", "notReporting",
+          "percent", "percent",
+          "users_percent", "percent");
+
+  private final JsonNode features;
+  private final int minGroup;
+
+  DeprecationOutputs(Judge judge, JsonNode product) {
+    this.features = product.path("deprecations");
+    this.minGroup = judge.minGroup();
+    assertThat(features).hasSize(product.isObject() ? 5 : 0);
+    for (var feature : features) {
+      var name = feature.path("feature").asString();
+      for (var week : feature.path("weeks")) {
+        var since = LocalDate.parse(week.path("since").asString());
+        var until = LocalDate.parse(week.path("until").asString());
+        Predicate<Report> reports = report -> isUsed(name, report) != null;
+        Map<String, Predicate<Report>> members =
+            Map.of(
+                "users",
+                report -> Boolean.TRUE.equals(isUsed(name, report)),
+                "reporting",
+                reports,
+                "notReporting",
+                reports.negate());
+        members.forEach(
+            (key, who) ->
+                judge.rounded(name + " " + key, week.path(key).asLong(0), who, since, until));
+        var users = week.path("users");
+        var isHidden = users.isNull() && week.path("reporting").isNumber();
+        assertThat(week.path("fewerThan").asInt(0)).isEqualTo(isHidden ? minGroup : 0);
+        assertThat(week.path("percent").asDouble(0))
+            .as("tells no more than the two counts")
+            .isEqualTo(
+                Math.round(1000 * users.asDouble(0) / Math.max(1, week.path("reporting").asLong(0)))
+                    / 10.0);
+      }
+    }
+  }
+
+  /** Null if the message does not tell. */
+  private static @Nullable Boolean isUsed(String feature, Report report) {
+    var field = feature.replace(".Debian", "");
+    var value = report.values().get(field.equals("jobs") ? "jobs.Running" : field);
+    return value == null
+        ? null
+        : List.of(true, "Debian").contains(value) || (value instanceof Integer count && count > 0);
+  }
+
+  void metric(String name, JsonNode labels, double value) {
+    var week = weeks(labels.path("feature").asString()).get(labels.path("weeks_ago").asInt(0));
+    assertThat(week.path(KEYS.get(name.replace("deprecated_", ""))).asDouble(-1)).isEqualTo(value);
+  }
+
+  void table(JsonNode row) {
+    var week =
+        weeks(row.path("feature").asString())
+            .valueStream()
+            .filter(each -> each.path("until").equals(row.path("until")))
+            .findFirst()
+            .orElseThrow();
+    for (var column : row.properties()) {
+      if (column.getValue().isNumber()) {
+        assertThat(week.path(KEYS.get(column.getKey())).asDouble(-1))
+            .isEqualTo(column.getValue().asDouble());
+      }
+    }
+  }
+
+  void page(String html) {
+    var items = FEATURE.matcher(html).results().toList();
+    assertThat(items).hasSameSizeAs(features);
+    for (var item : items) {
+      var known = new ArrayList<>(List.of(String.valueOf(minGroup)));
+      for (var week : weeks(item.group(1))) {
+        week.valueStream().filter(JsonNode::isNumber).map(JsonNode::asString).forEach(known::add);
+      }
+      var text = item.group(2).replaceAll(NO_COUNTS + "|,", "");
+      Pattern.compile("\\d+(\\.\\d)?")
+          .matcher(text)
+          .results()
+          .forEach(number -> assertThat(known).as(text).contains(number.group()));
+    }
+  }
+
+  private JsonNode weeks(String name) {
+    return features
+        .valueStream()
+        .filter(each -> each.path("feature").asString().equals(name))
+        .findFirst()
+        .orElseThrow()
+        .path("weeks");
+  }
+}
