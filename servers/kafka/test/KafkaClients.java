@@ -1,6 +1,11 @@
 package dev.usagetelemetry.it.host;
 
 import dev.usagetelemetry.it.process.Wait;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,19 @@ public final class KafkaClients implements AutoCloseable {
 
   public void createTopic(String name) throws Exception {
     admin.createTopics(List.of(new NewTopic(name, 2, (short) 1))).all().get();
+  }
+
+  /** Asks as an old client would: DescribeLogDirs in version 0, which Kafka 4 has removed. */
+  public static void sendDeprecatedRequest(String bootstrap) throws IOException {
+    var broker = URI.create("//" + bootstrap);
+    // Size, API, version, correlation id, no client id, all topics.
+    var request = ByteBuffer.allocate(18).putInt(14).putShort((short) 35).putShort((short) 0);
+    request.putInt(1).putShort((short) -1).putInt(-1);
+    try (var socket = new Socket(broker.getHost(), broker.getPort())) {
+      socket.getOutputStream().write(request.array());
+      var answer = new DataInputStream(socket.getInputStream());
+      answer.readFully(new byte[answer.readInt()]);
+    }
   }
 
   public void deleteTopic(String name) throws Exception {

@@ -1,13 +1,17 @@
 package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
+import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.KafkaClients;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -116,7 +120,34 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         other.awaitNext(
             "{topics: {count: 1}, persistentSubscriptions: {count: 1, classicCount: 1}}");
         other.assertNothingLeftOutOrLeaked();
+        assertThat(OurLines.deprecations(brokers.get(1).serverLog()))
+            .singleElement(STRING)
+            .startsWith("configuration.zooKeeper")
+            .endsWith("To be removed in 4.0. Migrate to KRaft.");
+        if (other.lastMessage().has("requests")) {
+          KafkaClients.sendDeprecatedRequest(brokers.get(1).bootstrap());
+          other.awaitNext("{requests: {deprecatedVersion: true}}");
+        }
       }
+    }
+  }
+
+  @Test
+  void after_an_opt_out_and_without_an_endpoint_it_tells_once_of_a_deprecated_request()
+      throws Exception {
+    var kafka = Kafka.alone("3.9.1", directory).variable("DO_NOT_TRACK", "1");
+    try (var process = kafka.start("first-report=PT1S,interval=PT1S")) {
+      Wait.until(() -> kafka.serverLog().contains("\"deprecatedVersion\": false"));
+      assertThat(OurLines.deprecations(kafka.serverLog())).isEmpty();
+
+      KafkaClients.sendDeprecatedRequest(kafka.bootstrap());
+      Wait.until(() -> kafka.serverLog().split("\"deprecatedVersion\": true", -1).length > 3);
+
+      assertThat(OurLines.deprecations(kafka.serverLog()))
+          .singleElement(STRING)
+          .startsWith("requests.deprecatedVersion");
+      assertThat(AgentTool.in(directory.resolve("tool")).run("status", process.pidOfJvm()).out())
+          .containsPattern("Deprecated +requests.deprecatedVersion");
     }
   }
 

@@ -9,6 +9,9 @@ public final class OurLines {
 
   private static final String HEADING = "Telemetry\n---------\n";
 
+  private static final String DEPRECATION =
+      "Usage telemetry: this server uses a deprecated feature: ";
+
   private static final Pattern OURS =
       Pattern.compile(
           // the disclosure; a message with the line before it; a line about what went wrong
@@ -26,10 +29,19 @@ public final class OurLines {
     return in(log).stream().filter(each -> each.startsWith(HEADING)).count();
   }
 
-  /** Lines that are neither the disclosure nor a message: they report a problem. */
+  /** What the lines about deprecated features say after their common beginning. */
+  public static List<String> deprecations(String log) {
+    return in(log).stream()
+        .filter(each -> each.startsWith(DEPRECATION))
+        .map(each -> each.substring(DEPRECATION.length()))
+        .toList();
+  }
+
+  /** Lines that are not the disclosure, a message or a deprecation: they report a problem. */
   public static List<String> complaints(String log) {
     return in(log).stream()
         .filter(each -> !each.startsWith(HEADING) && !each.endsWith("\n}"))
+        .filter(each -> !each.startsWith(DEPRECATION))
         .toList();
   }
 }
