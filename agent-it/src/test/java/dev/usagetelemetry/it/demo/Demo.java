@@ -13,14 +13,22 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The demo: runs a real Kafka broker with the agent, and shows what its operator sees and what
- * arrives at an endpoint. Stops everything that it starts.
+ * arrives at an endpoint. It ends with what each side gets out of it. Stops everything that it
+ * starts.
  */
 public final class Demo {
 
   private static final Pattern ENTRY = Pattern.compile("(?m)^(?=\\[\\d{4}-)");
+
+  /** It has deprecated requests, and an advisory. */
+  private static final String OLD = "3.9.1";
+
+  private static final Pattern ANSWERS =
+      Pattern.compile("(?s)<figure class=\"(?:removals|exposure)\">.*?(?:<details>|</figure>)");
 
   private final Path directory;
 
@@ -44,9 +52,11 @@ public final class Demo {
       demonstrateSending(version, receiver);
       demonstrateOptOut(version, receiver);
     }
-    var page = publishPage(version);
+    var page = demonstrateBothSides();
+    var ofFleet = publishFleet();
     say("All stopped. Kafka itself is unchanged; its logs are in " + directory);
-    say("The page that a vendor would see, for one broker: " + page.toUri());
+    say("The vendor's page for that one broker: " + page.toUri());
+    say("The same for a synthetic fleet: " + ofFleet.toUri());
   }
 
   private void demonstrateSending(String version, Receiver receiver) throws Exception {
@@ -85,16 +95,61 @@ public final class Demo {
     }
   }
 
-  private Path publishPage(String version) throws Exception {
-    say("Starting a collector, and a broker that sends to it");
-    var kafka = broker(version, "collected");
-    try (var collector = CollectorJar.start(directory.resolve("collector"))) {
-      try (var process = kafka.start("first-report=PT3S,endpoint=" + collector.url() + "kafka")) {
-        collector.awaitMessages(1);
+  private Path demonstrateBothSides() throws Exception {
+    say(
+        "Starting a collector that knows three advisories, and Kafka "
+            + OLD
+            + " with notices=true");
+    var kafka = broker(OLD, "collected");
+    try (var collector = CollectorJar.start(directory.resolve("collector"), advisories())) {
+      var settings = "first-report=PT1S,interval=PT2S,notices=true,endpoint=" + collector.url();
+      try (var process = kafka.start(settings)) {
+        say("An old client sends a request that Kafka 4 no longer takes");
+        KafkaClients.sendDeprecatedRequest(kafka.bootstrap());
+        awaitLog(kafka, "uses a deprecated feature");
+        awaitLog(kafka, "is affected by");
+        collector.awaitMessages(kafka.serverLog().split("Sending usage telemetry", -1).length - 1);
         process.terminate();
       }
-      return collector.publish();
+      say("What the operator gets, in server.log");
+      ownLines(kafka)
+          .lines()
+          .filter(line -> line.contains("Usage telemetry: "))
+          .forEach(System.out::println);
+      var page = collector.publish(advisories());
+      say("What the vendor gets, on the page");
+      System.out.println(answers(page));
+      return page;
     }
+  }
+
+  private Path publishFleet() throws IOException {
+    say("The same page for a synthetic fleet of 2,000 nodes, which hides groups of fewer than 20");
+    var fleet = directory.resolve("fleet");
+    CollectorJar.command(
+            fleet, "fleet", "--products=kafka", "--nodes=2000", "--days=14", "--to=days")
+        .succeed();
+    CollectorJar.command(fleet, "publish", "--data=days", "--to=page", advisories()).succeed();
+    var page = fleet.resolve("page/index.html");
+    System.out.println(answers(page));
+    return page;
+  }
+
+  private static String advisories() {
+    var module = Built.target().resolveSibling("src/test/resources");
+    return "--advisories=kafka=" + module.resolve("demo/kafka-advisories.json");
+  }
+
+  /** The page's verdicts and its exposure, as plain text. */
+  private static String answers(Path page) throws IOException {
+    return ANSWERS
+        .matcher(Files.readString(page))
+        .results()
+        .map(
+            part ->
+                part.group().replace("\n<div>", "\n    ").replaceAll("</t[dh]>|</b><p>|<p>", " "))
+        .map(part -> part.replaceAll("<[^>]*>", "").replaceAll("\n\\s*\n", "\n"))
+        .collect(Collectors.joining("\n"));
   }
 
   private Kafka broker(String version, String name) throws IOException {

@@ -157,11 +157,12 @@ public final class CollectorJar implements AutoCloseable {
   }
 
   /** Stops it, and writes the page as a file. */
-  public Path publish() throws IOException {
+  public Path publish(String... options) throws IOException {
     process.terminate();
     var page = directory.resolve("page");
     command(directory, "publish", "--min-group=1", "--data", messages(directory))
         .argument("--to", page.toString())
+        .argument(options)
         .succeed();
     return page.resolve("index.html");
   }
