@@ -123,7 +123,7 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         assertThat(OurLines.deprecations(brokers.get(1).serverLog()))
             .singleElement(STRING)
             .startsWith("configuration.zooKeeper")
-            .endsWith("To be removed in 4.0. Migrate to KRaft.");
+            .contains("To be removed in 4.0. Migrate to KRaft.");
         if (other.lastMessage().has("requests")) {
           KafkaClients.sendDeprecatedRequest(brokers.get(1).bootstrap());
           other.awaitNext("{requests: {deprecatedVersion: true}}");

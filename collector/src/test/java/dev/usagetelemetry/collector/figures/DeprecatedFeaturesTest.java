@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.export.FigureMetrics;
+import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.query.ReadyQuery;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -126,7 +128,15 @@ class DeprecatedFeaturesTest {
             feature -> {
               assertThat(feature.among()).isEqualTo("installations");
               var week = feature.lately();
-              var known = truth.deprecated(feature.feature(), week.since(), week.until());
+              // Without ids, nothing links two days, so the page has the busiest one.
+              var known =
+                  hasIds
+                      ? truth.deprecated(feature.feature(), week.since(), week.until())
+                      : week.since()
+                          .datesUntil(today)
+                          .map(day -> truth.deprecated(feature.feature(), day, day))
+                          .max(Comparator.comparingLong(Truth.Using::users))
+                          .orElseThrow();
               System.out.printf("%s: %s; the truth is %s%n", feature.feature(), week, known);
               assertThat(known.all() - known.reporting()).isGreaterThan(known.all() / 40);
               assertThat(number(week.users())).isCloseTo(known.users(), withinPercentage(2));
