@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -45,6 +46,9 @@ public final class Demo {
     var version = TestedVersions.newest("kafka");
     say("Fetching Apache Kafka " + version + " (once)");
     Kafka.classPath(version);
+    // Meanwhile, since the brokers mostly wait.
+    var fleet = new FutureTask<>(this::publishFleet);
+    new Thread(fleet).start();
 
     try (var receiver = Receiver.ofTheAgent(new JavaCommand(directory), directory)) {
       var port = URI.create(receiver.url()).getPort();
@@ -53,7 +57,9 @@ public final class Demo {
       demonstrateOptOut(version, receiver);
     }
     var page = demonstrateBothSides();
-    var ofFleet = publishFleet();
+    say("The same page for a synthetic fleet of 2,000 nodes, which hides groups of fewer than 20");
+    var ofFleet = fleet.get();
+    System.out.println(answers(ofFleet));
     say("All stopped. Kafka itself is unchanged; its logs are in " + directory);
     say("The vendor's page for that one broker: " + page.toUri());
     say("The same for a synthetic fleet: " + ofFleet.toUri());
@@ -109,13 +115,13 @@ public final class Demo {
         awaitLog(kafka, "uses a deprecated feature");
         awaitLog(kafka, "is affected by");
         collector.awaitMessages(kafka.serverLog().split("Sending usage telemetry", -1).length - 1);
+        say("What the operator gets, in server.log");
+        ownLines(kafka)
+            .lines()
+            .filter(line -> line.contains("Usage telemetry: "))
+            .forEach(System.out::println);
         process.terminate();
       }
-      say("What the operator gets, in server.log");
-      ownLines(kafka)
-          .lines()
-          .filter(line -> line.contains("Usage telemetry: "))
-          .forEach(System.out::println);
       var page = collector.publish(advisories());
       say("What the vendor gets, on the page");
       System.out.println(answers(page));
@@ -124,15 +130,12 @@ public final class Demo {
   }
 
   private Path publishFleet() throws IOException {
-    say("The same page for a synthetic fleet of 2,000 nodes, which hides groups of fewer than 20");
     var fleet = directory.resolve("fleet");
     CollectorJar.command(
             fleet, "fleet", "--products=kafka", "--nodes=2000", "--days=14", "--to=days")
         .succeed();
     CollectorJar.command(fleet, "publish", "--data=days", "--to=page", advisories()).succeed();
-    var page = fleet.resolve("page/index.html");
-    System.out.println(answers(page));
-    return page;
+    return fleet.resolve("page/index.html");
   }
 
   private static String advisories() {
