@@ -11,8 +11,12 @@ import java.util.stream.Collectors;
  */
 final class LastMessages {
 
+  /** An aggregate over the bodies would hold them all in memory. */
   private static final String LAST =
-      "SELECT node, last(body ORDER BY rowid) AS body FROM messages WHERE product = %s GROUP BY node";
+      """
+      SELECT node, body FROM messages
+      WHERE rowid IN (SELECT max(rowid) FROM messages WHERE product = %s GROUP BY node)
+      """;
 
   /**
    * A retry has the same text. A span without a fraction is of a coarse message, whose counts must
