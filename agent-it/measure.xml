@@ -31,6 +31,9 @@
       <mkdir dir="@{classes}"/>
       <javac srcdir="src/jmh/java" includes="**/@{benchmark}.java" destdir="@{classes}" classpathref="jmh" release="17" includeantruntime="false"/>
       <java classname="dev.usagetelemetry.it.jmh.@{benchmark}" classpathref="jmh" fork="true" failonerror="true">
+        <syspropertyset>
+          <propertyref prefix="it."/>
+        </syspropertyset>
         <arguments/>
       </java>
     </sequential>
@@ -43,7 +46,7 @@
     <run main="cost.ServerTable"/>
   </target>
 
-  <!-- -Dbenchmark.minutes=12; -Dbenchmark.only=tomcat,ours,17 limits the comparison (Selection). -->
+  <!-- -Dbenchmark.minutes=45; -Dbenchmark.only=tomcat,ours,17 limits the comparison (Selection). -->
   <target name="benchmark">
     <run main="benchmark.Benchmark"/>
   </target>

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.jmh;
 
+import dev.usagetelemetry.it.benchmark.PerformancePage;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.metrics.LongCounter;
@@ -147,7 +148,7 @@ public class CounterBenchmark {
   }
 
   /**
-   * Runs with one and with two threads, and prints the table of {@code docs/performance.md}.
+   * Runs with one and with two threads, and writes the table of {@code docs/performance.md}.
    *
    * @param arguments the agent's jar
    */
@@ -170,12 +171,23 @@ public class CounterBenchmark {
                 " %.1f ns | %.0f |",
                 result.getPrimaryResult().getStatistics().getPercentile(50),
                 result.getSecondaryResults().get("gc.alloc.rate.norm").getScore());
-        rows.merge(result.getPrimaryResult().getLabel(), cells, String::concat);
+        rows.merge(words(result.getPrimaryResult().getLabel()), cells, String::concat);
       }
     }
     Files.delete(profile);
-    System.out.printf(
-        "%n| counter | one thread | bytes | two threads | bytes |%n|---|---|---|---|---|%n");
-    rows.forEach((name, cells) -> System.out.println("| " + name + " |" + cells));
+    var table = new StringBuilder("| one call, median | one thread | bytes | two threads | bytes |\n");
+    table.append("|---|---|---|---|---|\n");
+    rows.forEach((name, cells) -> table.append("| " + name + " |" + cells + "\n"));
+    System.out.print("\n" + table);
+    PerformancePage.write("counters", table.toString());
+  }
+
+  private static String words(String benchmark) {
+    return switch (benchmark) {
+      case "longAdder" -> "a bare `LongAdder`";
+      case "micrometer" -> "Micrometer's counter";
+      case "openTelemetry" -> "OpenTelemetry's counter";
+      default -> "a " + benchmark.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT);
+    };
   }
 }

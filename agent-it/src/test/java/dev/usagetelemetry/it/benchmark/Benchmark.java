@@ -1,6 +1,9 @@
 package dev.usagetelemetry.it.benchmark;
 
+import static dev.usagetelemetry.it.benchmark.ComparedAgent.OURS;
+
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.host.ManyRoutes;
 import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Network;
 import java.io.IOException;
@@ -12,105 +15,76 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the cost of agents in one run: {@code mvn verify -Dmeasure=benchmark}.
- *
- * <p>First, all of them take turns as long as there is time. Each start is compared with one
- * without an agent in the same round, since the machine is about equally busy then. After that come
- * the {@link TransformerPairs}.
+ * Compares the processor time of starts: {@code mvn verify -Dmeasure=benchmark}. It runs pairs
+ * until each {@link Ratio} is resolved or its time is up, this agent's first.
  */
 public final class Benchmark {
 
   /** The release on which everything is measured. */
-  static final int USUAL_JDK = 17;
+  private static final int USUAL_JDK = 17;
 
-  private static final List<Integer> COMPARED_JDKS = List.of(8, USUAL_JDK, 25);
-  private static final List<Integer> ALL_JDKS = List.of(8, 11, USUAL_JDK, 21, 25);
+  private static final List<Integer> JDKS = List.of(8, USUAL_JDK, 25);
 
   private final Selection selection = Selection.ofThisRun();
   private final BenchmarkProgress progress = new BenchmarkProgress(selection.atMost());
-  private final PerformancePage page = new PerformancePage(selection);
-  private final List<Turns> turns = new ArrayList<>();
-  private final Path directory;
-  private final Optional<Network> network;
+  private final List<Pairs> rows = new ArrayList<>();
 
-  private Benchmark(Path directory) throws IOException {
-    this.directory = directory;
-    this.network = Network.createIsolated(directory);
-  }
+  private Benchmark() {}
 
   /** Runs the benchmark. */
   public static void main(String[] unused) throws IOException {
-    var benchmark = new Benchmark(Files.createTempDirectory(Built.target(), "benchmark"));
+    var directory = Files.createTempDirectory(Built.target(), "benchmark");
+    var network = Network.createIsolated(directory);
     try {
-      benchmark.compareAgents();
-      benchmark.measurePairs();
+      new Benchmark().run(directory, network);
     } finally {
-      benchmark.network.ifPresent(Network::close);
+      network.ifPresent(Network::close);
     }
   }
 
-  private void compareAgents() throws IOException {
+  private void run(Path directory, Optional<Network> network) throws IOException {
     progress.say("Fetching servers and agents (once)");
-    for (var place : places(COMPARED_JDKS)) {
-      var folder = folder(place);
-      var tomcat = ServerProgram.tomcat(place, folder);
-      var programs = new ArrayList<>(List.of(HelloProgram.on(place, folder), tomcat));
-      if (place.feature() == USUAL_JDK) {
-        programs.add(ServerProgram.kafka(folder));
-      }
-      for (var program : programs.stream().filter(selection::includes).toList()) {
-        var results = Results.empty(program, place, ComparedAgent.NOTHING);
-        if (program.equals(tomcat) && place.feature() == USUAL_JDK) {
-          results.atRest().putAll(IdleJvms.measure(place, program, selection.agents()));
-        }
-        turns.add(new Turns(place, program, results));
+    for (int feature : JDKS) {
+      var jdk = selection.includes(feature) ? Jdk.of(feature) : Optional.<Path>empty();
+      if (jdk.isPresent()) {
+        addRows(new Place(feature, jdk.get(), network), directory.resolve("on" + feature));
       }
     }
-    takeTurns();
-    page.showComparison(turns.stream().map(Turns::results).toList());
+    resolve(List.of(OURS));
+    resolve(ComparedAgent.COMPARED);
+    rows.sort(Comparator.comparing(Pairs::title, String.CASE_INSENSITIVE_ORDER).reversed());
+    PerformancePage.showStarts(rows.stream().filter(Pairs::hasStarted).toList(), selection);
   }
 
-  private void measurePairs() throws IOException {
-    var all = new ArrayList<TransformerPairs>();
-    for (var place : places(ALL_JDKS)) {
-      var program = EmbeddedTomcatProgram.on(place, folder(place));
-      if (selection.includes(program)) {
-        all.add(TransformerPairs.measure(place, program, progress));
+  private void addRows(Place place, Path folder) throws IOException {
+    var isUsual = place.feature() == USUAL_JDK;
+    var agents = isUsual ? ComparedAgent.COMPARED : List.of(OURS);
+    add(place, EmbeddedTomcatProgram.on(place, folder), agents);
+    if (isUsual) {
+      add(place, HelloProgram.on(place, folder), agents);
+      add(place, SpringBootProgram.in(Files.createDirectory(folder.resolve("shop"))), agents);
+      var routes = ManyRoutes.build(Files.createDirectory(folder.resolve("routes")), 1000);
+      add(place, new ManyHooksProgram(routes, routes.brand()), List.of(OURS));
+    }
+  }
+
+  private void add(Place place, Program program, List<ComparedAgent> agents) {
+    if (selection.includes(program)) {
+      rows.add(new Pairs(place, program, agents.stream().filter(selection::includes).toList()));
+    }
+  }
+
+  /** The rows share the time, so that a noisy one cannot take it all. */
+  private void resolve(List<ComparedAgent> agents) throws IOException {
+    while (progress.hasTime()) {
+      var next =
+          rows.stream()
+              .filter(row -> !row.unresolved(agents).isEmpty())
+              .min(Comparator.comparing(Pairs::spent));
+      if (next.isEmpty()) {
+        return;
       }
+      next.get().runRound(next.get().unresolved(agents), progress);
     }
-    page.showPairs(all);
-  }
-
-  /** Those of the JDKs that are selected and installed. */
-  private List<Place> places(List<Integer> features) throws IOException {
-    var places = new ArrayList<Place>();
-    for (var feature : features.stream().filter(selection::includes).toList()) {
-      Jdk.of(feature).ifPresent(jdk -> places.add(new Place(feature, jdk, network)));
-    }
-    return places;
-  }
-
-  private Path folder(Place place) {
-    return directory.resolve("on" + place.feature());
-  }
-
-  /**
-   * All agents take part in the first round, and heavy ones only in that. The programs then share
-   * the time: a quick one gets more rounds, since a single start of it says less.
-   */
-  private void takeTurns() throws IOException {
-    for (var each : turns) {
-      each.runRound(selection.agents(), progress);
-    }
-    var light = selection.agents().stream().filter(each -> !each.isHeavy()).toList();
-    for (var next = next(); next.isPresent(); next = next()) {
-      next.get().runRound(light, progress);
-    }
-  }
-
-  private Optional<Turns> next() {
-    return turns.stream()
-        .filter(each -> progress.hasTimeFor(each.lastRoundTime()))
-        .min(Comparator.comparing(Turns::totalTime));
   }
 }

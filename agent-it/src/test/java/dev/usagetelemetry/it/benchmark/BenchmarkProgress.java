@@ -18,24 +18,12 @@ final class BenchmarkProgress {
     System.out.printf("[%s] %s%n", text(elapsed()), what);
   }
 
-  void say(String where, ComparedAgent attached, StartCost cost) {
-    say(
-        String.format(
-            ROOT,
-            "%s, %s: %,.0f ms of processor time, up after %,.0f ms",
-            where,
-            attached.title(),
-            cost.cpuMillis(),
-            cost.upMillis()));
-  }
-
   Duration elapsed() {
     return Duration.ofNanos(System.nanoTime() - begin);
   }
 
-  /** Whether there is time for something that takes this long. */
-  boolean hasTimeFor(Duration something) {
-    return elapsed().plus(something).compareTo(atMost) < 0;
+  boolean hasTime() {
+    return elapsed().compareTo(atMost) < 0;
   }
 
   private static String text(Duration duration) {

@@ -13,13 +13,12 @@ import java.util.stream.Stream;
 /** An agent, or none, that a JVM starts with. No agent has an address to send to. */
 enum ComparedAgent {
   NOTHING("no agent"),
-  EMPTY("an agent that does nothing"),
+  /** The baseline: no agent that weaves can cost less, since the JVM passes each class to it. */
   TRANSFORMER("a transformer that changes nothing"),
   OURS("this agent"),
-  AGENTLIB("this agent with `-agentlib`"),
-  JMX_EXPORTER("Prometheus jmx_exporter", "io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1"),
-  ELASTIC("Elastic APM", "co.elastic.apm:elastic-apm-agent:1.55.1"),
-  OPENTELEMETRY("OpenTelemetry", "io.opentelemetry.javaagent:opentelemetry-javaagent:2.34.0");
+  JMX_EXPORTER("Prometheus jmx_exporter", "io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1");
+
+  static final List<ComparedAgent> COMPARED = List.of(OURS, NOTHING, JMX_EXPORTER);
 
   private final String title;
   private final String coordinates;
@@ -40,36 +39,15 @@ enum ComparedAgent {
         : title + " " + coordinates.substring(coordinates.lastIndexOf(':') + 1);
   }
 
-  /** Whether a start takes seconds longer, which one pair of starts is enough to show. */
-  boolean isHeavy() {
-    return this == ELASTIC || this == OPENTELEMETRY;
-  }
-
   /** The JVM options that attach it. */
-  String[] options() throws IOException {
+  String[] options(Program program) throws IOException {
     return switch (this) {
       case NOTHING -> new String[0];
-      case EMPTY -> new String[] {"-javaagent:" + example("EmptyAgent")};
-      case TRANSFORMER -> new String[] {"-javaagent:" + example("IdleTransformerAgent")};
-      case AGENTLIB -> new String[] {"-agentlib:instrument=" + Built.agent()};
-      case OURS -> new String[] {"-javaagent:" + Built.agent()};
+      case TRANSFORMER ->
+          new String[] {"-javaagent:" + AgentJar.fromJava8On("com.example.program.IdleTransformerAgent")};
+      case OURS -> new String[] {"-javaagent:" + program.agent()};
       case JMX_EXPORTER -> new String[] {"-javaagent:" + jar() + "=" + address() + ":" + rules()};
-      case ELASTIC ->
-          options(
-              "elastic.apm.", "disable_send=true", "central_config=false", "cloud_provider=NONE");
-      case OPENTELEMETRY ->
-          options("otel.", "traces.exporter=none", "metrics.exporter=none", "logs.exporter=none");
     };
-  }
-
-  private static Path example(String name) throws IOException {
-    return AgentJar.fromJava8On("com.example.program." + name);
-  }
-
-  private String[] options(String prefix, String... settings) throws IOException {
-    return Stream.concat(
-            Stream.of("-javaagent:" + jar()), Stream.of(settings).map(each -> "-D" + prefix + each))
-        .toArray(String[]::new);
   }
 
   /** The exporter only listens: Prometheus connects to it. */

@@ -41,7 +41,7 @@ public final class CounterThroughput {
 
   private CounterThroughput() {}
 
-  /** Prints the table of {@code docs/performance.md}. */
+  /** Prints a table. Its noise is far larger than a counter, so no document has it. */
   public static void main(String[] unused) throws IOException {
     var rows =
         List.of(

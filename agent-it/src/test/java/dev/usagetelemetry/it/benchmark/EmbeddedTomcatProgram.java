@@ -23,27 +23,21 @@ record EmbeddedTomcatProgram(String version, String libraries, Path classes) imp
 
   @Override
   public String title() {
-    return "embedded Tomcat " + version;
+    return "Tomcat " + version + ", embedded";
   }
 
   @Override
   public String id() {
-    return "embedded";
+    return "tomcat";
   }
 
   @Override
-  public JavaCommand command(ComparedAgent attached) {
+  public JavaCommand command() {
     return new JavaCommand(classes).main(classes + ":" + libraries, "EmbeddedTomcat");
   }
 
   @Override
   public String saysWhenUp() {
     return "started";
-  }
-
-  /** Only this agent is compared, whose thread is done within a tenth of a second. */
-  @Override
-  public Duration settlingTime() {
-    return Duration.ofMillis(500);
   }
 }

@@ -17,7 +17,7 @@ record HelloProgram(Path classes) implements Program {
 
   @Override
   public String title() {
-    return "Hello world";
+    return "hello world";
   }
 
   @Override
@@ -26,11 +26,7 @@ record HelloProgram(Path classes) implements Program {
   }
 
   @Override
-  public JavaCommand command(ComparedAgent attached) {
-    return ending().argument("wait");
-  }
-
-  private JavaCommand ending() {
+  public JavaCommand command() {
     return new JavaCommand(classes).main(classes.toString(), "Hello");
   }
 
@@ -39,20 +35,9 @@ record HelloProgram(Path classes) implements Program {
     return "Hello, world";
   }
 
+  /** It ends by itself, and too soon for the kernel's steps of 10 ms. */
   @Override
-  public Duration settlingTime() {
-    return Duration.ZERO;
-  }
-
-  /** Measures time with a program that ends, and memory with one that waits. */
-  @Override
-  public StartCost start(Place place, ComparedAgent attached) throws IOException {
-    var waiting = Program.super.start(place, attached);
-    // If a run takes seconds, noise hardly matters.
-    var runs = attached.isHeavy() ? 1 : 5;
-    var begin = System.nanoTime();
-    var cpuMillis = ShortRuns.cpuMillis(place.configure(ending(), attached), runs);
-    var millis = (System.nanoTime() - begin) / 1e6 / runs;
-    return new StartCost(cpuMillis, millis, waiting.residentMb());
+  public double cpuMillis(Place place, ComparedAgent attached) throws IOException {
+    return ShortRuns.cpuMillis(place.command(this, attached), 5);
   }
 }

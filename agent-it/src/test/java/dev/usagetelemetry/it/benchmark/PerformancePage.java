@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.benchmark;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.GeneratedPart;
 import java.io.IOException;
@@ -7,37 +9,52 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 
-/** Prints the results, and puts those of a complete run into the documents. */
-record PerformancePage(Selection selection) {
+/** Puts the tables of measurements into docs/performance.md. */
+public final class PerformancePage {
 
-  private static final String WRITTEN = "written by mvn verify -Dmeasure=benchmark: ";
+  private PerformancePage() {}
 
-  void showComparison(List<Results> all) throws IOException {
-    show("starts", Table.ofStarts(all, selection.agents()) + machine());
-    for (var results : all) {
-      if (!results.atRest().isEmpty()) {
-        show("idle", Table.ofIdleJvms(results));
+  /** Prints all ratios. The page gets only the resolved ones, and only those of a complete run. */
+  static void showStarts(List<Pairs> rows, Selection selection) throws IOException {
+    System.out.print("\n" + starts(rows, Ratio::toString));
+    if (selection.isComplete()) {
+      write("benchmark", starts(rows, Ratio::published));
+    }
+  }
+
+  /**
+   * Replaces a table, and says where and when it was measured.
+   *
+   * @param measure the value of {@code -Dmeasure}
+   */
+  public static void write(String measure, String table) throws IOException {
+    new GeneratedPart(
+            Built.documents().resolve("performance.md"), "written by mvn verify -Dmeasure=" + measure)
+        .replace(table + machine());
+  }
+
+  private static String starts(List<Pairs> rows, Function<Ratio, String> text) {
+    var columns = new ArrayList<>(List.of("start of", "JDK", ComparedAgent.TRANSFORMER.title()));
+    ComparedAgent.COMPARED.forEach(agent -> columns.add(agent.title()));
+    var table = new StringBuilder(row(columns) + "|---".repeat(columns.size()) + "|\n");
+    for (var pairs : rows) {
+      var millis = String.format(Locale.ROOT, "%,.0f ms", pairs.baselineMillis());
+      var cells = new ArrayList<>(List.of(pairs.title(), Integer.toString(pairs.jdk()), millis));
+      for (var agent : ComparedAgent.COMPARED) {
+        cells.add(pairs.compares(agent) ? text.apply(pairs.ratio(agent)) : "");
       }
+      table.append(row(cells));
     }
-    if (selection.isComplete()) {
-      var usual = all.stream().filter(each -> each.jdk() == Benchmark.USUAL_JDK).toList();
-      var agents = selection.agents().stream().filter(each -> each != ComparedAgent.AGENTLIB);
-      new GeneratedPart(Built.documents().resolveSibling("README.md"), WRITTEN + "starts")
-          .replace(Table.ofStarts(usual, agents.toList()));
-    }
+    return table.toString();
   }
 
-  void showPairs(List<TransformerPairs> all) throws IOException {
-    show("pairs", Table.ofPairs(all));
-  }
-
-  private void show(String part, String text) throws IOException {
-    System.out.print("\n" + text);
-    if (selection.isComplete()) {
-      new GeneratedPart(Built.documents().resolve("performance.md"), WRITTEN + part).replace(text);
-    }
+  private static String row(List<String> cells) {
+    return cells.stream().collect(joining(" | ", "| ", " |\n"));
   }
 
   private static String machine() throws IOException {

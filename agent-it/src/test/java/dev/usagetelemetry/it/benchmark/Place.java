@@ -16,12 +16,7 @@ record Place(int feature, Path jdk, Optional<Network> network) {
 
   /** The command of a program on this JDK, with an agent. */
   JavaCommand command(Program program, ComparedAgent attached) throws IOException {
-    return configure(program.command(attached), attached);
-  }
-
-  /** The same for any command. */
-  JavaCommand configure(JavaCommand command, ComparedAgent attached) throws IOException {
-    command.withJvmDefaults().on(jdk).option(attached.options());
+    var command = program.command().withJvmDefaults().on(jdk).option(attached.options(program));
     return network.isPresent() ? network.get().join(command) : command;
   }
 }

@@ -9,18 +9,18 @@ import java.util.stream.Stream;
 /**
  * The part of the comparison that a run makes. Only a complete run updates the documents.
  *
- * @param only names of programs ({@code hello}, {@code tomcat}, {@code kafka}, {@code embedded}),
+ * @param only names of programs ({@code hello}, {@code tomcat}, {@code spring-boot}, {@code hooks}),
  *     of agents ({@code ours}, {@code jmx_exporter}, ...) and feature releases of JDKs; if a kind
  *     is not named, all of that kind run
  */
 record Selection(Duration atMost, List<String> only) {
 
-  private static final List<String> PROGRAMS = List.of("hello", "tomcat", "kafka", "embedded");
+  private static final List<String> PROGRAMS = List.of("hello", "tomcat", "spring-boot", "hooks");
 
   /** Reads {@code -Dbenchmark.minutes=2 -Dbenchmark.only=tomcat,ours,17}. */
   static Selection ofThisRun() {
     return new Selection(
-        Duration.ofMinutes(Integer.getInteger("benchmark.minutes", 12)),
+        Duration.ofMinutes(Integer.getInteger("benchmark.minutes", 45)),
         Stream.of(System.getProperty("benchmark.only", "").split(",", -1))
             .filter(word -> !word.isBlank())
             .toList());
@@ -38,13 +38,9 @@ record Selection(Duration atMost, List<String> only) {
     return includes(Integer.toString(feature), word -> word.matches("\\d+"));
   }
 
-  /** For the comparison; always includes its baseline. */
-  List<ComparedAgent> agents() {
-    var words = Stream.of(ComparedAgent.values()).map(Selection::word).toList();
-    return Stream.of(ComparedAgent.values())
-        .filter(each -> each != ComparedAgent.TRANSFORMER)
-        .filter(each -> each == ComparedAgent.NOTHING || includes(word(each), words::contains))
-        .toList();
+  boolean includes(ComparedAgent attached) {
+    var words = ComparedAgent.COMPARED.stream().map(Selection::word).toList();
+    return includes(word(attached), words::contains);
   }
 
   private static String word(ComparedAgent attached) {

@@ -14,6 +14,9 @@ import java.nio.file.Path;
  */
 public record ManyRoutes(Path directory, int routes) {
 
+  /** What it prints when it has started. */
+  public static final String OPEN = "The shop is open";
+
   /** With it, the names of a thousand hooked classes do not fit into one constant. */
   private static final String PACKAGE = "com.example.shop.backend.controllers.generated.routes";
 
@@ -42,6 +45,7 @@ public record ManyRoutes(Path directory, int routes) {
             run((Command) Class.forName("PACKAGE." + name).getDeclaredConstructor().newInstance());
           }
           started();
+          System.out.println("The shop is open");
           System.in.read();
         }
         static String[] names(int routes) {
