@@ -19,7 +19,6 @@ public final class RunElsewhere {
       Map.ofEntries(
           entry("mvn verify", CI),
           entry("mvn -Pdemo verify", CI),
-          entry("mvn -pl agent -am package -DskipTests", CI),
           entry("mvn -q -pl collector -am package", CI),
           entry("java -jar usage-telemetry-agent.jar version\ngit checkout", CI),
           entry(".ci/dry-release", CI),

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression of a profile, as a syntax tree. docs/profiles.md explains the language, and {@code
+ * An expression of a profile, as a syntax tree. docs/profile-reference.md explains the language, and {@code
  * ExprParser} parses it. Two packages use the tree: {@code capture} evaluates it in the server's
  * JVM, {@code check} follows it through class files. Both use a {@link Visitor}, so that neither
  * can miss a construct, and {@code OneMeaningTest} compares their results.

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that docs/profiles.md teaches the whole language that the parser reads. */
+/** Checks that docs/profile-reference.md teaches the whole language that the parser reads. */
 class ExpressionDocsTest {
 
-  private static final Path PAGE = Path.of("../../docs/profiles.md");
+  private static final Path PAGE = Path.of("../../docs/profile-reference.md");
   private static final Pattern TABLE =
       Pattern.compile("<!-- expressions -->(.*?)<!-- end -->", Pattern.DOTALL);
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
