@@ -175,7 +175,8 @@ public class CounterBenchmark {
       }
     }
     Files.delete(profile);
-    var table = new StringBuilder("| one call, median | one thread | bytes | two threads | bytes |\n");
+    var table =
+        new StringBuilder("| one call, median | one thread | bytes | two threads | bytes |\n");
     table.append("|---|---|---|---|---|\n");
     rows.forEach((name, cells) -> table.append("| " + name + " |" + cells + "\n"));
     System.out.print("\n" + table);

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.benchmark;
 
-import static java.util.Locale.ROOT;
-
 import java.time.Duration;
 
 /** Shows how far the benchmark is, and keeps the comparison within its time. */

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** An agent, or none, that a JVM starts with. No agent has an address to send to. */
 enum ComparedAgent {
@@ -44,7 +43,9 @@ enum ComparedAgent {
     return switch (this) {
       case NOTHING -> new String[0];
       case TRANSFORMER ->
-          new String[] {"-javaagent:" + AgentJar.fromJava8On("com.example.program.IdleTransformerAgent")};
+          new String[] {
+            "-javaagent:" + AgentJar.fromJava8On("com.example.program.IdleTransformerAgent")
+          };
       case OURS -> new String[] {"-javaagent:" + program.agent()};
       case JMX_EXPORTER -> new String[] {"-javaagent:" + jar() + "=" + address() + ":" + rules()};
     };

@@ -6,7 +6,6 @@ import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** An embedded Tomcat in the version that runs on every JDK. */
 record EmbeddedTomcatProgram(String version, String libraries, Path classes) implements Program {

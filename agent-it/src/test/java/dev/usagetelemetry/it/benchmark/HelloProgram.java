@@ -5,7 +5,6 @@ import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** A program that is not a server, like many in an image. */
 record HelloProgram(Path classes) implements Program {

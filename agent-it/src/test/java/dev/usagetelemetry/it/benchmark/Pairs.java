@@ -84,7 +84,8 @@ final class Pairs {
     millis.forEach(
         (attached, its) -> {
           ratios.computeIfAbsent(attached, any -> new ArrayList<>()).add(its / base);
-          progress.say("%s on %d, %s: %s".formatted(title(), jdk(), attached.title(), ratio(attached)));
+          progress.say(
+              "%s on %d, %s: %s".formatted(title(), jdk(), attached.title(), ratio(attached)));
         });
     spent = spent.plus(progress.elapsed().minus(begin));
   }

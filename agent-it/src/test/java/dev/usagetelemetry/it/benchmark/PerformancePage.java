@@ -34,7 +34,8 @@ public final class PerformancePage {
    */
   public static void write(String measure, String table) throws IOException {
     new GeneratedPart(
-            Built.documents().resolve("performance.md"), "written by mvn verify -Dmeasure=" + measure)
+            Built.documents().resolve("performance.md"),
+            "written by mvn verify -Dmeasure=" + measure)
         .replace(table + machine());
   }
 

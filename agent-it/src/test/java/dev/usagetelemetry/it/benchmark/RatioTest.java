@@ -26,11 +26,14 @@ class RatioTest {
   void a_ratio_is_published_only_once_enough_pairs_have_narrowed_it() {
     assertThat(Ratio.of(List.of(0.91, 0.91)).published()).isEqualTo("not resolved");
     assertThat(Ratio.of(noisy(1.05, 20)).published()).isEqualTo("not resolved");
-    assertThat(Ratio.of(noisy(1.05, 200)).published()).matches("×1.0\\d \\(1.0\\d to 1.0\\d\\), 200 pairs");
+    assertThat(Ratio.of(noisy(1.05, 200)).published())
+        .matches("×1.0\\d \\(1.0\\d to 1.0\\d\\), 200 pairs");
   }
 
   /** As two equal starts of a server differ. */
   private List<Double> noisy(double ratio, int pairs) {
-    return Stream.generate(() -> ratio * Math.exp(0.12 * random.nextGaussian())).limit(pairs).toList();
+    return Stream.generate(() -> ratio * Math.exp(0.12 * random.nextGaussian()))
+        .limit(pairs)
+        .toList();
   }
 }

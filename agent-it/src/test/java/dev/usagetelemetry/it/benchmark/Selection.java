@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 /**
  * The part of the comparison that a run makes. Only a complete run updates the documents.
  *
- * @param only names of programs ({@code hello}, {@code tomcat}, {@code spring-boot}, {@code hooks}),
- *     of agents ({@code ours}, {@code jmx_exporter}, ...) and feature releases of JDKs; if a kind
- *     is not named, all of that kind run
+ * @param only names of programs ({@code hello}, {@code tomcat}, {@code spring-boot}, {@code
+ *     hooks}), of agents ({@code ours}, {@code jmx_exporter}, ...) and feature releases of JDKs; if
+ *     a kind is not named, all of that kind run
  */
 record Selection(Duration atMost, List<String> only) {
 

@@ -4,9 +4,6 @@ import dev.usagetelemetry.it.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * A snapshot of the counts that Linux keeps for a process.
