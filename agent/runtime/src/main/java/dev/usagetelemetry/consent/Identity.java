@@ -1,6 +1,5 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile.Rank;
@@ -104,8 +103,10 @@ public record Identity(
   public String jar() {
     try {
       var source = Identity.class.getProtectionDomain().getCodeSource();
+      // The loader's own class is one of the few that are loaded from the jar as a jar.
+      var entry = Identity.class.getClassLoader().getClass().getPackage();
       // Merged into an application's jar, the agent has no commands: that jar starts the server.
-      return source != null && TITLE.equals(Typed.class.getPackage().getImplementationTitle())
+      return source != null && TITLE.equals(entry.getImplementationTitle())
           ? shellWord(
               new File(source.getLocation().toURI().getPath()).getName(), File.separatorChar)
           : STOCK_JAR;
