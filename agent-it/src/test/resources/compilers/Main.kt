@@ -45,6 +45,10 @@ open class Depot {
   // refuses spin: entry of demo.Depot.spin(int) -> loop
   tailrec fun spin(turns: Int) { Calls.note("spin"); if (turns > 0) spin(turns - 1) }
 
+  // refuses find: entry of demo.Depot.find(..) -> value class
+  fun find(name: String) { Calls.note("find") }
+  fun find(id: Id) { Calls.note("find") }
+
   // counts hidden: entry of demo.Depot.hidden()
   @JvmSynthetic fun hidden() { Calls.note("hidden") }
 

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.Handle;
 import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -27,6 +28,7 @@ public final class MethodCode extends MethodVisitor {
   private final Set<String> annotations = new HashSet<>();
   private final List<MethodName> calls = new ArrayList<>();
   private final List<MethodName> superCalls = new ArrayList<>();
+  private final Set<String> typesOfLambdas = new HashSet<>();
   private final Set<Label> passed = new HashSet<>();
   private final StateMachine stateMachine;
   private final BitSet read = new BitSet();
@@ -34,6 +36,7 @@ public final class MethodCode extends MethodVisitor {
 
   private @Nullable Label labelAtTheEnd;
   private int ownInstances;
+  private boolean hasBranched;
   private boolean hasLines;
   private boolean isInline;
   private boolean jumpsBackWithNewArguments;
@@ -72,9 +75,14 @@ public final class MethodCode extends MethodVisitor {
     return calls;
   }
 
-  /** Those that it calls as {@code super.method()}. */
-  public List<MethodName> superCalls() {
+  /** Those that it calls as {@code super.method()}, before it decides anything. */
+  public List<MethodName> certainSuperCalls() {
     return superCalls;
+  }
+
+  /** The names of the interfaces that its lambdas and method references implement. */
+  public Set<String> typesOfLambdas() {
+    return typesOfLambdas;
   }
 
   /** Whether it is a constructor that begins with {@code this(...)}. */
@@ -174,7 +182,26 @@ public final class MethodCode extends MethodVisitor {
     jumpsBackWithNewArguments |=
         opcode == Opcodes.GOTO && hasJustAssignedParameter && passed.contains(target);
     hasJustAssignedParameter = false;
+    hasBranched = true;
     super.visitJumpInsn(opcode, target);
+  }
+
+  @Override
+  public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... targets) {
+    hasBranched = true;
+  }
+
+  @Override
+  public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] targets) {
+    hasBranched = true;
+  }
+
+  @Override
+  public void visitInvokeDynamicInsn(
+      String method, String descriptor, Handle bootstrap, Object... arguments) {
+    if (bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+      typesOfLambdas.add(Type.getReturnType(descriptor).getClassName());
+    }
   }
 
   @Override
@@ -188,7 +215,7 @@ public final class MethodCode extends MethodVisitor {
       int opcode, String owner, String method, String descriptor, boolean isInterface) {
     var call = new MethodName(owner, method, descriptor);
     calls.add(call);
-    if (opcode == Opcodes.INVOKESPECIAL && !call.isConstructor() && !owner.equals(name.owner())) {
+    if (opcode == Opcodes.INVOKESPECIAL && !hasBranched && !owner.equals(name.owner())) {
       superCalls.add(call);
     }
     hasJustAssignedParameter = false;

@@ -22,6 +22,11 @@ public record MethodName(String owner, String name, String descriptor) {
     return name.equals(CONSTRUCTOR);
   }
 
+  /** The first part of its descriptor, as a hook has it. */
+  public String parameters() {
+    return descriptor.substring(0, descriptor.indexOf(')') + 1);
+  }
+
   /** Whether a hook's class, name and parameters fit it. */
   public boolean isNamedBy(Hook hook) {
     return hook.matches(name, descriptor) && hook.className().equals(className());

@@ -4,8 +4,8 @@ package dev.usagetelemetry.bytecode;
 public enum Obstacle {
   FORWARDER("a compiler has added that method, and calls can go past it"),
   VALUE_CLASS(
-      "that is a method of a value class, which callers reach by another name: hook a method that"
-          + " it calls"),
+      "callers reach a function that has or takes a value class by another name: hook a method"
+          + " that it calls"),
   SPECIALIZED(
       "that method is specialized, so callers reach a copy of it: hook a method that it calls"),
   INLINE("that function is inline, so its callers have a copy of it: hook a method that it calls"),

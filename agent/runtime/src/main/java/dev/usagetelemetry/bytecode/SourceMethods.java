@@ -48,6 +48,9 @@ public final class SourceMethods {
 
   /** Where a hook fires exactly once for each call. */
   public Placement onceForEachCall(Hook hook) {
+    if (code.isKotlin() && hook.parameters().isEmpty() && hasMangledOverload(hook)) {
+      return new Refused(Obstacle.VALUE_CLASS, null);
+    }
     var written = new ArrayList<MethodCode>();
     var inherited = new ArrayList<MethodCode>();
     @Nullable MethodName missed = null;
@@ -77,6 +80,16 @@ public final class SourceMethods {
       sites.add(site);
     }
     return new At(sites);
+  }
+
+  /** Kotlin adds a hash to the name of a function that takes a value class. */
+  private boolean hasMangledOverload(Hook hook) {
+    for (var method : code.methods()) {
+      if (hook.counts() && method.name().name().startsWith(hook.method() + "-")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private List<MethodCode> namedBy(Hook hook) {

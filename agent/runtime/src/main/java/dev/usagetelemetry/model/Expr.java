@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression of a profile, as a syntax tree. docs/profile-reference.md explains the language, and {@code
- * ExprParser} parses it. Two packages use the tree: {@code capture} evaluates it in the server's
- * JVM, {@code check} follows it through class files. Both use a {@link Visitor}, so that neither
- * can miss a construct, and {@code OneMeaningTest} compares their results.
+ * An expression of a profile, as a syntax tree. docs/profile-reference.md explains the language,
+ * and {@code ExprParser} parses it. Two packages use the tree: {@code capture} evaluates it in the
+ * server's JVM, {@code check} follows it through class files. Both use a {@link Visitor}, so that
+ * neither can miss a construct, and {@code OneMeaningTest} compares their results.
  */
 public sealed interface Expr {
 

@@ -18,7 +18,7 @@ public final class BuildLists {
     if (phrase.text().startsWith(SUBTYPES) || phrase.text().contains(" of " + METHODS)) {
       throw phrase.error(
           "this list is made from your class files: give --classpath to check, dictionary or"
-              + " brand, and run the jar that brand writes");
+              + " brand. A server and --diff need the jar that brand writes");
     }
   }
 }

@@ -68,7 +68,7 @@ final class ModuleClassFiles {
 
   private static byte @Nullable [] read(ClassLoader loader, String file) {
     try {
-      if (loader instanceof URLClassLoader ofUrls && areFiles(ofUrls.getURLs())) {
+      if (loader instanceof URLClassLoader ofUrls) {
         // The loader of an undeployed application would complain in Tomcat's log.
         return read(ofUrls.getURLs(), file);
       }
@@ -80,18 +80,12 @@ final class ModuleClassFiles {
     }
   }
 
-  private static boolean areFiles(URL[] places) {
-    for (var place : places) {
-      if (!place.getProtocol().equals("file")) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   private static byte @Nullable [] read(URL[] places, String file)
       throws IOException, URISyntaxException {
     for (var place : places) {
+      if (!place.getProtocol().equals("file")) {
+        continue;
+      }
       var root = new File(place.toURI());
       if (new File(root, file).isFile()) {
         try (var in = new File(root, file).toURI().toURL().openStream()) {

@@ -12,6 +12,7 @@ import dev.usagetelemetry.profile.HookPhrase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,8 @@ final class AnnotatedMethods {
 
   private final ClassFiles classes;
   private final Scope scope;
+  private final List<String> annotations;
+  private final Overrides overrides;
   private final Hook.Point point;
   private final Consumer<String> notes;
 
@@ -36,19 +39,39 @@ final class AnnotatedMethods {
   AnnotatedMethods(ClassFiles classes, Scope scope, Hook.Point point, Consumer<String> notes) {
     this.classes = classes;
     this.scope = scope;
+    this.annotations =
+        Stream.of(scope.subject().split(",", -1))
+            .map(name -> name.strip().replaceFirst("^@", ""))
+            .toList();
+    this.overrides = new Overrides(classes, scope);
     this.point = point;
     this.notes = notes;
   }
 
+  /** Overloads are one entry, so that a new one renames nothing. */
   List<Listed> list() {
-    return classes.names().stream()
+    var byName = new LinkedHashMap<String, List<MethodCode>>();
+    classes.names().stream()
         .filter(scope::has)
         .sorted()
         .flatMap(name -> classes.code(name).filter(code -> !code.isLocal()).stream())
         .flatMap(code -> code.methods().stream())
-        .filter(this::isAnnotated)
-        .flatMap(method -> listed(method).stream())
+        .filter(method -> isAnnotated(method) && !isForwarder(method.name()))
+        .forEach(
+            method ->
+                byName
+                    .computeIfAbsent(
+                        method.name().className() + "." + method.name().name(),
+                        any -> new ArrayList<>())
+                    .add(method));
+    return byName.entrySet().stream()
+        .flatMap(each -> listed(each.getKey(), each.getValue()).stream())
         .toList();
+  }
+
+  private boolean isForwarder(MethodName method) {
+    return placement(method) instanceof Placement.Refused refused
+        && refused.obstacle() == Obstacle.FORWARDER;
   }
 
   /** Compilers copy annotations to what they add, and mark it by a flag or by its name. */
@@ -58,49 +81,67 @@ final class AnnotatedMethods {
       return false;
     }
     // Kotlin and Scala have annotations of their own for that, but all set this flag.
-    return (DEPRECATED.contains(scope.subject()) && method.is(Opcodes.ACC_DEPRECATED))
-        || includes(method.annotations(), new HashSet<>());
+    return annotations.stream()
+        .anyMatch(
+            wanted ->
+                DEPRECATED.contains(wanted)
+                    ? method.is(Opcodes.ACC_DEPRECATED)
+                        || method.annotations().contains("java.lang.Deprecated")
+                    : includes(method.annotations(), wanted, new HashSet<>()));
   }
 
   /** An annotation stands for those on it too, as {@code GetMapping} for {@code RequestMapping}. */
-  private boolean includes(Collection<String> annotations, Set<String> seen) {
-    for (var name : annotations) {
-      if (name.equals(scope.subject()) || Listed.simpleName(name).equals(scope.subject())) {
-        return true;
-      } else if (!DEPRECATED.contains(scope.subject())
-          && seen.add(name)
-          && includes(classes.code(name).map(ClassCode::annotations).orElse(Set.of()), seen)) {
+  private boolean includes(Collection<String> present, String wanted, Set<String> seen) {
+    for (var name : present) {
+      if (name.equals(wanted)
+          || Listed.simpleName(name).equals(wanted)
+          || (seen.add(name)
+              && includes(
+                  classes.code(name).map(ClassCode::annotations).orElse(Set.of()), wanted, seen))) {
         return true;
       }
     }
     return false;
   }
 
-  private Optional<Listed> listed(MethodCode method) {
-    var name = method.name();
-    if (placement(name) instanceof Placement.Refused refused
-        && refused.obstacle() == Obstacle.FORWARDER) {
-      return Optional.empty();
-    }
+  private Optional<Listed> listed(String fullName, List<MethodCode> overloads) {
     var places = new TreeSet<String>();
-    var all = Stream.concat(Stream.of(name), overrides(method));
-    for (var each : all.toList()) {
-      if (!addPlace(each, places)) {
+    for (var method : overloads) {
+      if (!addPlaces(method, overloads, places)) {
         return Optional.empty();
       }
     }
-    if (places.isEmpty()) {
-      leaveOut(name, "no class there has a body for it");
-      return Optional.empty();
-    }
+    var name = overloads.get(0).name();
     var owner = Listed.simpleName(name.className());
     var words = name.isConstructor() ? "New " + owner : owner + " " + name.name();
-    return Optional.of(
-        new Listed(
-            name.phrase(Hook.Point.ENTRY),
-            words,
-            List.copyOf(places),
-            method.is(Opcodes.ACC_DEPRECATED)));
+    var isDeprecated =
+        overloads.stream().allMatch(method -> method.is(Opcodes.ACC_DEPRECATED))
+            || classes.code(name.className()).orElseThrow().is(Opcodes.ACC_DEPRECATED);
+    return Optional.of(new Listed(fullName, words, List.copyOf(places), isDeprecated))
+        .filter(any -> !places.isEmpty());
+  }
+
+  /** False if its count would be wrong. An override with the annotation has its own entry. */
+  private boolean addPlaces(MethodCode method, List<MethodCode> overloads, Set<String> places) {
+    var name = method.name();
+    var found = overrides.of(method);
+    if (found.doubt() != null) {
+      leaveOut(name, found.doubt());
+      return false;
+    } else if (!method.hasBody() && found.methods().isEmpty()) {
+      leaveOut(name, "no class has a body for it");
+      return false;
+    } else if (overloads.stream()
+        .anyMatch(other -> !other.equals(method) && method.calls().contains(other.name()))) {
+      notes.accept(name.phrase(point) + " calls an overload, and both count");
+    }
+    var others = found.methods().stream().filter(each -> !isListed(each)).map(MethodCode::name);
+    return Stream.concat(Stream.of(name), others).allMatch(each -> addPlace(each, places));
+  }
+
+  private boolean isListed(MethodCode method) {
+    var owner = method.name().className();
+    return isAnnotated(method) && scope.has(owner) && !classes.code(owner).orElseThrow().isLocal();
   }
 
   /** False if calls arrive there that no hook can count. */
@@ -118,46 +159,6 @@ final class AnnotatedMethods {
     return true;
   }
 
-  /** Those that are not listed by themselves, and that do not pass the call on to a listed one. */
-  private Stream<MethodName> overrides(MethodCode method) {
-    var name = method.name();
-    if (name.isConstructor() || method.is(Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) {
-      return Stream.empty();
-    }
-    var found = new ArrayList<MethodName>();
-    for (var subtype : classes.subtypesOf(name.className())) {
-      var code = classes.code(subtype).filter(any -> scope.has(subtype));
-      if (code.isPresent()) {
-        writtenFor(name, subtype, code.get())
-            .filter(override -> !isAnnotated(override) && !passesOn(override, name))
-            .forEach(override -> found.add(override.name()));
-      }
-    }
-    return found.stream();
-  }
-
-  /** An override with narrower parameters is behind a bridge. */
-  private Stream<MethodCode> writtenFor(MethodName overridden, String subtype, ClassCode code) {
-    var same =
-        new MethodName(subtype.replace('.', '/'), overridden.name(), overridden.descriptor());
-    var written =
-        placement(same) instanceof Placement.Refused refused && refused.instead() != null
-            ? refused.instead()
-            : same;
-    var hook = counterAt(written);
-    return code.methods().stream()
-        .filter(each -> each.name().isNamedBy(hook) && !each.is(Opcodes.ACC_BRIDGE));
-  }
-
-  private boolean passesOn(MethodCode override, MethodName overridden) {
-    return override.superCalls().stream()
-        .anyMatch(
-            call ->
-                call.name().equals(overridden.name())
-                    && scope.has(call.className())
-                    && classes.isA(call.className(), overridden.className()));
-  }
-
   private Placement placement(MethodName method) {
     return classes
         .code(method.className())
@@ -171,7 +172,7 @@ final class AnnotatedMethods {
         method.className(),
         method.isConstructor() ? Hook.Point.EXIT : point,
         method.name(),
-        method.descriptor().substring(0, method.descriptor().indexOf(')') + 1),
+        method.parameters(),
         new Hook.Taken(Hook.Taken.THIS),
         null,
         "",

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,7 @@ public final class ListMaker {
     if (variants.stream().anyMatch(each -> text(each, "take").endsWith(".class"))) {
       countersByClass.add(name);
     }
+    requireAlone(capture);
     var on = text(capture, "on");
     var point = on.startsWith("exit ") ? Hook.Point.EXIT : Hook.Point.ENTRY;
     var words = (point == Hook.Point.EXIT ? "exit of " : "entry of ") + BuildLists.METHODS;
@@ -89,7 +91,7 @@ public final class ListMaker {
     if (request == null || !on.startsWith(words) || versions().isEmpty()) {
       return capture;
     }
-    var scope = Scope.of(on.substring(words.length()).strip().replaceFirst("^@", ""));
+    var scope = Scope.of(on.substring(words.length()));
     if (scope.within().isEmpty()) {
       throw request.error("say where your own methods are: \"" + on + " in com.example\"");
     }
@@ -102,11 +104,23 @@ public final class ListMaker {
     return with(capture, "on", table(request, tokens));
   }
 
+  private static void requireAlone(Jsonc capture) throws ProfileException {
+    var places =
+        member(capture, "on") instanceof Jsonc.Arr array ? array.items() : List.<Jsonc>of();
+    var variants = capture instanceof Jsonc.Arr array ? array.items() : List.<Jsonc>of();
+    if (Stream.concat(places.stream(), variants.stream().map(each -> member(each, "on")))
+        .anyMatch(
+            on -> on instanceof Jsonc.Str place && place.text().contains(BuildLists.METHODS))) {
+      throw capture.error(
+          "a list cannot be in an array: write \"entry of methods with @GET, @POST in a.b, c.d\"");
+    }
+  }
+
   private Jsonc entry(Jsonc entry) throws ProfileException {
     if (member(entry, "tally") instanceof Jsonc.Str) {
       return text(entry, "of").startsWith(BuildLists.SUBTYPES) ? byClass(entry) : byMethod(entry);
     }
-    return count(withEach(entry, (key, field) -> count(field)));
+    return count(withEach(entry, (key, field) -> entry(field)));
   }
 
   private Jsonc byClass(Jsonc tally) throws ProfileException {
@@ -168,7 +182,8 @@ public final class ListMaker {
       throws ProfileException {
     var byName = new TreeMap<String, Listed>();
     versions()
-        .forEach(each -> search.apply(each).forEach(one -> byName.putIfAbsent(one.name(), one)));
+        .forEach(
+            each -> search.apply(each).forEach(one -> byName.merge(one.name(), one, Listed::with)));
     if (byName.isEmpty()) {
       throw request.error(
           "the class path has nothing for this list"

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * What follows the words of a list: {@code a.Command in com.example, org.example.Server}.
  *
- * @param subject the supertype or the annotation
+ * @param subject the supertype, or annotations
  * @param within packages, with those below them, and classes; empty for all
  */
 record Scope(String subject, List<String> within) {

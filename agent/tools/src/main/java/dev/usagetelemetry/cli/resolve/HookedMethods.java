@@ -216,13 +216,21 @@ public final class HookedMethods {
     var parametersAndResult = Signature.ofMethod(method.signature(), Map.of());
     var argument = taken.argument();
     var result = parametersAndResult.size() - 1;
+    // A counter goes by the very object that it takes.
+    var isCounted =
+        hook.counts()
+            && hook.takesValue()
+            && taken.equals(hook.valueToCapture().withoutClass())
+            && taken.fields().isEmpty();
     if (argument == Taken.THIS) {
-      return Optional.of(JavaType.of(hook.className()));
+      return Optional.of(JavaType.of(hook.className()))
+          .filter(any -> !(isCounted && method.isStatic()));
     } else if (argument > result) {
       return Optional.empty();
     }
     var index = argument == Taken.RETURN ? result : argument - 1;
-    return Optional.of(members.unwrapped(parametersAndResult.get(index)))
+    var declared = parametersAndResult.get(index);
+    return Optional.of(isCounted ? declared : members.unwrapped(declared))
         .filter(type -> !type.name().equals("void"));
   }
 

@@ -59,6 +59,9 @@ final class MissingHook {
       return never.get();
     } else if (hook.valueToCapture().isClass() && !hook.countsUses()) {
       return "only \"keep\": \"count\" takes a class: take the object, and read simpleName() of it";
+    } else if (hook.valueToCapture().argument() == Hook.Taken.THIS
+        && fitting.stream().allMatch(Method::isStatic)) {
+      return "that method is static, and has no this: take an argument";
     } else if (hook.effect() == Hook.Effect.ADD) {
       return "it has no long or int there to add";
     } else if (!hook.valueToCapture().withoutClass().fields().isEmpty()) {

@@ -52,6 +52,7 @@ class ListMakerTest {
       public class Server {
         Command anonymous = new Command() {};
         void boot() {}
+        static void maybe(java.util.Optional<Command> command) {}
         void run(Command command, long size, double share) {}
       }
       """;
@@ -93,17 +94,55 @@ class ListMakerTest {
         .filteredOn(Hook::counts)
         .map(
             hook -> hook.className() + "." + hook.method() + hook.parameters() + " " + hook.label())
-        .map(place -> place.replaceFirst("[0-9a-f]{6}$", "#"))
         .containsExactlyInAnyOrder(
             "shop.Orders.find(Ljava/lang/String;) ApiFind",
             "shop.Orders.list() OrdersList",
             "shop.Cached.list() OrdersList",
-            "shop.Orders.print() OrdersPrint#",
-            "shop.Orders.print(I) OrdersPrint#");
-    assertThat(field(named).deprecations()).hasSize(1);
+            "shop.Orders.print() OrdersPrint",
+            "shop.Orders.print(I) OrdersPrint");
+    assertThat(field(named).deprecations()).as("one overload is not deprecated").isEmpty();
     assertThat(named.notes())
         .containsExactly(
-            "the list has no entry of shop.Api.generated(): no class there has a body for it");
+            "the list has no entry of shop.Api.generated(): no class has a body for it");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          class Guard extends Plain { public void save() { if (hashCode() > 0) super.save(); } }  | may pass a call on
+          class Later extends Plain { public void save() { Runnable r = () -> super.save(); } }   | may pass a call on
+          class Decorator implements Store { Store inner; public void save() { inner.save(); } }  | may pass a call on
+          class Support { public void save() {} } class Disk extends Support implements Store {}  | inherits it
+          class Memory { Store store = () -> {}; }                                                | a lambda implements it
+          """)
+  void leaves_out_a_method_whose_calls_would_count_twice_or_never(String code, String why)
+      throws IOException {
+    var store =
+        "interface Store { @Get void save(); } class Plain implements Store { public void save() {} }";
+    var profile =
+        profile(
+            "\"on\": \"entry of methods with @Deprecated, @Get in shop\"", "\"tally\": \"uses\"");
+    var folder = compile("store" + code.hashCode(), SERVER + store + code);
+    var named = NamedProfile.of(profile.toString(), List.of(List.of(folder)));
+    assertThat(named.notes())
+        .anyMatch(note -> note.contains("shop.Store.save()") && note.contains(why));
+    assertThat(named.profile().hooks())
+        .map(Hook::label)
+        .contains("NewOrders", "OrdersList")
+        .doesNotContain("StoreSave");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"argument 1.class, is not a java.util.Optional", "this.class, is static"})
+  void check_fails_if_every_call_would_be_other(String take, String why) throws IOException {
+    var profile =
+        profile(
+            "\"on\": \"entry of shop.Server.maybe(..)\", \"take\": \"" + take + "\"",
+            "\"tally\": \"uses\", \"of\": \"subtypes of shop.Command\"");
+    assertThat(CommandRun.of("check", profile, "--classpath", classes).out())
+        .contains("error", why);
   }
 
   @Test

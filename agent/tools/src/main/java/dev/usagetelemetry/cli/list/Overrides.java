@@ -1,0 +1,143 @@
+package dev.usagetelemetry.cli.list;
+
+import dev.usagetelemetry.bytecode.ClassCode;
+import dev.usagetelemetry.bytecode.MethodCode;
+import dev.usagetelemetry.bytecode.MethodName;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.Opcodes;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the other methods that can run when somebody calls one. */
+final class Overrides {
+
+  /**
+   * What there is to count besides a method itself.
+   *
+   * @param methods each call of the method reaches just one of these, or the method itself
+   * @param doubt why that is not certain; null if it is
+   */
+  record Found(List<MethodCode> methods, @Nullable String doubt) {}
+
+  private final ClassFiles classes;
+  private final Scope scope;
+  private @Nullable Set<String> typesOfLambdas;
+
+  Overrides(ClassFiles classes, Scope scope) {
+    this.classes = classes;
+    this.scope = scope;
+  }
+
+  Found of(MethodCode method) {
+    var name = method.name();
+    var found = new ArrayList<MethodCode>();
+    if (name.isConstructor() || method.is(Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) {
+      return new Found(found, null);
+    } else if (!method.hasBody() && hasLambda(name.className())) {
+      return new Found(found, "a lambda implements it");
+    }
+    for (var subtype : new TreeSet<>(classes.subtypesOf(name.className()))) {
+      var code = classes.code(subtype).orElseThrow();
+      var own = writtenFor(name, code);
+      var passes = own.stream().flatMap(override -> callsAgain(name, override, code)).toList();
+      if (own.isEmpty() && isInheritedFromElsewhere(name, subtype)) {
+        return new Found(found, subtype + " inherits it from a class of another type");
+      } else if (passes.isEmpty()) {
+        own.ifPresent(found::add);
+      } else if (!own.orElseThrow().certainSuperCalls().containsAll(passes) || passes.size() > 1) {
+        return new Found(found, subtype + " may pass a call on, which would then count twice");
+      }
+    }
+    return new Found(found, null);
+  }
+
+  /** An override with narrower parameters is behind a bridge. */
+  private static Optional<MethodCode> writtenFor(MethodName overridden, ClassCode code) {
+    var same = withParametersOf(overridden, code).toList();
+    return Stream.concat(
+            same.stream(),
+            same.stream()
+                .filter(each -> each.is(Opcodes.ACC_BRIDGE))
+                .flatMap(bridge -> bridge.calls().stream())
+                .filter(call -> call.name().equals(overridden.name()))
+                .flatMap(call -> withParametersOf(call, code)))
+        .filter(each -> !each.is(Opcodes.ACC_BRIDGE))
+        .findFirst();
+  }
+
+  private static Stream<MethodCode> withParametersOf(MethodName wanted, ClassCode code) {
+    return code.methods().stream()
+        .filter(each -> each.hasBody() && each.name().name().equals(wanted.name()))
+        .filter(each -> each.name().parameters().equals(wanted.parameters()));
+  }
+
+  /** Its calls of the same method of another class, also those that a compiler has moved. */
+  private Stream<MethodName> callsAgain(
+      MethodName overridden, MethodCode override, ClassCode code) {
+    var moved =
+        code.methods().stream()
+            .filter(each -> each.is(Opcodes.ACC_SYNTHETIC) && !each.is(Opcodes.ACC_BRIDGE))
+            .filter(each -> !each.name().name().startsWith("super$"));
+    var throughGroovy =
+        override.calls().stream().filter(call -> call.name().startsWith("invokeMethodOnSuper"));
+    var direct =
+        Stream.concat(Stream.of(override), moved)
+            .distinct()
+            .flatMap(each -> each.calls().stream())
+            .filter(call -> !call.owner().equals(override.name().owner()))
+            .filter(call -> isCallOf(overridden, override.name(), call));
+    return Stream.concat(direct, throughGroovy);
+  }
+
+  /** Traits and coroutines have static twins, whose names have a dollar sign. */
+  private boolean isCallOf(MethodName overridden, MethodName override, MethodName call) {
+    var owner = call.className().replaceFirst("\\$(DefaultImpls|Trait\\$Helper)$", "");
+    var isSame =
+        call.name().equals(overridden.name())
+            && (List.of(overridden.parameters(), override.parameters()).contains(call.parameters())
+                || !owner.equals(call.className()));
+    var isTwin = call.name().replaceFirst("^access\\$", "").startsWith(overridden.name() + "$");
+    return (isSame || isTwin) && classes.isA(owner, overridden.className());
+  }
+
+  /** Calls on objects of that other class are no calls of this method. */
+  private boolean isInheritedFromElsewhere(MethodName method, String subtype) {
+    var isBridgedAway =
+        classes.code(subtype).stream()
+            .flatMap(code -> withParametersOf(method, code))
+            .flatMap(bridge -> bridge.certainSuperCalls().stream())
+            .anyMatch(call -> !classes.isA(call.className(), method.className()));
+    return isBridgedAway
+        || classes.withSupers(subtype).stream()
+            .filter(above -> !above.isInterface())
+            .map(ClassShape::name)
+            .filter(
+                name ->
+                    classes.code(name).stream()
+                        .anyMatch(code -> withParametersOf(method, code).findAny().isPresent()))
+            .findFirst()
+            .filter(name -> !classes.isA(name, method.className()))
+            .isPresent();
+  }
+
+  private boolean hasLambda(String type) {
+    if (typesOfLambdas == null) {
+      typesOfLambdas =
+          classes.names().stream()
+              .filter(scope::has)
+              .flatMap(name -> classes.code(name).stream())
+              .flatMap(code -> code.methods().stream())
+              .flatMap(method -> method.typesOfLambdas().stream())
+              .collect(Collectors.toSet());
+    }
+    return typesOfLambdas.contains(type)
+        || classes.subtypesOf(type).stream().anyMatch(typesOfLambdas::contains);
+  }
+}
