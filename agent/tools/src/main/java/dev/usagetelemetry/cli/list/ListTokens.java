@@ -3,10 +3,10 @@ package dev.usagetelemetry.cli.list;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -27,7 +27,9 @@ final class ListTokens {
    * @param reserved a token that has another meaning
    */
   static Map<Listed, String> of(Collection<Listed> entries, String reserved) {
-    var wanted = new HashMap<>(Map.of(reserved, 1));
+    // To the collector's columns, GetUrl and GetURL are the same.
+    var wanted = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
+    wanted.put(reserved, 1);
     entries.forEach(entry -> wanted.merge(camelCase(entry.words()), 1, Integer::sum));
     var tokens = new LinkedHashMap<Listed, String>();
     for (var entry : entries) {

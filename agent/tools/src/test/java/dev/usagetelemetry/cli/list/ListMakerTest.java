@@ -33,7 +33,7 @@ class ListMakerTest {
       abstract class Base implements Command {}
       class Start extends Base { class Again extends Start {} }
       @Deprecated class Pause implements Command {}
-      class Other implements Command {}
+      class OTHER implements Command {}
       class AClassWhoseNameIsLongerThanAnyTokenMayBeOnThePage implements Command {}
       @interface Mapping {}
       @Mapping @interface Get {}
@@ -79,7 +79,7 @@ class ListMakerTest {
         .hasSize(5)
         .containsEntry("shop.Start", "Start")
         .containsEntry("shop.Start$Again", "StartAgain")
-        .hasEntrySatisfying("shop.Other", token -> assertThat(token).matches("Other[0-9a-f]{6}"));
+        .hasEntrySatisfying("shop.OTHER", token -> assertThat(token).matches("OTHER[0-9a-f]{6}"));
     assertThat(vocabulary.all())
         .anyMatch(token -> token.startsWith("AClass") && token.length() == 40);
     assertThat(vocabulary.otherwise()).isEqualTo("Other");
