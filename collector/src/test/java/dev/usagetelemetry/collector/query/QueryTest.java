@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.PublicationPolicy;
@@ -174,7 +175,10 @@ class QueryTest {
     var policy =
         new PublicationPolicy(
             new Threshold(minGroup), null, List.of("configuration.insecure"), false);
-    var maker = new FiguresMaker(data, products, policy);
+    var record = Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=4.2.0");
+    var file = Files.writeString(folder.resolve("osv.json"), record);
+    var advisories = Osv.read("kafka", file, products, warning -> {});
+    var maker = new FiguresMaker(data, products, policy.with(advisories));
     return new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
   }
 
