@@ -117,18 +117,18 @@ public final class CounterThroughput {
 
   /** The built-in profile with one more counter. */
   private static Path profile(RealServer server, String method, Path folder) throws IOException {
-    var capture = "\"requests\": { \"on\": \"entry of " + method + "(..)\", \"keep\": \"count\" },";
+    var capture = "\"answered\": { \"on\": \"entry of " + method + "(..)\", \"keep\": \"count\" },";
     return Files.writeString(
         folder.resolve("counting.json"),
         Files.readString(new ServerFolder(server.id()).profile())
             .replace("\"capture\": {", "\"capture\": {" + capture)
             .replace(
-                "\"message\": {", "\"message\": { \"requests\": { \"count\": \"requests\" },"));
+                "\"message\": {", "\"message\": { \"answered\": { \"count\": \"answered\" },"));
   }
 
   private static void requireCounted(JavaProcess server, Path folder) throws IOException {
     var message = AgentTool.in(folder).run("preview", server.pidOfJvm()).out();
-    if (Receiver.parse(message).path("requests").asLong(0) < 10_000) {
+    if (Receiver.parse(message).path("answered").asLong(0) < 10_000) {
       throw new IllegalStateException("the requests were not counted: " + message);
     }
   }
