@@ -77,6 +77,8 @@ final class Weaver {
         new HookedClass(
             writer, hooks, needsReading(classFile, hooks) ? sites(reader, hooks) : null);
     reader.accept(hooked, 0);
+    // Before the hooks count as placed: a method that has grown too long fails only here.
+    var woven = hooked.placed.isEmpty() ? null : writer.toByteArray();
     var unavailable = new ArrayList<Hook>();
     for (var hook : hooks) {
       if (!hook.isIn(hooked.placed)) {
@@ -84,7 +86,7 @@ final class Weaver {
       }
     }
     receiver.woven(hooked.placed, unavailable);
-    return hooked.placed.isEmpty() ? null : writer.toByteArray();
+    return woven;
   }
 
   /**

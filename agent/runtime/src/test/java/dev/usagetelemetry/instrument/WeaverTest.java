@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.MethodTooLargeException;
 import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -194,6 +196,22 @@ public class WeaverTest { // public for the classes that it weaves
     var capture = hook(Point.EXIT, "bodied", "()", THIS, null);
     assertThat(weave(old, counter, capture)).isNotNull();
     assertThat(placed).containsExactly(counter);
+  }
+
+  @Test
+  void a_counter_is_not_in_place_if_its_method_has_no_room_for_it() {
+    var full = new ClassWriter(0);
+    full.visit(Opcodes.V1_8, 0, "a/Full", null, "java/lang/Object", null);
+    var method = full.visitMethod(Opcodes.ACC_STATIC, "run", "()V", null, null);
+    for (var size = 1; size < 65_535; size++) {
+      method.visitInsn(Opcodes.NOP);
+    }
+    method.visitInsn(Opcodes.RETURN);
+    method.visitMaxs(0, 0);
+    var classFile = full.toByteArray();
+    assertThatThrownBy(() -> weave(classFile, counter("run", THIS, null)))
+        .isInstanceOf(MethodTooLargeException.class);
+    assertThat(placed).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.bytecode.ClassCode;
+import dev.usagetelemetry.bytecode.MethodName;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.NearestKey;
 import java.io.IOException;
@@ -69,6 +70,15 @@ public final class ClassFiles {
   public Optional<ClassCode> code(String name) {
     return codes.computeIfAbsent(
         name, any -> read(name, classFile -> ClassCode.read(new ClassReader(classFile))));
+  }
+
+  /** What the methods of this name call, in their order. */
+  public List<MethodName> callsIn(String className, String method) {
+    return code(className).stream()
+        .flatMap(code -> code.methods().stream())
+        .filter(each -> each.name().name().equals(method))
+        .flatMap(each -> each.calls().stream())
+        .toList();
   }
 
   private <T> Optional<T> read(String name, Function<byte[], T> reader) {

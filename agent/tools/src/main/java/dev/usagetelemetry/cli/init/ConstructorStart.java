@@ -15,13 +15,13 @@ final class ConstructorStart {
 
   /** What can be stopped has been started; and a constructor may show that it starts something. */
   static boolean isIn(ClassShape shape, ClassFiles classes) {
-    var calls = Calls.in(shape.name(), "<init>", classes);
+    var calls = classes.callsIn(shape.name(), "<init>");
     return !shape.isInterface()
         && (!LifeCycle.of(shape, classes).stops().isEmpty()
             || calls.stream()
                 .anyMatch(
                     call ->
-                        STARTING.matcher(call.method()).matches()
+                        STARTING.matcher(call.name()).matches()
                             || call.className().equals("java.net.ServerSocket")));
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.init;
 
+import dev.usagetelemetry.bytecode.MethodName;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.LifeCycle;
 import java.util.LinkedHashMap;
@@ -17,11 +18,11 @@ record MainMethod(Map<String, String> started, List<String> used) {
 
   /** Reads it; empty if the class has none. */
   static MainMethod of(String className, ClassFiles classes) {
-    var calls = Calls.in(className, "main", classes);
+    var calls = classes.callsIn(className, "main");
     var started = new LinkedHashMap<String, String>();
     calls.stream()
-        .filter(call -> LifeCycle.STARTS.contains(call.method()))
-        .forEach(call -> started.putIfAbsent(call.className(), call.method()));
-    return new MainMethod(started, calls.stream().map(Calls.Call::className).distinct().toList());
+        .filter(call -> LifeCycle.STARTS.contains(call.name()))
+        .forEach(call -> started.putIfAbsent(call.className(), call.name()));
+    return new MainMethod(started, calls.stream().map(MethodName::className).distinct().toList());
   }
 }

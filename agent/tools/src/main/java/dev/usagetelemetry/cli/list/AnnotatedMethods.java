@@ -80,14 +80,18 @@ final class AnnotatedMethods {
         || (method.is(Opcodes.ACC_SYNTHETIC) && method.name().name().contains("$"))) {
       return false;
     }
-    // Kotlin and Scala have annotations of their own for that, but all set this flag.
     return annotations.stream()
         .anyMatch(
             wanted ->
                 DEPRECATED.contains(wanted)
-                    ? method.is(Opcodes.ACC_DEPRECATED)
-                        || method.annotations().contains("java.lang.Deprecated")
+                    ? isDeprecated(method)
                     : includes(method.annotations(), wanted, new HashSet<>()));
+  }
+
+  /** Kotlin and Scala have annotations of their own for that, but set the same flag as Java. */
+  private static boolean isDeprecated(MethodCode method) {
+    return method.is(Opcodes.ACC_DEPRECATED)
+        || method.annotations().contains("java.lang.Deprecated");
   }
 
   /** An annotation stands for those on it too, as {@code GetMapping} for {@code RequestMapping}. */
@@ -115,7 +119,7 @@ final class AnnotatedMethods {
     var owner = Listed.simpleName(name.className());
     var words = name.isConstructor() ? "New " + owner : owner + " " + name.name();
     var isDeprecated =
-        overloads.stream().allMatch(method -> method.is(Opcodes.ACC_DEPRECATED))
+        overloads.stream().allMatch(AnnotatedMethods::isDeprecated)
             || classes.code(name.className()).orElseThrow().is(Opcodes.ACC_DEPRECATED);
     return Optional.of(new Listed(fullName, words, List.copyOf(places), isDeprecated))
         .filter(any -> !places.isEmpty());
