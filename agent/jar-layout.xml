@@ -14,6 +14,13 @@
   <property name="runtime" value="${dev.usagetelemetry:usage-telemetry-runtime:jar}"/>
   <property name="lowering" value="${dev.usagetelemetry:usage-telemetry-lowering:jar}:${org.ow2.asm:asm:jar}:${org.ow2.asm:asm-tree:jar}:${org.ow2.asm:asm-commons:jar}"/>
 
+  <!-- In Maven's own JVM, Ant would install a security manager, and Java warns of that. -->
+  <presetdef name="run">
+    <java fork="true" failonerror="true">
+      <jvmarg line="${quick-jvm}"/>
+    </java>
+  </presetdef>
+
   <macrodef name="module">
     <attribute name="jar"/>
     <element name="selected" implicit="true"/>
@@ -119,11 +126,11 @@
     <!-- Built by Gradle, so its jar has none of this. -->
     <echo file="${layout}/META-INF/maven/info.picocli/picocli/pom.properties" encoding="UTF-8">groupId=info.picocli&#10;artifactId=picocli&#10;version=${picocli.version}&#10;</echo>
 
-    <java classname="dev.usagetelemetry.lowering.Shrinker" classpath="${lowering}" failonerror="true">
+    <run classname="dev.usagetelemetry.lowering.Shrinker" classpath="${lowering}">
       <arg file="${layout}/agent/tools/jackson"/>
       <arg file="${layout}/agent/picocli"/>
       <arg file="${layout}/agent/net/bytebuddy/jar/asm"/>
-    </java>
+    </run>
 
     <!-- For JVMs before 17: a second copy of all that runs in a server and is newer than Java 8. -->
     <property name="to-lower" value="${project.build.directory}/to-lower"/>
@@ -138,10 +145,10 @@
     <unzip src="${tools.jackson.core:jackson-core:jar}" dest="${to-lower}">
       <patternset includes="tools/**/*.class" excludes="**/xjb/**,**/schubfach/**,**/shaded/**,**/package-info.class"/>
     </unzip>
-    <java classname="dev.usagetelemetry.lowering.Lowering" classpath="${lowering}" failonerror="true">
+    <run classname="dev.usagetelemetry.lowering.Lowering" classpath="${lowering}">
       <arg file="${to-lower}"/>
       <arg file="${layout}/agent/java8"/>
-    </java>
+    </run>
     <!-- The same bytes as a class path, for the runtime's tests (pom.xml). -->
     <delete dir="${project.build.directory}/lowered-classes" quiet="true"/>
     <copy todir="${project.build.directory}/lowered-classes">
@@ -149,16 +156,16 @@
       <globmapper from="*.classdata" to="*.class"/>
     </copy>
 
-    <java classname="dev.usagetelemetry.lowering.Java7" classpath="${lowering}" failonerror="true">
+    <run classname="dev.usagetelemetry.lowering.Java7" classpath="${lowering}">
       <arg file="${layout}/dev/usagetelemetry/entry/Premain.class"/>
       <arg file="${layout}/dev/usagetelemetry/entry/SteppingAside.class"/>
       <arg file="${layout}/dev/usagetelemetry/entry/Typed.class"/>
-    </java>
+    </run>
 
-    <java classname="dev.usagetelemetry.build.PackWriter" classpath="${runtime}" failonerror="true">
+    <run classname="dev.usagetelemetry.build.PackWriter" classpath="${runtime}">
       <arg file="${layout}"/>
       <arg file="${basedir}/classes-of-a-start.txt"/>
-    </java>
+    </run>
 
     <!-- The plugin that writes it does nothing when Maven is offline (-o); BuiltJarIT misses it. -->
     <copy file="${project.build.directory}/usage-telemetry-agent.cdx.json" todir="${layout}/META-INF/sbom" failonerror="false" encoding="UTF-8">
