@@ -97,8 +97,7 @@ final class AnnotatedMethods {
   /** An annotation stands for those on it too, as {@code GetMapping} for {@code RequestMapping}. */
   private boolean includes(Collection<String> present, String wanted, Set<String> seen) {
     for (var name : present) {
-      if (name.equals(wanted)
-          || Listed.simpleName(name).equals(wanted)
+      if (isWrittenAs(name, wanted)
           || (seen.add(name)
               && includes(
                   classes.code(name).map(ClassCode::annotations).orElse(Set.of()), wanted, seen))) {
@@ -106,6 +105,11 @@ final class AnnotatedMethods {
       }
     }
     return false;
+  }
+
+  /** As in a source file, the package and the classes around it may be left out. */
+  private static boolean isWrittenAs(String className, String written) {
+    return ("." + className).replace('$', '.').endsWith("." + written.replace('$', '.'));
   }
 
   private Optional<Listed> listed(String fullName, List<MethodCode> overloads) {

@@ -50,6 +50,10 @@ class ListMakerTest {
       class Logged extends Orders { public void list() { super.list(); } }
       class Cached extends Orders { public void list() {} }
       public class Server {
+        @interface Timed {}
+        @interface Untimed {}
+        @Timed void flush() {}
+        @Untimed void idle() {}
         Command anonymous = new Command() {};
         void boot() {}
         static void maybe(java.util.Optional<Command> command) {}
@@ -104,6 +108,17 @@ class ListMakerTest {
     assertThat(named.notes())
         .containsExactly(
             "the list has no entry of shop.Api.generated(): no class has a body for it");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Timed", "Server.Timed", "shop.Server.Timed", "shop.Server$Timed"})
+  void finds_a_nested_annotation_by_each_name_that_it_has(String name) throws IOException {
+    var named =
+        read("\"on\": \"entry of methods with @" + name + " in shop\"", "\"tally\": \"uses\"");
+    assertThat(named.profile().hooks())
+        .filteredOn(Hook::counts)
+        .map(Hook::label)
+        .containsExactly("ServerFlush");
   }
 
   @ParameterizedTest
