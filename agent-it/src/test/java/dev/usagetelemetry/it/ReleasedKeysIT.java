@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 
 /**
- * What vendors wrote for 1.0.0-rc.2 still works: profiles with counters, facts and switches, and
- * POMs with the Maven plug-in.
+ * What vendors wrote for a release still works: profiles with the keys that it added, and POMs with
+ * the Maven plug-in.
  */
 @Tag("full")
 class ReleasedKeysIT {
@@ -72,6 +73,35 @@ class ReleasedKeysIT {
         .start();
   }
 
+  @Test
+  void a_profile_with_lists_sums_and_deprecations_gives_the_same_message() throws Exception {
+    var folder = Built.releasedFiles().resolve("1.0.0/depot");
+    var classes = directory.resolve("classes").toString();
+    var jar = directory.resolve("branded.jar");
+    var javac = ToolProvider.findFirst("javac").orElseThrow();
+    assertThat(javac.run(System.out, System.err, "-d", classes, folder + "/Depot.java")).isZero();
+    AgentTool.in(directory)
+        .succeed(
+            "brand %s --profile %s --classpath %s", jar, folder.resolve("depot.json"), classes);
+
+    var released = Json.file(folder.resolve("message.json"));
+    try (var receiver = new Receiver();
+        var depot =
+            new JavaCommand(directory)
+                .agent(jar, "first-report=PT1S,endpoint=" + receiver.url())
+                .main(classes, "depot.Depot")
+                .start()) {
+      var message = receiver.awaitAny();
+
+      for (var key : List.of("version", "configuration", "usage", "orders", "routes", "reads")) {
+        assertThat(message.get(key)).as(key).isNotNull().isEqualTo(released.get(key));
+      }
+      depot.awaitOnConsole(
+          "deprecated feature: configuration.xml. To be removed in 5.0. Use JSON.");
+      depot.awaitOnConsole("deprecated feature: orders.DepotFax.");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"spring-boot", "quarkus", "micronaut"})
   void a_vendors_copy_of_a_frameworks_profile_is_still_accepted(String id) throws Exception {
@@ -82,10 +112,11 @@ class ReleasedKeysIT {
     assertThat(new AgentTool(directory, jar).succeed("dictionary %s", id)).contains("insecure");
   }
 
-  @Test
-  void the_maven_plugin_has_the_same_goals_and_parameters() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0"})
+  void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
-      assertThat(parameters(RELEASE.resolve("plugin.xml")))
+      assertThat(parameters(Built.releasedFiles().resolve(release).resolve("plugin.xml")))
           .contains("check olderVersions java.util.List")
           .isSubsetOf(parameters(jar.getPath("META-INF/maven/plugin.xml")));
     }
