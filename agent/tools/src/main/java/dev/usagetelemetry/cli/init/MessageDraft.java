@@ -145,7 +145,7 @@ final class MessageDraft {
                 Stream.concat(
                     constants(shape).stream(),
                     shape.methods().stream()
-                        .filter(MessageDraft::isVersion)
+                        .filter(method -> isVersion(method) && onlyReads(shape, method))
                         .map(method -> "static(" + shape.name() + ")." + method.name() + "()")))
         .limit(MAX_VERSIONS)
         .toList();
@@ -162,15 +162,15 @@ final class MessageDraft {
         .methods(beginning.server().name())
         .anyMatch(
             method ->
-                method.name().equals(name) && method.descriptor().equals("()Ljava/lang/String;"));
+                method.name().equals(name)
+                    && method.descriptor().equals("()Ljava/lang/String;")
+                    && onlyReads(beginning.server(), method));
   }
 
   /** A draft must pass {@code check}. */
-  private boolean onlyReads(ClassShape.Method method) {
+  private boolean onlyReads(ClassShape shape, ClassShape.Method method) {
     return !MethodNames.acts(method.name(), 0)
-        && new MethodEffect(classes)
-            .of(beginning.server().name(), method.name(), method.descriptor())
-            .isEmpty();
+        && new MethodEffect(classes).of(shape.name(), method.name(), method.descriptor()).isEmpty();
   }
 
   /** Sections with one count each, by key. */
@@ -186,7 +186,7 @@ final class MessageDraft {
     }
     for (var method : beginning.server().methods()) {
       var types = Signature.ofMethod(method.signature(), Map.of());
-      if (types.size() == 1 && !method.isStatic() && onlyReads(method)) {
+      if (types.size() == 1 && !method.isStatic() && onlyReads(beginning.server(), method)) {
         addContainer(found, Access.METHOD, method.name(), types.get(0));
       }
     }

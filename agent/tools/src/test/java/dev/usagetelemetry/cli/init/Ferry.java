@@ -15,5 +15,12 @@ final class Ferry {
 
   private final List<String> cars = List.of();
 
+  private int asked;
+
   void start() {}
+
+  String getVersion() {
+    asked++;
+    return FERRY_VERSION;
+  }
 }

@@ -49,6 +49,13 @@ class ProfileDraftTest {
   }
 
   @Test
+  void drafts_no_version_from_a_method_that_does_more_than_read() throws Exception {
+    var first = ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES));
+    assertThat(first).contains("FERRY_VERSION").doesNotContain("getVersion");
+    assertResolves(first, CLASSES);
+  }
+
+  @Test
   void an_iterator_in_a_field_is_not_counted() throws Exception {
     var first = ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES));
     assertThat(first).contains("server.cars").doesNotContain("server.route");
