@@ -5,6 +5,8 @@ import dev.usagetelemetry.collector.figures.Figures;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -15,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the current page on request, and reuses it for twenty times as long as it took to make. So
- * readers cannot keep the machine busy. Only the reader who asks for a new one waits for it: all
- * others get the last one meanwhile.
+ * Makes the current page on request, and reuses it for twenty times as long as a page takes to
+ * make. So readers cannot keep the machine busy. Only the reader who asks for a new one waits for
+ * it: all others get the last one meanwhile.
  */
 public final class CurrentPage {
 
@@ -32,6 +34,7 @@ public final class CurrentPage {
   private final Clock clock;
   private @Nullable Made last;
   private @Nullable CompletableFuture<Made> next;
+  private Duration tookBefore = Duration.ZERO;
 
   /**
    * Makes nothing yet.
@@ -86,9 +89,7 @@ public final class CurrentPage {
       var json = Page.json(figures);
       var metrics = FigureMetrics.text(figures);
       var now = clock.instant();
-      var reuse = Duration.between(before, now).multipliedBy(RATIO);
-      var made =
-          new Made(html, json, metrics, now.plus(reuse.compareTo(SHORTEST) > 0 ? reuse : SHORTEST));
+      var made = new Made(html, json, metrics, now.plus(reuse(Duration.between(before, now))));
       finish(made);
       to.complete(made);
     } catch (Exception | OutOfMemoryError failure) {
@@ -96,6 +97,16 @@ public final class CurrentPage {
       finish(null);
       to.completeExceptionally(failure);
     }
+  }
+
+  /**
+   * The shorter of two times counts: the first page, and the first one with data, mostly load
+   * classes, and would hide the servers of a trial for minutes.
+   */
+  private synchronized Duration reuse(Duration took) {
+    var usual = Collections.min(List.of(took, tookBefore));
+    tookBefore = took;
+    return Collections.max(List.of(usual.multipliedBy(RATIO), SHORTEST));
   }
 
   private synchronized void finish(@Nullable Made made) {

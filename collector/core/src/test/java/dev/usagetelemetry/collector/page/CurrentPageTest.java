@@ -24,6 +24,7 @@ class CurrentPageTest {
 
   private int made;
   private boolean fails;
+  private Duration takes = Duration.ZERO;
   private final CurrentPage page = new CurrentPage(this::make, work::add, clock);
 
   private Figures make() {
@@ -31,6 +32,7 @@ class CurrentPageTest {
       throw new IllegalStateException("no disk");
     }
     made++;
+    clock.turn(takes);
     return new Figures(DAY.plusDays(made), new Threshold(20), null, List.of(), null);
   }
 
@@ -59,6 +61,22 @@ class CurrentPageTest {
     work.remove().run();
     assertThat(now(asked)).contains("2026-11-29");
     assertThat(now(page.json())).contains("2026-11-29");
+  }
+
+  @Test
+  void oneSlowPageIsSoonReplacedButTheSecondIsReusedForTwentyTimesAsLong() {
+    takes = Duration.ofSeconds(10);
+    page.json();
+    work.remove().run();
+    clock.turn(Duration.ofSeconds(3));
+    page.json();
+    work.remove().run();
+    clock.turn(Duration.ofSeconds(200));
+    assertThat(now(page.json())).contains("2026-11-29");
+    assertThat(work).isEmpty();
+    clock.turn(Duration.ofSeconds(1));
+    page.json();
+    assertThat(work).hasSize(1);
   }
 
   @Test
