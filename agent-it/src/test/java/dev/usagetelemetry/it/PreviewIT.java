@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -227,8 +228,28 @@ class PreviewIT {
                 + " in ")
         .contains("Usage telemetry stays off: profile mine.json:1: unknown key \"ID\"");
     assertThat(directory.toFile().list()).anyMatch(PreviewIT::isPreviewFile);
-    assertThat(tool().run("preview", "no-such-program").err())
-        .isEqualTo("preview: cannot run \"no-such-program\"\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "no-such-program, there is no such program",
+    "./start.sh, it is not executable",
+    "start.sh, it is not on the PATH; write ./start.sh",
+    "./start.sh run, there is no such program; write the command without quotes around it"
+  })
+  void says_why_it_cannot_run_a_command(String word, String why) throws Exception {
+    Files.writeString(directory.resolve("start.sh"), "#!/bin/sh\n");
+
+    assertThat(tool().run("preview", "--", word).err())
+        .isEqualTo("preview: cannot run \"%s\": %s\n", word, why);
+  }
+
+  @Test
+  void shows_the_few_lines_with_which_a_command_has_failed() throws Exception {
+    var preview = underPreview(new JavaCommand(directory).jar(Path.of("typo.jar"))).run();
+
+    assertThat(preview.exit()).isEqualTo(1);
+    assertThat(preview.err()).contains("\n  Error: Unable to access jarfile ", "typo.jar\n");
   }
 
   @Test

@@ -55,7 +55,8 @@ final class CapturedObject {
         + ", released since: last seen at "
         + time(seen)
         + ", gone at "
-        + time(foundGone);
+        + time(foundGone)
+        + "; the agent holds objects weakly, so take one that the server keeps";
   }
 
   private static String time(long millis) {

@@ -38,7 +38,10 @@ public record Endpoint(URI uri) {
       return new Endpoint(new URI(text));
     } catch (URISyntaxException notAUri) {
       // Not the cause: its message repeats the text.
-      throw new IllegalArgumentException("is not a URL");
+      throw new IllegalArgumentException(
+          text.contains("://")
+              ? "is not a URL"
+              : "is not a URL: it must begin with https://, or with http:// for this machine");
     }
   }
 

@@ -98,7 +98,8 @@ class ReleasedObjectsTest {
   @Test
   void explains_when_it_was_released() {
     assertThat(whyAbsent("port"))
-        .matches("config was captured at \\S+Z, released since: last seen at \\S+Z, gone at \\S+Z");
+        .matches(
+            "config was captured at \\S+Z, released since: last seen at \\S+Z, gone at \\S+Z; the agent holds objects weakly, .*");
   }
 
   @Test

@@ -61,6 +61,7 @@ class EndpointTest {
     "https://example.org:0/, has no valid port",
     "https://example.org:65536/, has no valid port",
     "https://example.org/#top, must not have a fragment",
+    "127.0.0.1:8321, 'is not a URL: it must begin with https://, or with http:// for this machine'",
     "https://exam ple.org/, is not a URL"
   })
   void rejects_an_invalid_endpoint_without_repeating_it(String url, String problem) {

@@ -28,7 +28,7 @@ abstract class AskingCommand extends Command {
   @Override
   public final Integer call() throws IOException {
     if (!pid.chars().allMatch(Character::isDigit)) {
-      throw usageError("PID must be a number");
+      throw usageError("PID must be a number; \"jcmd -l\" lists the JVMs");
     }
     var answer = new Attachment(pid).ask(question);
     if (json) {
@@ -71,12 +71,18 @@ abstract class AskingCommand extends Command {
     return switch (state.get()) {
       case OFF -> "The agent stays off: " + answer.at("/why").asString();
       case STARTED -> "The server has started.";
-      case WAITING -> "A server has started; the agent is waiting for one that ranks higher.";
+      case WAITING ->
+          "A server has started; the agent is waiting for one that ranks higher. If none starts,"
+              + " this one reports.";
       case SEEN ->
           "The agent has not seen the server start: it is still starting, it started before the"
               + " agent was attached, or it runs in a way that its profile does not know. Fields that need an object from the start are absent.";
-      case DORMANT -> "The agent is running, but has seen no server that matches a profile.";
-      case NO_AGENT -> "That process does not have the agent. Attach it with preview --attach.";
+      case DORMANT ->
+          "The agent is running, but has seen no server that matches a profile. Others count only"
+              + " with USAGE_TELEMETRY_UNKNOWN_SERVERS=true.";
+      case NO_AGENT ->
+          "That process does not have the agent. Attach it with preview --attach. To report, it has"
+              + " to start with -javaagent, on its command line or in JAVA_TOOL_OPTIONS.";
     };
   }
 }

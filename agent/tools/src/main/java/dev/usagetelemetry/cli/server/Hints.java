@@ -1,16 +1,24 @@
 package dev.usagetelemetry.cli.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 
 /** Lines to append to a failure, about causes that cannot be seen in a process. */
 final class Hints {
 
   /** HotSpot's words for an agent's jar that it cannot read. */
   private static final String UNREADABLE_JAR = "Error opening zip file or JAR manifest missing";
+
+  /** HotSpot's echo of the variable that attaches the agent. */
+  private static final String PICKED_UP = "Picked up JAVA_TOOL_OPTIONS";
+
+  /** In bytes. */
+  private static final int SHORT_OUTPUT = 1_500;
 
   private Hints() {}
 
@@ -23,11 +31,28 @@ final class Hints {
   }
 
   /**
-   * How our JAVA_TOOL_OPTIONS can end a script that works when you run it yourself.
+   * Why a command may have ended before its server started.
    *
    * @param output what the command has printed
    */
   static String ofEarlyEnd(TypedCommand command, Path output) throws IOException {
+    return shortOutput(output) + ofToolOptions(command, output);
+  }
+
+  /** A few lines are the cause itself. In many, no rule finds it. */
+  private static String shortOutput(Path output) throws IOException {
+    if (Files.size(output) > SHORT_OUTPUT) {
+      return "";
+    }
+    return new String(Files.readAllBytes(output), UTF_8)
+        .lines()
+        .filter(line -> !line.isBlank() && !line.contains(PICKED_UP))
+        .map(line -> "\n  " + line)
+        .collect(Collectors.joining());
+  }
+
+  /** How our JAVA_TOOL_OPTIONS can end a script that works when you run it yourself. */
+  private static String ofToolOptions(TypedCommand command, Path output) throws IOException {
     if (command.isJava()) {
       return "";
     }

@@ -24,7 +24,9 @@ public final class StatusCommand extends AskingCommand {
       return;
     }
     line("Consent", answer.at("/consent").asString());
-    line("Endpoint", orNone(answer.at("/endpoint").asString()));
+    var isOptedOut = answer.at("/optedOut").asBoolean(false);
+    var endpoint = answer.at("/endpoint").asString();
+    line("Endpoint", isOptedOut && endpoint.isEmpty() ? "none in use" : orNone(endpoint));
     var last = answer.at("/lastReport").asString();
     line("Last", last.isEmpty() ? "none yet" : last + ", " + answer.at("/lastOutcome").asString());
     line("Next", orNone(answer.at("/nextReport").asString()));
@@ -33,7 +35,7 @@ public final class StatusCommand extends AskingCommand {
     line("Advisories", answer.at("/notices/advisories").asInt(-1) == 0 ? "none known" : "");
     line(
         "Support", answer.at("/notices/supportEnds").asString("").replaceFirst(".+", "ends on $0"));
-    if (!answer.at("/optedOut").asBoolean(false)) {
+    if (!isOptedOut) {
       // The agent of an earlier release does not name its variable.
       var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");
       line("Opt out", "set " + variable + "=true in the server's environment, and restart it");

@@ -45,8 +45,9 @@ final class Trial implements AutoCloseable {
   static Trial of(List<String> command, PrintWriter remarks) {
     var typed = new TypedCommand(command);
     Caveats.refuseHandover(typed);
-    if (typed.isMissing()) {
-      throw new Command.Failed(cannotRun(command));
+    var obstacle = typed.obstacle();
+    if (obstacle.isPresent()) {
+      throw new Command.Failed(cannotRun(command) + ": " + obstacle.get());
     }
     var trial = new Trial(typed, ProcessMark.claim(), remarks);
     Caveats.of(typed, trial.mark.strength()).forEach(trial::say);

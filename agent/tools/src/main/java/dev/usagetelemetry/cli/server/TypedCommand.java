@@ -37,9 +37,19 @@ record TypedCommand(List<String> words) {
     return nameOf(words.get(0)).matches("javaw?");
   }
 
-  /** Whether there is no such program, so that nothing will start. Windows has other rules. */
-  boolean isMissing() {
-    return File.separatorChar == '/' && program().isEmpty();
+  /** Why its program will not start, if the files tell. Windows has other rules. */
+  Optional<String> obstacle() {
+    var word = words.get(0);
+    if (File.separatorChar != '/' || programs().anyMatch(File::canExecute)) {
+      return Optional.empty();
+    } else if (program().isPresent()) {
+      return Optional.of("it is not executable");
+    } else if (new File(word).isFile()) {
+      return Optional.of("it is not on the PATH; write ./" + word);
+    } else if (words.size() == 1 && word.contains(" ")) {
+      return Optional.of("there is no such program; write the command without quotes around it");
+    }
+    return Optional.of("there is no such program");
   }
 
   /** Its program, if all that it does is to have somebody else start the server. */
@@ -87,6 +97,10 @@ record TypedCommand(List<String> words) {
   }
 
   private Optional<File> program() {
+    return programs().findFirst();
+  }
+
+  private Stream<File> programs() {
     var word = words.get(0);
     var folders =
         System.getenv().getOrDefault("PATH", ":/bin:/usr/bin").split(File.pathSeparator, -1);
@@ -94,7 +108,7 @@ record TypedCommand(List<String> words) {
         word.contains("/") || word.contains(File.separator)
             ? Stream.of(new File(word))
             : Stream.of(folders).map(folder -> new File(folder.isEmpty() ? "." : folder, word));
-    return places.filter(File::isFile).findFirst();
+    return places.filter(File::isFile);
   }
 
   /** Empty for a binary file, and for a word that names no file. */

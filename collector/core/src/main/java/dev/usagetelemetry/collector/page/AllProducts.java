@@ -112,7 +112,7 @@ final class AllProducts {
         };
     return answer.yes() == null || answer.unknown().isZero()
         ? words
-        : words + "<br>unknown for " + answer.unknown() + " others";
+        : words + "<br>unknown for " + answer.unknown() + " more";
   }
 
   private static String headline(String id, @Nullable Figure number, String html) {
