@@ -19,7 +19,7 @@ public final class RunElsewhere {
       Map.ofEntries(
           entry("mvn verify", CI),
           entry("mvn -Pdemo verify", CI),
-          entry("mvn -q -pl collector -am package", CI),
+          entry("mvn -q -pl agent/maven-plugin,collector -am package", CI),
           entry("java -jar usage-telemetry-agent.jar version\ngit checkout", CI),
           entry(".ci/dry-release", CI),
           entry("mvn -Prelease", ".ci/dry-release, without the upload"),
