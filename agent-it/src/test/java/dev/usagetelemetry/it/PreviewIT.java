@@ -240,7 +240,7 @@ class PreviewIT {
   void says_why_it_cannot_run_a_command(String word, String why) throws Exception {
     Files.writeString(directory.resolve("start.sh"), "#!/bin/sh\n");
 
-    assertThat(tool().run("preview", "--", word).err())
+    assertThat(AgentTool.in(directory).run("preview", "--", word).err())
         .isEqualTo("preview: cannot run \"%s\": %s\n", word, why);
   }
 
