@@ -37,8 +37,12 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
    */
   private static final Pattern NO_CALL = Pattern.compile("^\\d+(<.*>)? +(---|\\+\\+\\+) .*");
 
-  /** The JVM asks for the address of each socket of its own, so that its ports are known. */
-  private static final Pattern OF_ITSELF = Pattern.compile("^\\d+(<.*>)? +(bind|getsockname)\\(.*");
+  /**
+   * The JVM asks for the address of each socket of its own, so that its ports are known. If another
+   * thread's call comes in between, the answer is on a second line.
+   */
+  private static final Pattern OF_ITSELF =
+      Pattern.compile("^\\d+(<.*>)? +(<\\.\\.\\. )?(bind|getsockname)(\\(| resumed>).*");
 
   private static final Pattern ADDRESS =
       Pattern.compile(

@@ -68,6 +68,19 @@ class SystemCallLogTest {
     assertThat(log.contacted()).containsExactly("2001:db8::1:443", "a.example");
   }
 
+  @Test
+  void knows_a_port_of_the_process_from_a_call_that_spans_two_lines() throws Exception {
+    var log =
+        read(
+            """
+            7<usage-telemetry> getsockname(4,  <unfinished ...>
+            8<main> connect(5, {sa_family=AF_INET, sin_port=htons(4000), sin_addr=inet_addr("127.0.0.1")}, 16) = 0
+            7<usage-telemetry> <... getsockname resumed>{sa_family=AF_INET, sin_port=htons(4000), sin_addr=inet_addr("127.0.0.1")}, [16]) = 0
+            """);
+    assertThat(log.contacted()).isEmpty();
+    assertThat(log.agentCalls()).isEmpty();
+  }
+
   private SystemCallLog read(String text) throws Exception {
     return SystemCallLog.read(Files.writeString(folder.resolve("calls.txt"), text));
   }
