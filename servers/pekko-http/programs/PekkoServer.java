@@ -31,7 +31,9 @@ public final class PekkoServer {
    */
   public static void main(String[] arguments) throws Exception {
     String lines = String.join("\n", List.of(arguments).subList(2, arguments.length));
-    var settings = ConfigFactory.parseString("pekko.loglevel = OFF\n" + lines);
+    // While it ends, Pekko logs to standard output, and what it logs there is a matter of chance.
+    var quiet = "pekko.loglevel = OFF\npekko.stdout-loglevel = OFF\n";
+    var settings = ConfigFactory.parseString(quiet + lines);
     system = ActorSystem.create("PLANTED-system", ConfigFactory.load(settings));
     switch (arguments[0]) {
       case "client" ->
