@@ -17,6 +17,9 @@ final class WatchedJvm {
   /** For one that should. A file may still change its settings, and only Linux shows the rest. */
   private static final Duration SELDOM = Duration.ofSeconds(10);
 
+  /** On a busy machine, until a JVM lets others attach. */
+  private static final Duration TO_START = Duration.ofSeconds(10);
+
   private final ProcessHandle process;
   private final String program;
   private final StartedJvm seen;
@@ -70,15 +73,24 @@ final class WatchedJvm {
     if (!seen.mayHaveAgent() || unreachable != null || !process.isAlive()) {
       return Optional.empty();
     } else if (ProcessFiles.of(process).wouldEndIfAttachedTo()) {
-      unreachable = age().compareTo(SELDOM) < 0 ? null : "it does not handle SIGQUIT, as with -Xrs";
+      noteFailure("it does not handle SIGQUIT, as with -Xrs");
       return Optional.empty();
     }
     try {
       return Optional.of(new Attachment(Long.toString(process.pid())).ask(question));
     } catch (IOException | Command.Failed refused) {
-      // Not again: each attempt may take ten seconds.
-      unreachable = String.valueOf(refused.getMessage());
+      noteFailure(String.valueOf(refused.getMessage()));
       return Optional.empty();
+    }
+  }
+
+  /**
+   * A JVM that is still starting may answer later. Any other is not asked again, since each attempt
+   * may take ten seconds.
+   */
+  private void noteFailure(String why) {
+    if (age().compareTo(TO_START) >= 0) {
+      unreachable = why;
     }
   }
 
