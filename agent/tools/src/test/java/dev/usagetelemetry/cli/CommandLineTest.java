@@ -99,7 +99,7 @@ class CommandLineTest {
           dictionary kafkaa         | dictionary: no built-in profile or file is named kafkaa, did you mean "kafka"?
           dictionary kafka --diff /no/such.jar | dictionary: no such jar: /no/such.jar
           ledger show /no/such/file | ledger: no such ledger: /no/such/file
-          verify -- no-such-thing   | verify: cannot run "no-such-thing"
+          verify -- no-such-thing   | verify: cannot run "no-such-thing": there is no such program
           brand /dev/null/my.jar --set company=C | brand: not a folder: /dev/null
           check kafka --classpath /no/such.jar:/nor/this | check: no such file or folder: /no/such.jar
           version                   | version: the jar's manifest cannot be read
