@@ -69,7 +69,7 @@ class ProfileFaultsIT extends Family {
         profileInServer(
                 "hooks a method that does not exist",
                 completeProfile("").replace("begin", "commence"))
-            .expect(ExpectedOutput.sendsOrStaysOff()));
+            .expect(ExpectedOutput.sends().saying(".*cannot follow this version of X, .*")));
     return faults;
   }
 

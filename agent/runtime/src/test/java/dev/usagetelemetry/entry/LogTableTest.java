@@ -180,7 +180,7 @@ class LogTableTest {
                   + "starts");
       case VERSION_NOT_FOLLOWED ->
           onStandardError(
-              "this JVM has served for a minute, and that product is in it, but lacks the method "
+              "this JVM serves, and that product is in it, but lacks the method "
                   + "that would signal its start. A container in it may report instead, or "
                   + "[`jvm`](servers/jvm.md)");
       case EARLY_CLASS_NOT_HOOKED -> onStandardError("the agent may not recognize that server");
