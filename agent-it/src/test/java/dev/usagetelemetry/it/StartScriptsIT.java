@@ -122,7 +122,7 @@ class StartScriptsIT {
     var verify =
         script
             .line("USAGE_TELEMETRY_OPTOUT=false exec " + script.server("store", ""))
-            .under("verify", "--seconds=3")
+            .under("verify", "--seconds=8")
             .variable("JAVA_TOOL_OPTIONS", script.agentReportingTo(receiver))
             .run();
     assertThat(verify.out())

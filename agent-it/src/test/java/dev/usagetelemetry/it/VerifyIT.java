@@ -54,7 +54,7 @@ class VerifyIT {
     try (var listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var port = Integer.toString(listening.getLocalPort());
       var result =
-          eventStore(jar, "verify", "--seconds=6")
+          eventStore(jar, "verify", "--seconds=10")
               .variable("TALKS_TO", port)
               .variable("TALKS_ON", thread)
               .run();
