@@ -2,6 +2,7 @@ package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.classfile.BodyEffect.Caller;
+import dev.usagetelemetry.profile.MethodNames;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +60,12 @@ public final class MethodEffect {
   /** The same for one method of a class. */
   public Optional<String> of(String className, String method, String descriptor) {
     return find(className.replace('.', '/'), method, descriptor, Caller.NONE);
+  }
+
+  /** Whether {@code check} lets a profile call this getter, by its name and by its body. */
+  public boolean onlyReads(ClassShape shape, ClassShape.Method getter) {
+    return !MethodNames.acts(getter.name(), 0)
+        && of(shape.name(), getter.name(), getter.descriptor()).isEmpty();
   }
 
   private Stream<String> descriptors(String className, String method, int arguments) {

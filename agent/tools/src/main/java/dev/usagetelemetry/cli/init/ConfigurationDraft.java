@@ -4,7 +4,6 @@ import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape;
 import dev.usagetelemetry.cli.classfile.MethodEffect;
 import dev.usagetelemetry.cli.classfile.Signature;
-import dev.usagetelemetry.profile.MethodNames;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +75,9 @@ final class ConfigurationDraft {
       return;
     }
     for (var getter : getters) {
-      if (holdsSettings(getter.result()) && !getter.isStatic() && onlyReads(shape, getter)) {
+      if (holdsSettings(getter.result())
+          && !getter.isStatic()
+          && effects.onlyReads(shape, getter)) {
         descend(getter.result(), path + "." + getter.name() + "()", depth);
       }
     }
@@ -114,18 +115,12 @@ final class ConfigurationDraft {
             && isSize(name);
     if ((flag || size)
         && (!isSetting || fields.size() < MAX_SETTINGS)
-        && onlyReads(shape, getter)) {
+        && effects.onlyReads(shape, getter)) {
       fields.putIfAbsent(
           ProfileNames.property(name),
           "{ \"%s\": \"%s.%s()\", \"about\": \"%s\" }"
               .formatted(flag ? "flag" : "number", path, name, ProfileNames.words(name)));
     }
-  }
-
-  /** A draft must pass {@code check}. */
-  private boolean onlyReads(ClassShape shape, ClassShape.Method method) {
-    return !MethodNames.acts(method.name(), 0)
-        && effects.of(shape.name(), method.name(), method.descriptor()).isEmpty();
   }
 
   private static boolean isSize(String method) {

@@ -39,7 +39,7 @@ final class Hints {
     return shortOutput(output) + ofToolOptions(command, output);
   }
 
-  /** A few lines are the cause itself. In many, no rule finds it. */
+  /** Short output usually is the error. Long output stays in its file. */
   private static String shortOutput(Path output) throws IOException {
     if (Files.size(output) > SHORT_OUTPUT) {
       return "";
