@@ -116,6 +116,20 @@ class StartScriptsIT {
     assertNothingSentOrLeft();
   }
 
+  /** For four seconds, a plain file is where the JVM's socket for attaching belongs. */
+  @Test
+  void preview_asks_again_if_a_starting_jvm_cannot_be_reached() throws IOException {
+    var preview =
+        script
+            .line("socket=/tmp/.java_pid$$")
+            .line("(for _ in $(seq 40); do touch $socket; sleep 0.1; done; rm $socket) &")
+            .line("exec env -i " + script.server("store", script.agentReportingTo(receiver)))
+            .under("preview")
+            .succeed();
+    assertThat(Receiver.parse(preview.out()).has("version")).isTrue();
+    assertNothingSentOrLeft();
+  }
+
   @Test
   void verify_opts_out_an_inherited_agent_in_all_runs_and_says_that_it_was_there()
       throws IOException {
