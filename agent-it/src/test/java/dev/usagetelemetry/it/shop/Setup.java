@@ -36,6 +36,13 @@ public final class Setup {
     files.merge(file, text + "\n", String::concat);
   }
 
+  /** Each has a variable of its own, since a control holds several with different values. */
+  String placeholderFor(String value) {
+    var variable = "SHOP_CHOICE" + variables.size();
+    variables.put(variable, value);
+    return "${" + variable + ":" + value + "}";
+  }
+
   /** Writes the files into a folder, and returns it. */
   Path writeTo(Path folder) throws IOException {
     Files.createDirectories(folder);

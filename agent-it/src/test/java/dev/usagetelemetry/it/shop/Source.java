@@ -30,10 +30,7 @@ enum Source {
       case PROPERTIES -> to.line("application.properties", name + "=" + value);
       case YAML -> to.line("application.yml", yaml(name, value));
       case FILE_OF_A_PROFILE -> to.line("application-prod.properties", name + "=" + value);
-      case PLACEHOLDER -> {
-        to.line("application.properties", name + "=${SHOP_CHOICE:" + value + "}");
-        to.variables.put("SHOP_CHOICE", value);
-      }
+      case PLACEHOLDER -> to.line("application.properties", name + "=" + to.placeholderFor(value));
       case OVERRIDDEN -> {
         PROPERTIES.write(setting, to);
         FILE_OF_A_PROFILE.write(setting.harmless(), to);
