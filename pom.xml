@@ -61,6 +61,11 @@
     <argLine/>
     <!-- A module's own options. -->
     <error-prone.options/>
+    <!-- Spotless, Error Prone and NullAway take four fifths of a build's processor time, and change
+         no class file. The profiles "unchecked" and "demo" switch them off with these three. -->
+    <checks.phase>process-sources</checks.phase>
+    <checks.javac>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</checks.javac>
+    <checks.mark>checked</checks.mark>
     <nullaway.version>0.12.10</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -241,13 +246,17 @@
           </executions>
           <configuration>
             <release>17</release>
+            <!-- Nothing is generated, but the compiler creates this folder, and the profile
+                 "check-again" sees from its name how the classes were compiled. -->
+            <generatedSourcesDirectory>${project.build.directory}/${checks.mark}</generatedSourcesDirectory>
+            <generatedTestSourcesDirectory>${project.build.directory}/${checks.mark}</generatedTestSourcesDirectory>
             <!-- In Maven's own JVM, which .mvn/jvm.config opens for Error Prone. -->
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-options,-removal,-classfile,-path</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</arg>
+              <arg>${checks.javac}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -304,7 +313,7 @@
             <goals>
               <goal>check</goal>
             </goals>
-            <phase>process-sources</phase>
+            <phase>${checks.phase}</phase>
           </execution>
         </executions>
       </plugin>
@@ -337,6 +346,60 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- -DskipChecks: the same jars, without Spotless, Error Prone and NullAway. -->
+      <id>unchecked</id>
+      <activation>
+        <property>
+          <name>skipChecks</name>
+        </property>
+      </activation>
+      <properties>
+        <checks.phase>none</checks.phase>
+        <checks.javac>-proc:none</checks.javac>
+        <checks.mark>unchecked</checks.mark>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The compiler would take unchecked classes for up to date, and Error Prone would never see
+           their sources. So the next build with checks deletes them first. -->
+      <id>check-again</id>
+      <activation>
+        <file>
+          <exists>${basedir}/target/unchecked</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>${checks.phase}</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**/*.class</include>
+                        <include>test-classes/**/*.class</include>
+                        <include>unchecked</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Windows cannot delete a file that a class loader or a log still has open. -->
       <id>windows</id>
@@ -493,6 +556,9 @@
       <id>demo</id>
       <properties>
         <skipTests>true</skipTests>
+        <checks.phase>none</checks.phase>
+        <checks.javac>-proc:none</checks.javac>
+        <checks.mark>unchecked</checks.mark>
       </properties>
     </profile>
   </profiles>
