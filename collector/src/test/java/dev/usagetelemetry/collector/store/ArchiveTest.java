@@ -124,6 +124,26 @@ class ArchiveTest {
   }
 
   @Test
+  void a_day_can_be_read_at_any_moment_while_the_store_closes_it(@TempDir Path folder)
+      throws Exception {
+    var clock = new HandTurnedClock("2026-11-27T12:00:00Z");
+    var data = DataFolder.in(folder);
+    var archive = new Archive(data, Products.with(List.of()));
+    try (var store = MessageStore.open(data, clock)) {
+      for (var day : TODAY.datesUntil(TODAY.plusDays(5)).toList()) {
+        store.store(new StoredMessage("kafka", new UUID(0, 1), "{}")).toCompletableFuture().get();
+        clock.turn(Duration.ofDays(1));
+        for (var wasOpen = true; wasOpen; ) {
+          wasOpen = store.openDay() != null;
+          try (var reader = archive.connect(day, store.today(), store)) {
+            assertThat(reader).isNotNull();
+          }
+        }
+      }
+    }
+  }
+
+  @Test
   void a_day_that_cannot_be_read_leaves_the_others_on_the_page(@TempDir Path folder)
       throws Exception {
     var data = DataFolder.in(folder);

@@ -28,20 +28,20 @@ class DamagedDayTest {
   private DataFolder data;
   private Path file;
 
-  /** Copies the files of a running store, as a failing machine leaves them. */
+  /** Closes a day without a checkpoint, which leaves its files as a failing machine does. */
   @BeforeEach
   void leaveALog() throws IOException, SQLException {
     data = DataFolder.in(folder.resolve("data"));
     file = data.openDay(DAY);
-    var running = DataFolder.in(folder.resolve("running"));
-    try (var day = OpenDay.open(running, DAY)) {
+    try (var day = OpenDay.open(data, DAY);
+        var connection = day.newConnection();
+        var statement = connection.createStatement()) {
+      statement.execute("PRAGMA disable_checkpoint_on_shutdown");
       for (var group = 0; group < GROUPS; group++) {
         day.append(List.of(new StoredMessage("kafka", new UUID(0, group), "{}")));
       }
-      for (var end : List.of("", ".wal")) {
-        Files.copy(Path.of(running.openDay(DAY) + end), Path.of(file + end));
-      }
     }
+    assertThat(Path.of(file + ".wal")).isNotEmptyFile();
   }
 
   private long messages() throws SQLException {

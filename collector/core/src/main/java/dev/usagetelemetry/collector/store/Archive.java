@@ -122,18 +122,12 @@ public final class Archive {
     return withPacked(copies);
   }
 
-  /**
-   * Opens a day for reading. After a failure, the store has closed today's file, and may open it
-   * again at any moment. DuckDB then refuses the store if this process has opened it in another
-   * way.
-   */
+  /** Opens a day for reading, through the store if that writes it. */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable MessageStore store)
       throws IOException, SQLException, InterruptedException {
-    var open = store == null ? null : store.openDay();
-    if (open != null && open.day().equals(day)) {
-      return open.newConnection();
-    } else if (store != null && !day.isBefore(store.today())) {
-      return DuckDb.file(data.openDay(day), data.scratch());
+    var shared = store == null ? null : store.connect(day);
+    if (shared != null) {
+      return shared;
     }
     return connect(day, day.isBefore(today) ? PATIENCE : Duration.ZERO);
   }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -101,8 +102,24 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /** The day that is open now, if there is one. */
-  @Nullable OpenDay openDay() {
+  synchronized @Nullable OpenDay openDay() {
     return open;
+  }
+
+  /**
+   * Opens a day for a reader in this process. It waits while the store opens or closes a file: a
+   * closed connection cannot be shared, and Windows refuses a file that is still being closed.
+   *
+   * @return null if the day is over and the store has closed its file
+   */
+  synchronized @Nullable Connection connect(LocalDate day) throws SQLException {
+    var current = open;
+    if (current != null && current.day().equals(day)) {
+      return current.newConnection();
+    }
+    // After a failure, the store has closed today's file, and may open it again at any moment.
+    // DuckDB would refuse that if this process had opened it only for reading.
+    return day.isBefore(today()) ? null : DuckDb.file(data.openDay(day), data.scratch());
   }
 
   private void write() {
@@ -145,7 +162,7 @@ public final class MessageStore implements Destination, AutoCloseable {
     }
   }
 
-  private OpenDay dayOfNow() throws SQLException {
+  private synchronized OpenDay dayOfNow() throws SQLException {
     var current = open;
     var today = today();
     if (current != null && current.day().equals(today)) {
@@ -165,7 +182,7 @@ public final class MessageStore implements Destination, AutoCloseable {
     }
   }
 
-  private void closeDay() {
+  private synchronized void closeDay() {
     var current = open;
     open = null;
     if (current != null) {
