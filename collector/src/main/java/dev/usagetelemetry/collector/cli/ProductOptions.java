@@ -1,10 +1,13 @@
 package dev.usagetelemetry.collector.cli;
 
+import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** The option for additional products. */
@@ -13,18 +16,42 @@ final class ProductOptions {
   @Option(
       names = "--schema",
       paramLabel = "FILE",
+      converter = SchemaArgument.class,
       description =
           "The JSON Schema of another product, in a file ID.json or given as ID=FILE. The agent's"
               + " command 'dictionary --format json-schema' writes it.")
-  private List<Path> schemas = new ArrayList<>();
+  private List<Given> given = new ArrayList<>();
+
+  /** A file, and the id before it if there is one. */
+  private record Given(Optional<String> id, Path file) {
+    NamedSchema named() {
+      return id.map(name -> new NamedSchema(name, file)).orElseGet(() -> NamedSchema.of(file));
+    }
+  }
+
+  /** Takes the id off first: with it, a file on a drive of Windows is no valid path. */
+  private static final class SchemaArgument implements ITypeConverter<Given> {
+    @Override
+    public Given convert(String typed) {
+      var parts = TypedPath.unquoted(typed).split("=", 2);
+      return parts.length == 2 && NamedSchema.isId(parts[0])
+          ? new Given(Optional.of(parts[0]), new TypedPath().convert(parts[1]))
+          : new Given(Optional.empty(), new TypedPath().convert(typed));
+    }
+  }
+
+  /** The schemas, each with the id of its product. */
+  List<NamedSchema> schemas() {
+    return given.stream().map(Given::named).toList();
+  }
 
   /** The products that the agent knows, and those with a schema. */
   Products products() throws IOException {
-    return Products.with(schemas);
+    return Products.withNamed(schemas());
   }
 
   /** The products with a schema. */
   List<String> ids() {
-    return schemas.stream().map(Products::idOf).distinct().toList();
+    return schemas().stream().map(NamedSchema::id).distinct().toList();
   }
 }

@@ -19,7 +19,7 @@ final class TypedPath implements ITypeConverter<Path> {
 
   @Override
   public Path convert(String typed) {
-    var text = typed.strip().replaceFirst("^(['\"])(.*)\\1$", "$2");
+    var text = unquoted(typed);
     if (text.equals(HOME)
         || text.startsWith(HOME + "/")
         || text.startsWith(HOME + File.separator)) {
@@ -33,6 +33,11 @@ final class TypedPath implements ITypeConverter<Path> {
     } catch (InvalidPathException impossible) {
       throw new TypeConversionException("'" + typed + "' cannot be the name of a file or folder");
     }
+  }
+
+  /** An argument without the spaces and quotes around it. */
+  static String unquoted(String typed) {
+    return typed.strip().replaceFirst("^(['\"])(.*)\\1$", "$2");
   }
 
   /**

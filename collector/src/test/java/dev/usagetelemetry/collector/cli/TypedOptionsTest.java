@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests that options out of bounds are refused in one line, before anything starts. */
@@ -58,7 +60,8 @@ class TypedOptionsTest {
   @Test
   void aFileIsNoFolder() throws Exception {
     var file = Files.createFile(folder.resolve("file")).toString();
-    assertThat(refusal(1, "run", "--data", file)).isEqualTo("run: " + file + " is not a folder\n");
+    assertThat(refusal(1, "run", "--data", file))
+        .isEqualToNormalizingNewlines("run: " + file + " is not a folder\n");
   }
 
   @Test
@@ -101,6 +104,14 @@ class TypedOptionsTest {
         .contains("schema.json is larger than 16 MiB");
     assertThat(refusal(1, "run", "--data", data, "--schema", folder + "/none.json"))
         .contains("none.json does not exist");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop=~/mine.json", "shop='~/mine.json'", " \"shop=~/mine.json\""})
+  void the_file_after_a_product_is_read_like_any_other_path(String typed) {
+    assertThat(CommandLine.populateCommand(new ProductOptions(), "--schema", typed).schemas())
+        .containsExactly(
+            new NamedSchema("shop", Path.of(System.getProperty("user.home"), "mine.json")));
   }
 
   @Test

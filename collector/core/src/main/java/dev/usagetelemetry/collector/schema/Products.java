@@ -30,19 +30,22 @@ public final class Products {
     this.components = components;
   }
 
+  /** The built-in products, and those in these files, which are named {@code ID.json}. */
+  public static Products with(List<Path> files) throws IOException {
+    return withNamed(files.stream().map(NamedSchema::of).toList());
+  }
+
   /**
-   * The built-in products, and those in these files. A file is named {@code ID.json}, or given as
-   * {@code ID=FILE}, and replaces a built-in schema of that name.
+   * The built-in products, and those of these schemas. Each replaces a built-in schema of its name.
    *
    * @throws IllegalArgumentException if a file is not a schema; names the file
    */
-  public static Products with(List<Path> files) throws IOException {
+  public static Products withNamed(List<NamedSchema> schemas) throws IOException {
     var products = new TreeMap<String, Product>();
     for (var id : resource("/schemas/index").lines().toList()) {
       products.put(id, SchemaReader.read(id, resource("/schemas/" + id + ".json")));
     }
-    for (var file : files) {
-      var named = NamedSchema.of(file);
+    for (var named : schemas) {
       products.put(named.id(), read(named));
     }
     var components = new TreeMap<String, String>();
@@ -51,11 +54,6 @@ public final class Products {
       components.put(idAndName[0], idAndName[1]);
     }
     return new Products(new LinkedHashMap<>(products), products, Map.copyOf(components));
-  }
-
-  /** The product that a schema's file names. */
-  public static String idOf(Path file) {
-    return NamedSchema.of(file).id();
   }
 
   private static Product read(NamedSchema schema) throws IOException {
