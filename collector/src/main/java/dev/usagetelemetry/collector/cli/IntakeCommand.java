@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.intake.Collector;
-import dev.usagetelemetry.collector.intake.Documents;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.kafka.TopicCheck;
 import dev.usagetelemetry.collector.kafka.TopicWriter;
+import dev.usagetelemetry.collector.server.Collector;
+import dev.usagetelemetry.collector.server.Documents;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;

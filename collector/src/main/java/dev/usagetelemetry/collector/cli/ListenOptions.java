@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.intake.Listening;
 import dev.usagetelemetry.collector.intake.Networks;
+import dev.usagetelemetry.collector.server.Listening;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

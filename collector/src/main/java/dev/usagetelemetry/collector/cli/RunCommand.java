@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.intake.Collector;
-import dev.usagetelemetry.collector.intake.Documents;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.page.CurrentPage;
+import dev.usagetelemetry.collector.server.Collector;
+import dev.usagetelemetry.collector.server.Documents;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.ArchiveMaintenance;
 import dev.usagetelemetry.collector.store.DataFolder;

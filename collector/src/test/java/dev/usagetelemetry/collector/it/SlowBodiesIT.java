@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.usagetelemetry.collector.intake.Collector;
-import dev.usagetelemetry.collector.intake.Documents;
-import dev.usagetelemetry.collector.intake.Listening;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.Networks;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.server.Collector;
+import dev.usagetelemetry.collector.server.Documents;
+import dev.usagetelemetry.collector.server.Listening;
 import dev.usagetelemetry.collector.store.Destination;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

@@ -2,11 +2,13 @@ package dev.usagetelemetry.collector.intake;
 
 import dev.usagetelemetry.collector.store.Destination;
 import dev.usagetelemetry.collector.store.NotStored;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Receives messages. Each is read, stored, and answered when it is on disk. Only reading needs a
  * thread, and no reader of the page uses these threads.
  */
-final class Intake {
+public final class Intake {
 
   /** At the pace of 1,000 messages a second, they wait for two seconds. */
   private static final int MOST_AT_A_TIME = 2_000;
@@ -42,26 +44,33 @@ final class Intake {
   private final AtomicInteger atWork = new AtomicInteger();
   private final AtomicLong bytesAtWork = new AtomicLong();
 
-  Intake(
+  /**
+   * Starts its workers.
+   *
+   * @param mostInAMinute messages from one address, 0 for no limit
+   * @param proxies whose headers tell the address of a sender
+   */
+  public Intake(
       Vertx engine,
-      AddressBudget budget,
-      Senders senders,
+      int mostInAMinute,
+      Networks proxies,
       MessageReader reader,
       Destination store,
-      MessageCounts counts,
+      MeterRegistry metrics,
       NoticeReplies notices) {
+    reader.prepare();
     this.engine = engine;
     this.workers = engine.createSharedWorkerExecutor("intake", WORKERS);
-    this.budget = budget;
-    this.senders = senders;
+    this.budget = new AddressBudget(mostInAMinute, Clock.systemUTC());
+    this.senders = new Senders(proxies);
     this.reader = reader;
     this.store = store;
-    this.counts = counts;
+    this.counts = new MessageCounts(metrics);
     this.notices = notices;
   }
 
   /** Receives messages. A refusal is an answer in the sender's protocol. */
-  Future<Reply> receive(HttpServerRequest request, Post post) {
+  public Future<Reply> receive(HttpServerRequest request, Post post) {
     return admit(request, post)
         .otherwise(
             failure ->
@@ -123,12 +132,12 @@ final class Intake {
   }
 
   /** The notices of the product whose messages would be posted like this. */
-  Reply notices(Post asIfPosted) {
+  public Reply notices(Post asIfPosted) {
     return notices.of(reader.productOf(asIfPosted.product(), asIfPosted.named()));
   }
 
   /** Whether it takes messages of a product. */
-  boolean knows(String product) {
+  public boolean knows(String product) {
     return reader.knows(product);
   }
 }

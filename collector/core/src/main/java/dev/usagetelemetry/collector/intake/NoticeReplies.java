@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Answers with a product's notices, but only those who ask for them. */
-final class NoticeReplies {
+public final class NoticeReplies {
 
   private static final String HEADER = "Usage-Telemetry-Notices";
 
@@ -20,7 +20,7 @@ final class NoticeReplies {
    *
    * @param documents by the id of their product
    */
-  NoticeReplies(Map<String, String> documents) {
+  public NoticeReplies(Map<String, String> documents) {
     documents.forEach(
         (product, text) ->
             byProduct.put(
@@ -29,7 +29,7 @@ final class NoticeReplies {
                 Reply.document(200, "application/json", text).with("Cache-Control", "no-store")));
   }
 
-  static boolean areAskedFor(MultiMap headers) {
+  public static boolean areAskedFor(MultiMap headers) {
     return "true".equalsIgnoreCase(headers.get(HEADER));
   }
 
@@ -46,7 +46,7 @@ final class NoticeReplies {
   }
 
   /** The answer to a person who asks, without a message. */
-  Reply of(Optional<String> product) {
+  public Reply of(Optional<String> product) {
     return product
         .map(id -> byProduct.getOrDefault(id, Reply.ACCEPTED))
         .orElseGet(() -> Reply.failed(RefusedRequest.unknownProduct()));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the same in each attempt; null if it has none
  * @param source of a CloudEvent whose attributes a relay has moved into headers
  */
-record Post(
+public record Post(
     String product,
     boolean isAtLogsPath,
     String named,
@@ -31,7 +31,7 @@ record Post(
   /** In bytes, packed or not: as much as OpenTelemetry's Collector takes itself. */
   private static final int LONGEST_OTLP = 20 * 1024 * 1024;
 
-  static Post of(String product, boolean isAtLogsPath, MultiMap headers) {
+  public static Post of(String product, boolean isAtLogsPath, MultiMap headers) {
     var key = headers.contains("ce-id") ? headers.get("ce-id") : headers.get("Idempotency-Key");
     return new Post(
         product,

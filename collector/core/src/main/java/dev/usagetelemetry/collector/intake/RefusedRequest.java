@@ -26,7 +26,7 @@ public final class RefusedRequest extends Exception {
   private final String reason;
   private final @Nullable Code code;
 
-  RefusedRequest(int status, String reason) {
+  public RefusedRequest(int status, String reason) {
     this(status, reason, null);
   }
 

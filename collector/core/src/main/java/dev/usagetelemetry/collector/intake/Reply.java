@@ -15,7 +15,7 @@ import java.util.Set;
  *
  * @param status of HTTP
  */
-record Reply(int status, Map<String, String> headers, Buffer body) {
+public record Reply(int status, Map<String, String> headers, Buffer body) {
 
   /** The message is stored. */
   static final Reply ACCEPTED = new Reply(204, Map.of(), Buffer.buffer());
@@ -28,7 +28,7 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
   private static final Set<Integer> LATER = Set.of(408, 429, 503);
 
   /** A reason in one line. */
-  static Reply text(int status, String line) {
+  public static Reply text(int status, String line) {
     return new Reply(status, Map.of(TYPE, TEXT), Buffer.buffer(line + "\n"))
         .withAdvice(RetryDelay.AGENT);
   }
@@ -41,13 +41,13 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
     return LATER.contains(status) ? with("Retry-After", delay.seconds()) : this;
   }
 
-  static Reply notAllowed(String methods) {
+  public static Reply notAllowed(String methods) {
     return new Reply(
         405, Map.of(TYPE, TEXT, "Allow", methods), Buffer.buffer("use " + methods + "\n"));
   }
 
   /** Something to read. */
-  static Reply document(int status, String type, String text) {
+  public static Reply document(int status, String type, String text) {
     return document(status, type, text.getBytes(UTF_8));
   }
 
@@ -59,7 +59,7 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
   }
 
   /** Any failure but a refusal may pass. */
-  static Reply failed(Throwable failure) {
+  public static Reply failed(Throwable failure) {
     var refused = refusal(failure);
     return text(refused.status(), refused.reason()).withCodeOf(refused);
   }
@@ -83,14 +83,14 @@ record Reply(int status, Map<String, String> headers, Buffer body) {
     return refused.code().map(code -> with(REFUSAL, code.token())).orElse(this);
   }
 
-  Reply with(String header, String value) {
+  public Reply with(String header, String value) {
     var all = new HashMap<>(headers);
     all.put(header, value);
     return new Reply(status, Map.copyOf(all), body);
   }
 
   /** Answers, unless the sender is gone. */
-  void to(HttpServerRequest request) {
+  public void to(HttpServerRequest request) {
     var response = request.response();
     if (response.ended() || response.closed()) {
       return;

@@ -1,5 +1,6 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
+import dev.usagetelemetry.collector.intake.Networks;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

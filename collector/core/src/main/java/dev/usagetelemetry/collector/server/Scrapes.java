@@ -1,4 +1,4 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
 import dev.usagetelemetry.collector.page.CurrentPage;
 import io.vertx.core.MultiMap;

@@ -1,7 +1,11 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.intake.Intake;
+import dev.usagetelemetry.collector.intake.NoticeReplies;
+import dev.usagetelemetry.collector.intake.Post;
+import dev.usagetelemetry.collector.intake.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;

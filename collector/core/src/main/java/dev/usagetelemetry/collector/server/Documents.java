@@ -1,5 +1,8 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
+import dev.usagetelemetry.collector.intake.NoticeReplies;
+import dev.usagetelemetry.collector.intake.RefusedRequest;
+import dev.usagetelemetry.collector.intake.Reply;
 import dev.usagetelemetry.collector.page.CurrentPage;
 import dev.usagetelemetry.collector.page.DictionaryPage;
 import dev.usagetelemetry.collector.schema.Products;

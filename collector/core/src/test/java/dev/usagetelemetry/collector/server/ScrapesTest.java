@@ -1,4 +1,4 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,9 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.intake.Intake;
+import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.store.Destination;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -12,7 +14,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.transport.Transport;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,6 @@ public final class Collector implements AutoCloseable {
       Destination store,
       Documents documents)
       throws IOException {
-    reader.prepare();
     // It serves no files, and so needs no folder to copy them to.
     var files =
         new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
@@ -63,10 +63,15 @@ public final class Collector implements AutoCloseable {
                 listening.keyStore() == null ? new ContinueBeforeUpgrade.Choice() : Transport.NIO)
             .build();
     try {
-      var budget = new AddressBudget(listening.mostInAMinute(), Clock.systemUTC());
-      var senders = new Senders(listening.proxies());
-      var counts = new MessageCounts(metrics);
-      var intake = new Intake(engine, budget, senders, reader, store, counts, documents.notices());
+      var intake =
+          new Intake(
+              engine,
+              listening.mostInAMinute(),
+              listening.proxies(),
+              reader,
+              store,
+              metrics,
+              documents.notices());
       return new Collector(engine, listen(engine, listening, new Routes(documents, intake)));
     } catch (IOException | RuntimeException unusable) {
       await(engine.close());

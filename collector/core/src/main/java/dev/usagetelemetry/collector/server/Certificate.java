@@ -1,4 +1,4 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

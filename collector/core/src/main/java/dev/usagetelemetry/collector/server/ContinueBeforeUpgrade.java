@@ -1,4 +1,4 @@
-package dev.usagetelemetry.collector.intake;
+package dev.usagetelemetry.collector.server;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
