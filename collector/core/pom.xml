@@ -57,6 +57,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.samskivert</groupId>
+      <artifactId>jmustache</artifactId>
+      <version>${jmustache.version}</version>
+    </dependency>
+    <dependency>
       <groupId>us.springett</groupId>
       <artifactId>cvss-calculator</artifactId>
       <version>${cvss-calculator.version}</version>

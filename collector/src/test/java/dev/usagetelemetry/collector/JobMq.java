@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.fleet.Truth;

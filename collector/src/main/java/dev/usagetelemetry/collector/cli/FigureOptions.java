@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.opensearch.Cluster;
 import dev.usagetelemetry.collector.opensearch.DocumentReader;
 import dev.usagetelemetry.collector.page.Publication;

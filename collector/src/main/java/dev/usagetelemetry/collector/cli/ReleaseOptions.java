@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Advisories.Source;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.notice.NoticeDocuments;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.export.FigureMetrics;
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.Figures.Total;
-import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.fields.Total;
+import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;

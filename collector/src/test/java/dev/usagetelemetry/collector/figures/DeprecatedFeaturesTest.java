@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.export.FigureMetrics;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.query.ReadyQuery;

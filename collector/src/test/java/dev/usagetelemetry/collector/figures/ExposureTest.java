@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.exposure.FixSpread;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
@@ -50,7 +53,7 @@ class ExposureTest {
         .containsExactly("CVE-2026-1 1 3.7.0", "CVE-2026-2 3 3.9.1");
     assertThat(figures.charts())
         .filteredOn(chart -> chart.id().equals(FixSpread.CHART))
-        .flatExtracting(Figures.Chart::rows)
+        .flatExtracting(Chart::rows)
         .extracting(row -> row.values().toString())
         .containsExactly("[2026-11-25, 80, 100]", "[2026-11-26, 20, 60]");
     assertThat(groups(figures(product, RECORDS + Osv.with("CVE-2026-3", ""), 1)))

@@ -3,8 +3,10 @@ package dev.usagetelemetry.collector.figures;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;

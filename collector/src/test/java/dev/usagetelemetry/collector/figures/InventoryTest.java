@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.export.FigureMetrics;
-import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.page.Page;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
@@ -102,7 +104,7 @@ class TallyTest {
     // In 90 seconds, which is a 960th of a day.
     assertThat(rows(product, "uses-of:logins"))
         .containsExactly("[Amqp, 1, 100.0, 8640, null]", "[Mqtt, 1, 100.0, 2880, null]");
-    assertThat(rows(product, UseCharts.FEATURES)).contains("[backups, 1, 100.0, 960, null]");
+    assertThat(rows(product, Chart.FEATURES)).contains("[backups, 1, 100.0, 960, null]");
     assertThat(rows(product, "connections.peak")).containsExactly("[50 to 99, 1, 100.0]");
     assertThat(rows(product, "queues.count")).containsExactly("[2 to 4, 1, 100.0]");
   }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
-import dev.usagetelemetry.collector.figures.Figures.Use;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.RefusedRequest;
 import dev.usagetelemetry.collector.intake.UnknownFields;

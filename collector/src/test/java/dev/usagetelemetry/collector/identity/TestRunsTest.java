@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.figures.Figures.Headline;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.intake.MessageReader;

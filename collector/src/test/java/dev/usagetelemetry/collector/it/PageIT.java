@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.Figures.Chart;
-import dev.usagetelemetry.collector.figures.Figures.Headline;
-import dev.usagetelemetry.collector.figures.Figures.Kind;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.Row;
-import dev.usagetelemetry.collector.figures.UseCharts;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.fleet.Truth;

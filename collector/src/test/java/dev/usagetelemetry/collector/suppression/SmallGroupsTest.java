@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.advisory.Osv;
-import dev.usagetelemetry.collector.figures.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Publication;
 import dev.usagetelemetry.collector.query.Query;
 import dev.usagetelemetry.collector.schema.Products;

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.alert;
 
-import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Point;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Threshold;

@@ -1,6 +1,13 @@
 package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.inventory.Answers;
+import dev.usagetelemetry.collector.figures.inventory.Census;
+import dev.usagetelemetry.collector.figures.inventory.FleetRow;
+import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DuckDb;

@@ -1,7 +1,32 @@
 package dev.usagetelemetry.collector.figures;
 
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeatures;
+import dev.usagetelemetry.collector.figures.exposure.Exposure;
+import dev.usagetelemetry.collector.figures.exposure.ExposureMaker;
+import dev.usagetelemetry.collector.figures.exposure.FixSpread;
+import dev.usagetelemetry.collector.figures.fields.Changes;
+import dev.usagetelemetry.collector.figures.fields.Crosses;
+import dev.usagetelemetry.collector.figures.fields.DayCharts;
+import dev.usagetelemetry.collector.figures.fields.DayFields;
+import dev.usagetelemetry.collector.figures.fields.Totals;
+import dev.usagetelemetry.collector.figures.fields.VersionTallies;
+import dev.usagetelemetry.collector.figures.installations.InstallationCharts;
+import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
+import dev.usagetelemetry.collector.figures.installations.InstallationHeadlines;
+import dev.usagetelemetry.collector.figures.inventory.Census;
+import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.use.TallyCharts;
+import dev.usagetelemetry.collector.figures.use.UseCharts;
+import dev.usagetelemetry.collector.figures.versions.NodesInUse;
+import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
+import dev.usagetelemetry.collector.figures.versions.VersionCharts;
+import dev.usagetelemetry.collector.figures.versions.VersionCounts;
+import dev.usagetelemetry.collector.figures.versions.VersionHeadlines;
+import dev.usagetelemetry.collector.figures.versions.VersionsInUse;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
@@ -48,7 +73,7 @@ final class ProductMaker {
     var lately = new InstallationHeadlines(installations, threshold);
     var headlines = new ArrayList<>(lately.headlines());
     var charts = new ArrayList<Chart>();
-    charts.add(TrendCharts.nodes(days.messages(), product, threshold));
+    charts.add(InstallationCharts.nodes(days.messages(), product, threshold));
     var versions = new VersionCounts(days.messages(), product, policy);
     var inUse = new NodesInUse(days, everybody, policy);
     var charted = inUse.forCharts(versions);
@@ -56,7 +81,7 @@ final class ProductMaker {
     var changes = new ArrayList<String>();
     if (product.field("version").isPresent()) {
       changes.addAll(VanishedNodes.words(days, product, identity, policy));
-      charts.add(TrendCharts.versions(versions));
+      charts.add(VersionCharts.overTime(versions));
       charts.addAll(new VersionCharts(versions, versionsInUse, threshold).charts());
       // The versions of servers without a profile are of different products.
       if (!Inventory.UNRECOGNIZED.contains(product.id())) {

@@ -3,43 +3,34 @@ package dev.usagetelemetry.collector.page;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.Unit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Writes the dictionary of a product as a page: every field that is stored, and its meaning. */
 public final class DictionaryPage {
+
+  record Entry(String key, String value, String about) {}
 
   private DictionaryPage() {}
 
   /** The page. */
   public static String html(Product product) {
     var title = "What " + product.name() + " collects";
-    var body = new StringBuilder();
-    body.append("<h1>%s</h1>\n".formatted(Html.escape(title)));
-    body.append(
-        "<p>A server logs each message before it sends it. From each message, the collector keeps"
-            + " only these fields and the day on which it arrived. They contain no names and no"
-            + " addresses. <a href=\"../\">Figures</a></p>\n");
-    body.append("<div class=\"scroll\" style=\"max-height:none\"><table class=\"about\">\n");
-    body.append("<tr><th>Field</th><th>Value</th><th>Meaning</th></tr>\n");
+    var entries = new ArrayList<Entry>();
     var tallies = SchemaField.tallies(product.fields());
     for (var field : product.fields()) {
       var tokens = tallies.getOrDefault(field.path().get(0), List.of());
       if (!field.isToken()) {
-        body.append(row(field.column(), kind(field), field));
+        entries.add(new Entry(field.column(), kind(field), field.about()));
       } else if (field.equals(tokens.get(0))) {
         var names = tokens.stream().map(token -> token.path().get(1)).toList();
         var value = kind(field) + ", for each of " + String.join(", ", names);
-        body.append(row(field.path().get(0), value, field));
+        entries.add(new Entry(field.path().get(0), value, field.about()));
       }
     }
-    body.append("</table></div>\n");
-    return Html.page(title, body.toString());
-  }
-
-  private static String row(String key, String value, SchemaField field) {
-    return "<tr><td><code>%s</code></td><td>%s</td><td>%s</td></tr>\n"
-        .formatted(Html.escape(key), Html.escape(value), Html.escape(field.about()));
+    return Html.page("dictionary.html", Map.of("title", title, "fields", entries));
   }
 
   private static String kind(SchemaField field) {

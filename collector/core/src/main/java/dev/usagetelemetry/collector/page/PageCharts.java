@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.Figures.Tally;
-import dev.usagetelemetry.collector.figures.Row;
-import dev.usagetelemetry.collector.figures.TallyCharts;
-import dev.usagetelemetry.collector.figures.UseCharts;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.use.Tally;
+import dev.usagetelemetry.collector.figures.use.TallyCharts;
+import dev.usagetelemetry.collector.figures.use.UseCharts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class PageCharts {
     var charts = new ArrayList<Chart>();
     for (var chart : product.charts()) {
       var overTime = tallyOverTime(chart, product);
-      if (chart.id().equals(UseCharts.FEATURES)) {
+      if (chart.id().equals(Chart.FEATURES)) {
         Optional.of(features(chart, product)).filter(PageCharts::hasRows).ifPresent(charts::add);
       } else if (overTime.isPresent()) {
         product

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.page;
 
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.FixSpread;
-import dev.usagetelemetry.collector.figures.Inventory;
-import dev.usagetelemetry.collector.figures.UseCharts;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.exposure.FixSpread;
+import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.use.UseCharts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Set;
  *
  * @param name empty for the charts that every reader sees
  */
-record Topic(String name, List<Chart> charts) {
+record Topic(String name, List<ChartView> charts) {
 
   private static final Set<String> FIRST = Set.of("installations", "version");
   private static final Set<String> OVER_TIME =
@@ -35,14 +35,16 @@ record Topic(String name, List<Chart> charts) {
 
   /** Those of a product, in the order of its charts. */
   static List<Topic> of(ProductFigures product) {
-    Map<String, List<Chart>> topics = new LinkedHashMap<>();
+    Map<String, List<ChartView>> topics = new LinkedHashMap<>();
     for (var name : List.of("", "Over time", USE)) {
       topics.put(name, new ArrayList<>());
     }
     for (var chart : product.charts()) {
       // That of a tally is inside the tally's figure.
       if (PageCharts.tallyOverTime(chart, product).isEmpty()) {
-        topics.computeIfAbsent(name(chart, product), none -> new ArrayList<>()).add(chart);
+        topics
+            .computeIfAbsent(name(chart, product), none -> new ArrayList<>())
+            .add(ChartView.of(chart, product));
       }
     }
     topics.put(MORE, Optional.ofNullable(topics.remove(MORE)).orElse(List.of()));
@@ -50,6 +52,11 @@ record Topic(String name, List<Chart> charts) {
         .filter(topic -> !topic.getValue().isEmpty())
         .map(topic -> new Topic(topic.getKey(), topic.getValue()))
         .toList();
+  }
+
+  /** What matters most is open. A reader opens the rest. */
+  boolean isOpen() {
+    return name.isEmpty();
   }
 
   private static String name(Chart chart, ProductFigures product) {

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.figures.chart.Table;
+import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.identity.TestRuns;
@@ -31,6 +33,33 @@ final class NodeTables {
           "container", "environment.isContainer",
           "kubernetes", "environment.isKubernetes");
 
+  /** All nodes of all products, with the fields that every product has. */
+  static final Table NODES =
+      new Table(
+          "nodes",
+          "A row for each node and day; also a table for each product, with all its fields",
+          List.of(
+              Table.PRODUCT,
+              new Column("day", "DATE", ""),
+              new Column("node", "UUID", "a pseudonym for at most 90 days"),
+              new Column("version", "VARCHAR", "of the product"),
+              new Column("uptime_days", "DOUBLE", "since its start"),
+              new Column("cluster_size", "BIGINT", "nodes in its installation, if known"),
+              new Column("installations", "DOUBLE", "its share: sum it to count installations"),
+              new Column("java", "BIGINT", "its feature release"),
+              new Column("operating_system", "VARCHAR", ""),
+              new Column("processor", "VARCHAR", ""),
+              new Column("cores", "BIGINT", ""),
+              new Column("memory", "BIGINT", "in bytes"),
+              new Column("container", "BOOLEAN", ""),
+              new Column("kubernetes", "BOOLEAN", ""),
+              new Column(
+                  "installations_at_most",
+                  "DOUBLE",
+                  "the same, or more if the message cannot tell"),
+              new Column("has_id", "BOOLEAN", "whether node is an id from its message"),
+              new Column("test", "BOOLEAN", "seen on one day only, and never up for a day")));
+
   private NodeTables() {}
 
   /**
@@ -52,7 +81,7 @@ final class NodeTables {
         }
       }
       if (selects.isEmpty()) {
-        statement.execute(Table.NODES.create());
+        statement.execute(NODES.create());
       } else {
         statement.execute("CREATE VIEW nodes AS " + String.join(" UNION ALL ", selects));
       }
@@ -71,7 +100,7 @@ final class NodeTables {
             "if(%s AND count(*) OVER same > 1, 1.0 / count(*) OVER same, if(%1$s, ceil(%2$s), %2$s))"
                 .formatted(identity.isNamed(), ofNode);
     var columns = new ArrayList<String>();
-    for (var column : Table.NODES.columns()) {
+    for (var column : NODES.columns()) {
       var value =
           switch (column.name()) {
             case "product" -> DuckDb.quoteLiteral(product.id());

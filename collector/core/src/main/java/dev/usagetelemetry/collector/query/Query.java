@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -24,7 +26,7 @@ public final class Query {
   private static final Pattern READS_FIGURES =
       Pattern.compile(
           "(?i)\\b("
-              + Table.OF_FIGURES.stream().map(Table::name).collect(Collectors.joining("|"))
+              + Exports.TABLES.stream().map(Table::name).collect(Collectors.joining("|"))
               + ")\\b");
 
   private static final Pattern NO_TABLE = Pattern.compile("Table with name (\\S+) does not exist");
@@ -103,7 +105,8 @@ public final class Query {
     var missing = NO_TABLE.matcher(String.valueOf(failure.getMessage()));
     return !isOwnFleet
         && missing.find()
-        && (missing.group(1).equals(Table.NODES.name()) || files.containsKey(missing.group(1)));
+        && (missing.group(1).equals(NodeTables.NODES.name())
+            || files.containsKey(missing.group(1)));
   }
 
   private static String cause(SQLException failure) {

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.figures.Exports;
+import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import java.util.ArrayList;
@@ -12,9 +14,9 @@ public final class TableList {
   /** The tables that are the same for all products. */
   public static String text() {
     var text = new StringBuilder();
-    Table.OF_FIGURES.forEach(table -> describe(table, text));
+    Exports.TABLES.forEach(table -> describe(table, text));
     text.append("With --min-group 1:\n\n");
-    describe(Table.NODES, text);
+    describe(NodeTables.NODES, text);
     return text.append("For the table of a product, add --product NAME\n").toString();
   }
 

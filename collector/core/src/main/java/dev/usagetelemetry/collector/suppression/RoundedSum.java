@@ -1,16 +1,12 @@
 package dev.usagetelemetry.collector.suppression;
 
 import dev.usagetelemetry.collector.identity.Rounding;
-import dev.usagetelemetry.collector.store.Rows;
-import java.util.List;
+import dev.usagetelemetry.collector.store.Records;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A sum of counts of which coarse messages have rounded some down. */
-public final class RoundedSum {
-
-  /** How many columns {@link #sql} has. */
-  public static final int COLUMNS = Sum.COLUMNS + 2;
+public final class RoundedSum implements Records.Aggregate {
 
   private final Sum sum;
 
@@ -38,14 +34,6 @@ public final class RoundedSum {
             scaled.apply(rounding.highest(count)),
             rounding.isCoarse(),
             count);
-  }
-
-  /** Reads them from a row, starting at a column. */
-  public static RoundedSum of(List<@Nullable Object> row, int at) {
-    return new RoundedSum(
-        Sum.of(row, at),
-        Rows.real(row.get(at + Sum.COLUMNS)),
-        Rows.number(row.get(at + Sum.COLUMNS + 1)));
   }
 
   /** The same for a fleet that is larger by this factor. */

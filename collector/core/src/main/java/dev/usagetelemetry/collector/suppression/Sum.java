@@ -1,19 +1,15 @@
 package dev.usagetelemetry.collector.suppression;
 
-import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.store.Records;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A sum over nodes, and the rule for showing it. A sum tells about single nodes if few have
  * contributed, if one outweighs the rest, or if it is exact enough to be subtracted from another.
  */
-public final class Sum {
-
-  /** How many columns {@link #sql} has. */
-  public static final int COLUMNS = 4;
+public final class Sum implements Records.Aggregate {
 
   private static final MathContext PUBLISHED = new MathContext(2);
 
@@ -39,15 +35,6 @@ public final class Sum {
   /** The aggregates over a number that is not negative. */
   public static String sql(String number) {
     return "count(%1$s), count(nullif(%1$s, 0)), sum((%1$s)::DOUBLE), max(%1$s)".formatted(number);
-  }
-
-  /** Reads them from a row, starting at a column. */
-  public static Sum of(List<@Nullable Object> row, int at) {
-    return new Sum(
-        Rows.number(row.get(at)),
-        Rows.number(row.get(at + 1)),
-        Rows.real(row.get(at + 2)),
-        Rows.real(row.get(at + 3)));
   }
 
   /** The same for a fleet that is larger by this factor. */

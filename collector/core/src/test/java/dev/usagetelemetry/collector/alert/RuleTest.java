@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.collector.export.SyntheticFigures;
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.Figures.Chart;
-import dev.usagetelemetry.collector.figures.Figures.Kind;
-import dev.usagetelemetry.collector.figures.Row;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Row;
 import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.export;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.figures.Figures.Chart;
-import dev.usagetelemetry.collector.figures.Figures.Kind;
-import dev.usagetelemetry.collector.figures.Row;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Row;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.export;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.Figures.Chart;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.Row;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.LocalDate;

@@ -14,10 +14,18 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.usagetelemetry.collector.export.Point;
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.Inventory;
-import dev.usagetelemetry.collector.figures.Row;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Export;
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Point;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
+import dev.usagetelemetry.collector.figures.exposure.Exposure;
+import dev.usagetelemetry.collector.figures.fields.Total;
+import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.use.Tally;
+import dev.usagetelemetry.collector.figures.use.Use;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,9 +67,24 @@ class GateTest {
   @Test
   void charts_headlines_and_tables_take_no_bare_number() {
     var types =
-        new ArrayList<Class<?>>(List.of(Figures.class, Row.class, Point.class, Inventory.class));
-    Stream.of(Inventory.class.getClasses()).filter(Class::isRecord).forEach(types::add);
-    Stream.of(Figures.class.getClasses()).filter(Class::isRecord).forEach(types::add);
+        new ArrayList<Class<?>>(
+            List.of(
+                Figures.class,
+                Row.class,
+                Point.class,
+                Inventory.class,
+                Chart.class,
+                Headline.class,
+                Use.class,
+                Total.class,
+                Tally.class,
+                Export.class,
+                Exposure.class,
+                DeprecatedFeature.class));
+    List.copyOf(types).stream()
+        .flatMap(type -> Stream.of(type.getClasses()))
+        .filter(Class::isRecord)
+        .forEach(types::add);
 
     var ways =
         types.stream()
@@ -97,7 +120,7 @@ class GateTest {
   void no_chart_can_read_the_threshold_or_compute_with_a_figure() {
     noClasses()
         .that()
-        .resideInAPackage(FIGURES)
+        .resideInAPackage(FIGURES + "..")
         .should()
         .accessTargetWhere(
             member(Threshold.class, "minGroup")
@@ -108,7 +131,7 @@ class GateTest {
         .check(CLASSES);
     noClasses()
         .that()
-        .resideInAPackage(FIGURES)
+        .resideInAPackage(FIGURES + "..")
         .and()
         .doNotBelongToAnyOf(Row.class)
         .should()
@@ -131,8 +154,8 @@ class GateTest {
   /** A sentence is a string, so no type protects it. A figure formats itself with {@code %s}. */
   @Test
   void no_sentence_formats_a_bare_count() throws Exception {
-    try (var files = Files.list(Path.of("src/main/java", FIGURES.replace('.', '/')))) {
-      for (var file : files.toList()) {
+    try (var files = Files.walk(Path.of("src/main/java", FIGURES.replace('.', '/')))) {
+      for (var file : files.filter(Files::isRegularFile).toList()) {
         assertThat(Files.readString(file))
             .as("%s", file)
             .doesNotContainPattern("%,|%(\\.\\d)?[df](%%| nodes| installations)");

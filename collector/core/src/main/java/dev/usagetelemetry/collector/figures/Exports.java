@@ -1,0 +1,99 @@
+package dev.usagetelemetry.collector.figures;
+
+import dev.usagetelemetry.collector.figures.chart.ChartExport;
+import dev.usagetelemetry.collector.figures.chart.Export;
+import dev.usagetelemetry.collector.figures.chart.Labels;
+import dev.usagetelemetry.collector.figures.chart.Metric;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Table;
+import dev.usagetelemetry.collector.figures.chart.Table.Column;
+import dev.usagetelemetry.collector.figures.deprecations.DeprecationExport;
+import dev.usagetelemetry.collector.figures.exposure.ExposureExport;
+import dev.usagetelemetry.collector.figures.exposure.FixSpread;
+import dev.usagetelemetry.collector.figures.fields.FieldExport;
+import dev.usagetelemetry.collector.figures.inventory.InventoryExport;
+import dev.usagetelemetry.collector.figures.use.UseExport;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Gathers the metrics and tables of all questions. */
+public final class Exports {
+
+  private static final Set<String> WITH_HISTORY =
+      Set.of("nodes", "installations", "versions", FixSpread.CHART);
+
+  private static final Metric NODES = new Metric("nodes", "Nodes that reported on that day");
+
+  private static final Table PRODUCTS =
+      new Table(
+          "products",
+          "Each product",
+          List.of(
+              Table.PRODUCT,
+              new Column("name", "VARCHAR", "as people know it"),
+              new Column("day", "DATE", "of the groups"),
+              new Column("nodes", "BIGINT", "that reported on that day")));
+
+  private static final Table CHANGES =
+      new Table(
+          "changes",
+          "What has changed since a month before",
+          List.of(Table.PRODUCT, new Column("words", "VARCHAR", "a sentence with its figures")));
+
+  public static final List<Metric> METRICS =
+      Stream.of(
+              List.of(NODES),
+              ChartExport.METRICS,
+              UseExport.METRICS,
+              FieldExport.METRICS,
+              DeprecationExport.METRICS,
+              ExposureExport.METRICS,
+              InventoryExport.METRICS)
+          .flatMap(List::stream)
+          .toList();
+
+  /** The same as on the page, with the same groups hidden. */
+  public static final List<Table> TABLES =
+      Stream.of(
+              List.of(PRODUCTS, CHANGES),
+              ChartExport.TABLES,
+              UseExport.TABLES,
+              FieldExport.TABLES,
+              DeprecationExport.TABLES,
+              ExposureExport.TABLES,
+              InventoryExport.TABLES)
+          .flatMap(List::stream)
+          .toList();
+
+  private Exports() {}
+
+  public static Export of(Figures figures) {
+    var export = new Export();
+    figures.products().forEach(product -> add(product, export));
+    Optional.ofNullable(figures.inventory()).ifPresent(all -> InventoryExport.add(all, export));
+    return export;
+  }
+
+  private static void add(Figures.ProductFigures product, Export to) {
+    var id = product.id();
+    to.add(NODES, product.nodes(), Labels.of("product", id));
+    to.add(
+        PRODUCTS,
+        Row.named(id).withText(product.name()).withDate(product.day()).with(product.nodes()));
+    product.changes().forEach(change -> to.add(CHANGES, Row.named(id).withText(change)));
+    product.headlines().forEach(headline -> ChartExport.add(id, headline, to));
+    for (var chart : product.charts()) {
+      ChartExport.add(id, chart, to);
+      if (WITH_HISTORY.contains(chart.id())) {
+        ChartExport.addHistory(id, chart, product.day(), to);
+      }
+    }
+    product.uses().forEach(use -> UseExport.add(id, use, to));
+    product.totals().forEach(total -> FieldExport.add(id, total, to));
+    product.crosses().forEach(cross -> FieldExport.addCross(id, cross, to));
+    product.deprecations().forEach(feature -> DeprecationExport.add(id, feature, to));
+    Optional.ofNullable(product.exposure()).ifPresent(each -> ExposureExport.add(id, each, to));
+  }
+}

@@ -1,0 +1,130 @@
+package dev.usagetelemetry.collector.figures.chart;
+
+import dev.usagetelemetry.collector.figures.chart.Table.Column;
+import java.time.LocalDate;
+import java.util.List;
+
+/** The metrics and tables of the headlines and charts, whichever question they answer. */
+public final class ChartExport {
+
+  private static final int HISTORY_DAYS = 60;
+
+  private static final Metric HEADLINE =
+      new Metric("headline", "A number at the top of the page, such as installations in a month");
+  private static final Metric TREND =
+      new Metric("trend", "The last number of each line of a chart over time");
+  private static final Metric GROUP_NODES =
+      new Metric("group_nodes", "Nodes with a value in a field");
+  private static final Metric GROUP_INSTALLATIONS =
+      new Metric("group_installations", "Installations with a value in a field");
+  private static final Metric HISTORY =
+      new Metric(
+          "history",
+          "The numbers of the last 60 days in the charts of nodes, installations, versions and fixes");
+
+  private static final Table HEADLINES =
+      new Table(
+          "headlines",
+          "The numbers at the top of the page",
+          List.of(
+              Table.PRODUCT,
+              new Column("headline", "VARCHAR", "its id, such as installations"),
+              new Column("number", "DOUBLE", ""),
+              new Column("words", "VARCHAR", "what it is the number of"),
+              new Column("at_most", "DOUBLE", "if the number is the lower end of a range")));
+
+  private static final Table GROUPS =
+      new Table(
+          "groups",
+          "The nodes of the last day, divided by each field",
+          List.of(
+              Table.PRODUCT,
+              new Column("field", "VARCHAR", "such as environment.javaVersion"),
+              new Column("value", "VARCHAR", "a word, a range, 'other' or 'absent'"),
+              new Column("nodes", "BIGINT", "with this value"),
+              new Column("installations", "BIGINT", "the same for clusters and single servers")));
+
+  private static final Table TRENDS =
+      new Table(
+          "trends",
+          "The charts over time",
+          List.of(
+              Table.PRODUCT,
+              new Column("chart", "VARCHAR", "nodes, versions, installations.weeks and others"),
+              new Column("since", "DATE", "the day, or the first one of the week or month"),
+              new Column("series", "VARCHAR", "the line, such as a version"),
+              new Column("number", "DOUBLE", "")));
+
+  public static final List<Metric> METRICS =
+      List.of(HEADLINE, TREND, GROUP_NODES, GROUP_INSTALLATIONS, HISTORY);
+  public static final List<Table> TABLES = List.of(HEADLINES, GROUPS, TRENDS);
+
+  private ChartExport() {}
+
+  public static void add(String product, Headline headline, Export to) {
+    var of = Labels.of("product", product);
+    to.add(HEADLINE, headline.number(), of.and("headline", headline.id()));
+    to.add(HEADLINE, headline.atMost(), of.and("headline", headline.id() + ".at_most"));
+    var words = (headline.suffix() + " " + headline.words()).strip();
+    to.add(
+        HEADLINES,
+        Row.named(product)
+            .withText(headline.id())
+            .with(headline.number())
+            .withText(words)
+            .with(headline.atMost()));
+  }
+
+  public static void add(String product, Chart chart, Export to) {
+    if (chart.hasGroups()) {
+      groups(product, chart, to);
+    } else {
+      trend(product, chart, to);
+    }
+  }
+
+  /** Prometheus has no past right after its setup, so a dashboard takes it from the labels. */
+  public static void addHistory(String product, Chart chart, LocalDate last, Export to) {
+    for (var point : Point.of(chart)) {
+      if (point.since().isAfter(last.minusDays(HISTORY_DAYS))) {
+        to.add(
+            HISTORY,
+            point.figure(),
+            labels(product, chart, point).and("day", point.since().toString()));
+      }
+    }
+  }
+
+  private static void groups(String product, Chart chart, Export to) {
+    for (var at = 0; at < chart.rows().size(); at++) {
+      var row = chart.rows().get(at);
+      var installations = at < chart.installations().size() ? chart.installations().get(at) : null;
+      var labels = Labels.of("product", product).and("field", chart.id()).and("value", row.name());
+      to.add(GROUP_NODES, row.figure(1), labels);
+      to.add(GROUP_INSTALLATIONS, installations, labels);
+      to.add(
+          GROUPS,
+          Row.named(product)
+              .withText(chart.id())
+              .withText(row.name())
+              .with(row.figure(1))
+              .with(installations));
+    }
+  }
+
+  private static void trend(String product, Chart chart, Export to) {
+    var points = Point.of(chart);
+    var last = points.stream().map(Point::since).max(LocalDate::compareTo);
+    var ofChart = Row.named(product).withText(chart.id());
+    for (var point : points) {
+      if (last.filter(point.since()::equals).isPresent()) {
+        to.add(TREND, point.figure(), labels(product, chart, point));
+      }
+      to.add(TRENDS, ofChart.withDate(point.since()).withText(point.series()).with(point.figure()));
+    }
+  }
+
+  private static Labels labels(String product, Chart chart, Point point) {
+    return Labels.of("product", product).and("chart", chart.id()).and("series", point.series());
+  }
+}

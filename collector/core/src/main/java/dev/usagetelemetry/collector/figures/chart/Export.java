@@ -1,0 +1,39 @@
+package dev.usagetelemetry.collector.figures.chart;
+
+import dev.usagetelemetry.collector.suppression.Figure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the figures for programs: samples of metrics, and rows of the tables of {@code query}.
+ */
+public final class Export {
+
+  /** One value of a metric. */
+  public record Sample(Labels labels, Figure value) {}
+
+  private final Map<Metric, List<Sample>> samples = new HashMap<>();
+  private final Map<String, List<Row>> rows = new HashMap<>();
+
+  /** Adds a sample, unless its value is hidden. */
+  public void add(Metric metric, @Nullable Figure value, Labels labels) {
+    if (value != null) {
+      samples.computeIfAbsent(metric, none -> new ArrayList<>()).add(new Sample(labels, value));
+    }
+  }
+
+  public void add(Table table, Row row) {
+    rows.computeIfAbsent(table.name(), none -> new ArrayList<>()).add(row);
+  }
+
+  public List<Sample> samples(Metric metric) {
+    return samples.getOrDefault(metric, List.of());
+  }
+
+  public List<Row> rows(Table table) {
+    return rows.getOrDefault(table.name(), List.of());
+  }
+}

@@ -1,0 +1,34 @@
+package dev.usagetelemetry.collector.figures.chart;
+
+import dev.usagetelemetry.collector.suppression.Figure;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts words together as people do. */
+public final class Words {
+
+  private Words() {}
+
+  /** {@code a, b or c}. */
+  public static String or(List<String> words) {
+    var last = words.size() - 1;
+    return last < 1
+        ? String.join("", words)
+        : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
+  }
+
+  /** {@code 1 node}, {@code 1,200 nodes}. */
+  public static String nodes(Figure nodes) {
+    return nodes + (nodes.isOne() ? " node" : " nodes");
+  }
+
+  /** Sentences in a row. An empty one is left out, and each gets its period. */
+  public static String sentences(String... sentences) {
+    return Stream.of(sentences)
+        .map(String::strip)
+        .filter(each -> !each.isEmpty())
+        .map(each -> each.endsWith(".") ? each : each + ".")
+        .collect(Collectors.joining(" "));
+  }
+}

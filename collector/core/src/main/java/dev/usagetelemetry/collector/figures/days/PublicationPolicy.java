@@ -1,0 +1,113 @@
+package dev.usagetelemetry.collector.figures.days;
+
+import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.release.Release;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for what the figures may show.
+ *
+ * @param threshold hides small groups
+ * @param versions the listed releases; null if there is no list
+ * @param crossed the fields to show by version, size, environment and Java version
+ * @param withTests whether the shares count tests too
+ */
+public record PublicationPolicy(
+    Threshold threshold,
+    @Nullable ReleasedVersions versions,
+    Advisories advisories,
+    List<String> crossed,
+    boolean withTests) {
+
+  /** Without advisories. */
+  public PublicationPolicy(
+      Threshold threshold,
+      @Nullable ReleasedVersions versions,
+      List<String> crossed,
+      boolean withTests) {
+    this(threshold, versions, Advisories.NONE, crossed, withTests);
+  }
+
+  /** Without crossed fields and tests. */
+  public PublicationPolicy(Threshold threshold, @Nullable ReleasedVersions versions) {
+    this(threshold, versions, List.of(), false);
+  }
+
+  /**
+   * Reads the lists of versions.
+   *
+   * @param files none for no list
+   */
+  public static PublicationPolicy of(
+      Threshold threshold,
+      List<Path> files,
+      Products products,
+      List<String> crossed,
+      boolean withTests)
+      throws IOException {
+    return new PublicationPolicy(
+        threshold,
+        files.isEmpty() ? null : ReleasedVersions.in(files, products),
+        crossed,
+        withTests);
+  }
+
+  /** The same with these advisories. */
+  public PublicationPolicy with(Advisories known) {
+    return new PublicationPolicy(threshold, versions, known, crossed, withTests);
+  }
+
+  public boolean isCrossed(String field) {
+    return crossed.contains(field);
+  }
+
+  /**
+   * The name of a version. Anybody can post one, so a page for others shows only text from the
+   * list: the version, or else its line, or else "other". The owner of the fleet sees each version.
+   */
+  public String shownVersion(String product, String version) {
+    var plain = ReleasedVersions.plain(version);
+    if (versions == null) {
+      return plain;
+    }
+    var listed = versions.release(product, version).map(Release::version);
+    return threshold.isOwnFleet()
+        ? listed.orElse(plain)
+        : listed
+            .or(() -> versions.line(product, version).map(Release::version))
+            .orElse(Grouping.OTHER);
+  }
+
+  /** Whether a list has this very version. */
+  public boolean isListed(String product, String version) {
+    return versions != null && versions.contain(product, version);
+  }
+
+  /** Whether a version may have its own series over time. A list of exact versions picks them. */
+  public boolean isFollowed(String product, String version) {
+    return versions == null
+        || !versions.hasOnlyVersionsOf(product)
+        || versions.contain(product, version);
+  }
+
+  /** What the lists know about a version or its line, under the name that is given. */
+  public Release release(String product, String version) {
+    return Optional.ofNullable(versions)
+        .flatMap(lists -> lists.release(product, version).or(() -> lists.line(product, version)))
+        .map(known -> new Release(version, known.date(), known.supportEnds(), known.undated()))
+        .orElseGet(() -> Release.unlisted(version));
+  }
+
+  /** The listed versions of a product, the newest first. */
+  public List<Release> listed(String product) {
+    return versions == null ? List.of() : versions.of(product);
+  }
+}

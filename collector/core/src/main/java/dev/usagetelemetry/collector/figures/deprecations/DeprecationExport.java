@@ -1,0 +1,82 @@
+package dev.usagetelemetry.collector.figures.deprecations;
+
+import dev.usagetelemetry.collector.figures.chart.Export;
+import dev.usagetelemetry.collector.figures.chart.Labels;
+import dev.usagetelemetry.collector.figures.chart.Metric;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Table;
+import dev.usagetelemetry.collector.figures.chart.Table.Column;
+import java.util.List;
+
+/** The metrics and tables of deprecated features. */
+public final class DeprecationExport {
+
+  private static final Metric DEPRECATED_USERS =
+      new Metric("deprecated_users", "Installations, or nodes, that use a deprecated feature");
+  private static final Metric DEPRECATED_USERS_FEWER_THAN =
+      new Metric("deprecated_users_fewer_than", "In place of that number, if they are too few");
+  private static final Metric DEPRECATED_REPORTING =
+      new Metric("deprecated_reporting", "Those whose messages tell whether they use it");
+  private static final Metric DEPRECATED_NOT_REPORTING =
+      new Metric("deprecated_not_reporting", "Those whose messages do not");
+  private static final Metric DEPRECATED_USERS_PERCENT =
+      new Metric(
+          "deprecated_users_percent", "The users as a share of those that tell, week by week");
+
+  private static final Table DEPRECATIONS =
+      new Table(
+          "deprecations",
+          "Who uses each deprecated feature, in each of the last 8 weeks; counts are rounded",
+          List.of(
+              Table.PRODUCT,
+              new Column("feature", "VARCHAR", "such as configuration.zooKeeper"),
+              new Column("removal", "VARCHAR", "the version that removes it"),
+              new Column("among", "VARCHAR", "'installations' or 'nodes'"),
+              new Column("since", "DATE", "the first day of the week"),
+              new Column("until", "DATE", "its last day"),
+              new Column("users", "BIGINT", "NULL if they are too few"),
+              new Column("fewer_than", "BIGINT", "in place of users"),
+              new Column("reporting", "BIGINT", "those whose messages have the field"),
+              new Column("percent", "DOUBLE", "the users as a share of these"),
+              new Column("not_reporting", "BIGINT", "the others; NULL if they are too few")));
+
+  public static final List<Metric> METRICS =
+      List.of(
+          DEPRECATED_USERS,
+          DEPRECATED_USERS_FEWER_THAN,
+          DEPRECATED_REPORTING,
+          DEPRECATED_NOT_REPORTING,
+          DEPRECATED_USERS_PERCENT);
+  public static final List<Table> TABLES = List.of(DEPRECATIONS);
+
+  private DeprecationExport() {}
+
+  public static void add(String product, DeprecatedFeature feature, Export to) {
+    var of =
+        Labels.of("product", product)
+            .and("feature", feature.feature())
+            .and("among", feature.among());
+    to.add(DEPRECATED_USERS, feature.lately().users(), of);
+    to.add(DEPRECATED_USERS_FEWER_THAN, feature.lately().fewerThan(), of);
+    to.add(DEPRECATED_REPORTING, feature.lately().reporting(), of);
+    to.add(DEPRECATED_NOT_REPORTING, feature.lately().notReporting(), of);
+    var row =
+        Row.named(product)
+            .withText(feature.feature())
+            .withText(feature.removal().isEmpty() ? null : feature.removal())
+            .withText(feature.among());
+    for (var ago = 0; ago < feature.weeks().size(); ago++) {
+      var week = feature.weeks().get(ago);
+      to.add(DEPRECATED_USERS_PERCENT, week.percent(), of.and("weeks_ago", String.valueOf(ago)));
+      to.add(
+          DEPRECATIONS,
+          row.withDate(week.since())
+              .withDate(week.until())
+              .with(week.users())
+              .with(week.fewerThan())
+              .with(week.reporting())
+              .with(week.percent())
+              .with(week.notReporting()));
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package dev.usagetelemetry.collector.figures.fields;
+
+import dev.usagetelemetry.collector.figures.days.NodesOfDay;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.UseRate;
+import dev.usagetelemetry.collector.schema.Headings;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import dev.usagetelemetry.collector.schema.Unit;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Divisions;
+import dev.usagetelemetry.collector.suppression.Grouping;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Which fields of a product the page shows, and how each divides the nodes of a day. */
+public final class DayFields {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DayFields.class);
+
+  /** Each chart is compared with each other one, so the cost grows with the square of this. */
+  private static final int MOST_FIELDS = 300;
+
+  /** Fields that products share. In a wide schema, they may come after the limit. */
+  private static final Set<String> COMMON =
+      Set.of("version", "uptime", "environment", "gossip", "components");
+
+  private static final Set<String> SURROUNDINGS =
+      Set.of("environment.isContainer", "environment.isKubernetes");
+
+  private static final String DISTRIBUTION = "environment.linuxDistribution";
+  private static final String RELEASE = "environment.linuxRelease";
+
+  private final Product product;
+  private final PublicationPolicy policy;
+  private final Divisions divisions;
+  private final Set<String> present;
+  private final List<SchemaField> shown;
+
+  public DayFields(NodesOfDay nodes, Product product, PublicationPolicy policy, Headings headings)
+      throws SQLException {
+    this.product = product;
+    this.policy = policy;
+    this.divisions = new Divisions(nodes.messages(), policy.threshold(), headings);
+    this.present = nodes.messages().columns();
+    this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
+  }
+
+  /** Those that are stored and within the limit, in the order of the schema. */
+  public List<SchemaField> all() {
+    return shown;
+  }
+
+  /** Those that tell something. */
+  List<Division> divisions() throws SQLException {
+    var all = new ArrayList<Division>();
+    if (present.containsAll(SURROUNDINGS)) {
+      all.add(divisions.surroundings());
+    }
+    var divided = divided();
+    var sizes = divisions.sizes(divided.stream().flatMap(field -> size(field).stream()).toList());
+    for (var field : divided) {
+      (sizes.containsKey(field) ? Optional.of(sizes.get(field)) : byName(field))
+          .filter(Division::isInformative)
+          .ifPresent(all::add);
+    }
+    return all;
+  }
+
+  /**
+   * The first fields of the schema, the common ones, and those that the vendor has named. A tally
+   * counts as one.
+   */
+  private List<SchemaField> fields() {
+    var all = product.fields().stream().map(DayFields::key).distinct().toList();
+    if (all.size() > MOST_FIELDS) {
+      LOG.warn(
+          "{} has {} fields. The page shows the first {}, the common ones, and those that --cross names.",
+          product.id(),
+          all.size(),
+          MOST_FIELDS);
+    }
+    var first = all.stream().limit(MOST_FIELDS).collect(Collectors.toSet());
+    return product.fields().stream()
+        .filter(
+            field ->
+                first.contains(key(field))
+                    || COMMON.contains(field.path().get(0))
+                    || policy.isCrossed(field.column()))
+        .toList();
+  }
+
+  private static String key(SchemaField field) {
+    return field.isToken() ? field.path().get(0) : field.column();
+  }
+
+  /**
+   * The first tokens also divide the nodes, for programs. They come last, since of two charts that
+   * reveal a small group together, the later one is withdrawn.
+   */
+  private List<SchemaField> divided() {
+    var first = product.fields().stream().limit(MOST_FIELDS).collect(Collectors.toSet());
+    return shown.stream()
+        .filter(
+            field -> !field.isToken() || first.contains(field) || policy.isCrossed(field.column()))
+        .sorted(Comparator.comparing(SchemaField::isToken))
+        .toList();
+  }
+
+  /** The number that a field is shown by, if it has one. */
+  private static Optional<Divisions.Size> size(SchemaField field) {
+    var column = DuckDb.quoteIdentifier(field.column());
+    if (field.kind() == SchemaField.Kind.SIZE && !isVersion(field)) {
+      var value = field.meaning() == Meaning.USES ? UseRate.whole(column) : column;
+      return Optional.of(new Divisions.Size(field, value, field.unit()));
+    } else if (field.kind() == SchemaField.Kind.TIME_SPAN
+        && !field.column().equals(SchemaField.COUNTED_FOR)) {
+      return Optional.of(new Divisions.Size(field, column + " // 86400", Unit.DAYS));
+    } else if (field.kind() == SchemaField.Kind.MAP && !field.path().get(0).equals("components")) {
+      return Optional.of(new Divisions.Size(field, "cardinality(" + column + ")", Unit.NONE));
+    }
+    return Optional.empty();
+  }
+
+  /** A version is a name, although Java's is a number. */
+  private static boolean isVersion(SchemaField field) {
+    return (field.column().endsWith("Version") && !field.isListed())
+        || field.column().equals(RELEASE);
+  }
+
+  /** Divides by a field that has no size. */
+  private Optional<Division> byName(SchemaField field) throws SQLException {
+    return switch (field.kind()) {
+      case ID, VERSION_TALLY, TIME_SPAN -> Optional.empty();
+      case FLAG, WORD -> words(field);
+      case SIZE ->
+          Optional.of(
+              field.column().equals(RELEASE) && present.contains(DISTRIBUTION)
+                  ? divisions.releases(field, DISTRIBUTION)
+                  : divisions.words(field, DayFields::plausible));
+      case MAP -> Optional.of(divisions.components(field));
+    };
+  }
+
+  public static String plausible(String version) {
+    return version.matches("[0-9]{1,3}") ? version : Grouping.OTHER;
+  }
+
+  private Optional<Division> words(SchemaField field) throws SQLException {
+    return switch (field.column()) {
+      case "version", "environment.isContainer", "environment.isKubernetes" -> Optional.empty();
+      // A tag identifies a version, even one that the list of versions hides.
+      case "tag" ->
+          policy.versions() == null
+              ? Optional.of(divisions.words(field, UnaryOperator.identity()))
+              : Optional.empty();
+      default -> Optional.of(divisions.words(field, UnaryOperator.identity()));
+    };
+  }
+}

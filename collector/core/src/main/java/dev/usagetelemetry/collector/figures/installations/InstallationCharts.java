@@ -1,0 +1,133 @@
+package dev.usagetelemetry.collector.figures.installations;
+
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Installations;
+import dev.usagetelemetry.collector.estimate.Population;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How many installations there are: by day, week and month. */
+public final class InstallationCharts {
+
+  /** What can be said about a span. */
+  private enum Known {
+    ALL("An installation is a cluster, or a server alone.", "installations"),
+    TESTS(
+        ALL.words + " Tests were seen on one day only, and never up for a day.",
+        "installations",
+        "with tests"),
+    OPEN_END(
+        ALL.words
+            + " The messages do not tell how many nodes belong together, so there may be more.",
+        "installations",
+        "at most"),
+    RANGE(
+        "A restarted server may look like a new one, or nodes may belong together, so the number is between the two.",
+        "at least",
+        "at most");
+
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of
+    private final List<String> columns;
+
+    Known(String words, String... columns) {
+      this.words = words;
+      this.columns = List.of(columns);
+    }
+  }
+
+  private final InstallationCounts counts;
+  private final Installations installations;
+  private final Population counted;
+  private final Threshold threshold;
+
+  public InstallationCharts(InstallationCounts counts, Threshold threshold) {
+    this.counts = counts;
+    this.installations = counts.estimates();
+    this.counted = counts.counted();
+    this.threshold = threshold;
+  }
+
+  public List<Chart> charts() {
+    var weeks = counts.weeks();
+    var months = counts.months();
+    var charts = new ArrayList<Chart>();
+    charts.add(chart("installations", "Installations per day", "day", counts.data().eachDay(), 10));
+    if (!weeks.isEmpty()) {
+      charts.add(chart("installations.weeks", "Installations by week", "week from", weeks, 10));
+    }
+    if (!months.isEmpty()) {
+      charts.add(chart("installations.months", "Installations by month", "month", months, 7));
+    }
+    return charts;
+  }
+
+  /**
+   * A chart of days, weeks or months.
+   *
+   * @param characters of a date that name its span
+   */
+  private Chart chart(String id, String title, String first, List<DaySpan> spans, int characters) {
+    var known = known(spans);
+    var header = new ArrayList<>(List.of(first));
+    header.addAll(known.columns);
+    var rows = new ArrayList<Row>();
+    for (var span : spans) {
+      rows.add(
+          withFigures(Row.named(span.from().toString().substring(0, characters)), span, known));
+    }
+    return new Chart(id, title, known.words, Kind.LINE, header, rows);
+  }
+
+  private Row withFigures(Row row, DaySpan span, Known known) {
+    return switch (known) {
+      case ALL -> row.with(threshold.count(installations.in(span, counted).atLeast()));
+      case OPEN_END -> {
+        var inUse = installations.in(span, counted);
+        yield row.with(threshold.count(inUse.atLeast()))
+            .with(threshold.upperEnd(inUse.atLeast(), inUse.atMost()));
+      }
+      case RANGE -> {
+        var all = installations.in(span, Population.EVERYBODY);
+        var atLeast = threshold.count(all.atLeast());
+        yield row.with(atLeast).with(atLeast == null ? null : threshold.count(all.atMost()));
+      }
+      case TESTS -> {
+        var all = installations.in(span, Population.EVERYBODY).atLeast();
+        var inUse = installations.in(span, Population.IN_USE).atLeast();
+        yield row.with(threshold.count(inUse)).with(threshold.superset(all, inUse));
+      }
+    };
+  }
+
+  private Known known(List<DaySpan> spans) {
+    var isRange = spans.stream().anyMatch(span -> installations.in(span, counted).isRange());
+    if (spans.get(0).days() == 1) {
+      return isRange ? Known.OPEN_END : Known.ALL;
+    }
+    return installations.areNamed() && !isRange ? Known.TESTS : Known.RANGE;
+  }
+
+  public static Chart nodes(Relation messages, Product product, Threshold threshold)
+      throws SQLException {
+    var rows = new ArrayList<Row>();
+    for (var row : messages.select("day, count(*)", "GROUP BY 1 ORDER BY 1")) {
+      rows.add(
+          Row.named(String.valueOf(row.get(0))).with(threshold.count(Rows.number(row.get(1)))));
+    }
+    var what =
+        product.hasNodes()
+            ? "How many nodes reported each day."
+            : "How many messages arrived each day. A restarted server reports again.";
+    return new Chart("nodes", "Nodes per day", what, Kind.LINE, List.of("day", "nodes"), rows);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.usagetelemetry.collector.figures.inventory;
+
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.Answer;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Figure;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the nodes for which a question has the answer yes, no, or none. */
+public final class Answers {
+
+  /** Some nodes with the same answer, which is null if it is unknown. */
+  private record Reply(@Nullable Boolean answer, Figure nodes) {}
+
+  private final Products products;
+  private final PublicationPolicy policy;
+
+  public Answers(Products products, PublicationPolicy policy) {
+    this.products = products;
+    this.policy = policy;
+  }
+
+  /** For some products together. */
+  Answer to(Question question, List<Census> all, LocalDate day) {
+    return count(question, all.stream().flatMap(census -> replies(question, census, day)));
+  }
+
+  /** For a part of one product. */
+  Answer insecure(List<Alike> some) {
+    return count(Question.INSECURE, some.stream().map(Answers::security));
+  }
+
+  private static Reply security(Alike alike) {
+    return new Reply(alike.insecure(), alike.nodes());
+  }
+
+  private Stream<Reply> replies(Question question, Census census, LocalDate day) {
+    var id = census.product().id();
+    return switch (question) {
+      case INSECURE -> census.bySecurity().stream().map(Answers::security);
+      case UNSUPPORTED ->
+          census.byVersion().stream()
+              .map(each -> ended(each, List.of(support(id, each.version(), day))));
+      case UNSUPPORTED_JAVA ->
+          census.byJava().stream()
+              .map(each -> ended(each, List.of(support(ReleasedVersions.JAVA, each.java(), day))));
+      case UNSUPPORTED_COMPONENT ->
+          census.byVersion().stream()
+              .filter(each -> !each.components().isEmpty())
+              .map(each -> ended(each, ofComponents(each, day)));
+    };
+  }
+
+  private List<Support> ofComponents(Alike alike, LocalDate day) {
+    var all = new ArrayList<Support>();
+    alike
+        .components()
+        .forEach((key, version) -> all.add(support(products.idOfComponent(key), version, day)));
+    return all;
+  }
+
+  private Support support(String product, String version, LocalDate day) {
+    return policy.release(product, version).supportOn(day);
+  }
+
+  /** One part without support decides. A no needs all of them. */
+  private static Reply ended(Alike alike, List<Support> parts) {
+    if (parts.contains(Support.ENDED)) {
+      return new Reply(true, alike.nodes());
+    }
+    return new Reply(parts.contains(Support.UNKNOWN) ? null : Boolean.FALSE, alike.nodes());
+  }
+
+  private Answer count(Question question, Stream<Reply> replies) {
+    var yes = new ArrayList<Figure>();
+    var no = new ArrayList<Figure>();
+    var unknown = new ArrayList<Figure>();
+    for (var reply : replies.toList()) {
+      var answer = reply.answer();
+      (answer == null ? unknown : answer ? yes : no).add(reply.nodes());
+    }
+    var threshold = policy.threshold();
+    return yes.isEmpty() && no.isEmpty()
+        ? new Answer(question, null, null, threshold.total(unknown))
+        : new Answer(question, threshold.total(yes), threshold.total(no), threshold.total(unknown));
+  }
+}

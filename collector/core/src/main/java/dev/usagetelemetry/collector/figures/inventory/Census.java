@@ -1,0 +1,164 @@
+package dev.usagetelemetry.collector.figures.inventory;
+
+import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.figures.days.NodesOfDay;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.fields.DayFields;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField.Kind;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Grouping;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes of one product on its last day, for the {@link Inventory}. Each list has each node
+ * once, and tells at least what it is named after.
+ */
+public record Census(
+    Product product,
+    LocalDate day,
+    List<Alike> byVersion,
+    List<Alike> byJava,
+    List<Alike> bySecurity) {
+
+  private static final String JAVA = "environment.javaVersion";
+  private static final String INSECURE = "configuration.insecure";
+  private static final String COMPONENTS = "components";
+
+  /** Only fake messages differ in more ways. */
+  private static final int MOST_COMBINATIONS = 5_000;
+
+  /** A character that no name and no version has. */
+  private static final String BETWEEN = "\u001f";
+
+  /**
+   * Nodes that are alike.
+   *
+   * @param insecure null if it is unknown
+   * @param components their versions, by their keys in a message
+   */
+  record Alike(
+      String version,
+      String java,
+      @Nullable Boolean insecure,
+      Map<String, String> components,
+      Figure nodes) {}
+
+  private record Combination(
+      @Nullable String version,
+      @Nullable String java,
+      @Nullable String insecure,
+      @Nullable String components,
+      @Nullable String versions,
+      long nodes) {}
+
+  /**
+   * For a page that others read. It has no figure but those of the product's charts, so a reader
+   * who subtracts one from the other learns nothing.
+   *
+   * @param shown the divisions of these charts, the versions first
+   */
+  public static Census ofCharts(Product product, LocalDate day, List<Division> shown) {
+    var versions =
+        shown.get(0).groups().stream()
+            .map(group -> new Alike(known(group.value()), UNKNOWN, null, Map.of(), group.nodes()))
+            .toList();
+    var java = versions;
+    var security = versions;
+    for (var division : shown) {
+      var groups = division.groups().stream();
+      if (division.id().equals(JAVA)) {
+        java =
+            groups
+                .map(each -> new Alike(UNKNOWN, known(each.value()), null, Map.of(), each.nodes()))
+                .toList();
+      } else if (division.id().equals(INSECURE)) {
+        security =
+            groups
+                .map(
+                    each -> new Alike(UNKNOWN, UNKNOWN, flag(each.value()), Map.of(), each.nodes()))
+                .toList();
+      }
+    }
+    return new Census(product, day, versions, java, security);
+  }
+
+  private static String known(String value) {
+    return value.equals(Division.ABSENT) ? UNKNOWN : value;
+  }
+
+  private static @Nullable Boolean flag(@Nullable Object value) {
+    return switch (String.valueOf(value)) {
+      case Division.YES, "true" -> Boolean.TRUE;
+      case Division.NO, "false" -> Boolean.FALSE;
+      default -> null;
+    };
+  }
+
+  /** For the owner of the fleet, from whom nothing is hidden. */
+  public static Census ofMessages(Product product, NodesOfDay nodes, PublicationPolicy policy)
+      throws SQLException {
+    var all = new ArrayList<Alike>();
+    var rest = nodes.messages().count();
+    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MOST_COMBINATIONS;
+    for (var row :
+        Records.of(
+            Combination.class, nodes.messages(), columns(product, nodes) + ", count(*)", clauses)) {
+      var count = row.nodes();
+      rest -= count;
+      all.add(
+          new Alike(
+              row.version() == null ? UNKNOWN : policy.shownVersion(product.id(), row.version()),
+              row.java() == null ? UNKNOWN : DayFields.plausible(row.java()),
+              flag(row.insecure()),
+              components(row.components(), row.versions()),
+              requireNonNull(policy.threshold().count(count))));
+    }
+    var others = policy.threshold().nonZeroCount(rest);
+    if (others != null) {
+      all.add(new Alike(Grouping.OTHER, UNKNOWN, null, Map.of(), others));
+    }
+    return new Census(product, nodes.day(), all, all, all);
+  }
+
+  private static String columns(Product product, NodesOfDay nodes) throws SQLException {
+    var present = nodes.messages().columns();
+    var columns = new ArrayList<>(List.of("version"));
+    for (var column : List.of(JAVA, INSECURE)) {
+      columns.add(present.contains(column) ? DuckDb.quoteIdentifier(column) : "NULL::VARCHAR");
+    }
+    var hasComponents =
+        present.contains(COMPONENTS)
+            && product.field(COMPONENTS).filter(field -> field.kind() == Kind.MAP).isPresent();
+    for (var part : List.of("map_keys", "map_values")) {
+      columns.add(
+          hasComponents
+              ? "array_to_string(%s(components)[1:30], chr(31))".formatted(part)
+              : "NULL::VARCHAR");
+    }
+    return String.join(", ", columns);
+  }
+
+  private static Map<String, String> components(@Nullable Object keys, @Nullable Object versions) {
+    var components = new HashMap<String, String>();
+    if (keys instanceof String joined && !joined.isEmpty()) {
+      var names = joined.split(BETWEEN, -1);
+      var values = String.valueOf(versions).split(BETWEEN, -1);
+      for (var at = 0; at < Math.min(names.length, values.length); at++) {
+        components.put(names[at], values[at]);
+      }
+    }
+    return components;
+  }
+}

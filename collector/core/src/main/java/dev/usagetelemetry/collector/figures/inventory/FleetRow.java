@@ -1,0 +1,110 @@
+package dev.usagetelemetry.collector.figures.inventory;
+
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.NodesOfDay;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One product in an organization's overview of all that it runs. */
+public final class FleetRow {
+
+  private static final String COUNTS =
+      "count(*), count(uptime), count(*) FILTER (uptime >= 90 * 86400)";
+
+  /** Tests never stay, and after the day on which all ids change, nobody has an earlier one. */
+  private static final String SILENT =
+      """
+      SELECT DISTINCT node FROM %3$s
+      WHERE day < DATE %1$s AND day >= greatest(DATE %1$s - 7, DATE %2$s) AND uptime >= 86400
+        AND node NOT IN (SELECT node FROM %4$s)
+      """;
+
+  private record Counts(long nodes, long withUptime, long unrestarted) {}
+
+  private FleetRow() {}
+
+  public static Row of(Census census, StoredDays days, Answers answers, Threshold threshold)
+      throws SQLException {
+    var nodes = days.lastDay();
+    var counts = Records.one(Counts.class, nodes.messages(), COUNTS);
+    var versions = versions(census, threshold);
+    var insecure = answers.to(Question.INSECURE, List.of(census), census.day());
+    var unsupported = answers.to(Question.UNSUPPORTED, List.of(census), census.day());
+    return Row.named(census.product().name())
+        .with(threshold.count(counts.nodes()))
+        .with(threshold.nonZeroCount(versions.size()))
+        .withText(
+            versions.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(null))
+        .with(insecure.yes())
+        .with(counts.withUptime() == 0 ? null : threshold.countOrZero(counts.unrestarted()))
+        .with(silent(census.product(), days.messages(), nodes, threshold))
+        .with(insecure.unknown())
+        .with(unsupported.yes())
+        .with(unsupported.unknown())
+        .withDate(census.day());
+  }
+
+  private static @Nullable Figure silent(
+      Product product, Relation all, NodesOfDay nodes, Threshold threshold) throws SQLException {
+    var idsFrom = DaySpan.ofIds(nodes.day()).from();
+    if (!product.hasNodes() || !product.idsOutliveProcess() || !nodes.day().isAfter(idsFrom)) {
+      return null;
+    }
+    var sql =
+        SILENT.formatted(
+            DuckDb.quoteLiteral(nodes.day()), DuckDb.quoteLiteral(idsFrom), all, nodes.messages());
+    return threshold.countOrZero(all.derive(sql).count());
+  }
+
+  /** Nodes by version, without those that state none. */
+  private static Map<String, Figure> versions(Census census, Threshold threshold) {
+    var versions = new TreeMap<String, Figure>(Comparator.reverseOrder());
+    for (var alike : census.byVersion()) {
+      versions.merge(
+          alike.version(), alike.nodes(), (some, more) -> threshold.total(List.of(some, more)));
+    }
+    versions.remove(Inventory.UNKNOWN);
+    return versions;
+  }
+
+  public static Chart chart(List<Row> rows) {
+    return new Chart(
+        "fleet",
+        "All products",
+        "On each product's last complete day, or today if there is none. \"Stopped reporting\""
+            + " counts the nodes that reported in the week before, but not on that day. A cell is"
+            + " empty if no node tells.",
+        Kind.TABLE,
+        List.of(
+            "product",
+            "nodes",
+            "versions",
+            "most common",
+            "insecure",
+            "up 90 days",
+            "stopped reporting",
+            "security unknown",
+            "out of support",
+            "support unknown",
+            "day"),
+        rows);
+  }
+}

@@ -1,0 +1,138 @@
+package dev.usagetelemetry.collector.figures.inventory;
+
+import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNRECOGNIZED;
+
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.release.VersionOrder;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Figure;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the nodes of all products together. */
+public final class InventoryMaker {
+
+  /** Words such as "unknown" come last. */
+  private static final Comparator<String> NEWEST_FIRST = new VersionOrder().reversed();
+
+  private static final Comparator<Item> ORDER =
+      Comparator.comparing((Item item) -> UNRECOGNIZED.contains(item.product()))
+          .thenComparing(Item::name, String.CASE_INSENSITIVE_ORDER)
+          .thenComparing(Item::product)
+          .thenComparing(Item::version, NEWEST_FIRST)
+          .thenComparing(item -> Objects.toString(item.inside(), ""))
+          .thenComparing(item -> Objects.toString(item.java(), ""), NEWEST_FIRST);
+
+  /** What the nodes of an {@link Item} have in common. */
+  private record Place(String product, @Nullable String inside, String version, String java) {}
+
+  private final Products products;
+  private final PublicationPolicy policy;
+  private final Answers answers;
+
+  public InventoryMaker(Products products, PublicationPolicy policy) {
+    this.products = products;
+    this.policy = policy;
+    this.answers = new Answers(products, policy);
+  }
+
+  /**
+   * Leaves out a product that no longer reports, and takes in one that has begun today.
+   *
+   * @return null if there is no product
+   */
+  public @Nullable Inventory make(List<Census> all, LocalDate today) {
+    var day =
+        all.stream()
+            .map(Census::day)
+            .filter(today::isAfter)
+            .max(LocalDate::compareTo)
+            .orElse(today);
+    var current = all.stream().filter(census -> !census.day().isBefore(day)).toList();
+    if (current.isEmpty()) {
+      return null;
+    }
+    var unrecognized =
+        nodes(current.stream().filter(census -> UNRECOGNIZED.contains(census.product().id())));
+    return new Inventory(
+        day,
+        nodes(current.stream()),
+        unrecognized.isZero() ? null : unrecognized,
+        Stream.of(Question.values())
+            .map(question -> answers.to(question, current, day))
+            .filter(answer -> answer.yes() != null || !answer.unknown().isZero())
+            .toList(),
+        current.stream().flatMap(census -> items(census, day)).sorted(ORDER).toList(),
+        java(current, day));
+  }
+
+  private Figure nodes(Stream<Census> some) {
+    return total(some.flatMap(census -> census.byVersion().stream()).toList());
+  }
+
+  private Figure total(List<Alike> some) {
+    return policy.threshold().total(some.stream().map(Alike::nodes).toList());
+  }
+
+  private Stream<Item> items(Census census, LocalDate day) {
+    var id = census.product().id();
+    var places = new HashMap<Place, List<Alike>>();
+    for (var alike : census.byVersion()) {
+      var own = new Place(id, null, alike.version(), alike.java());
+      places.computeIfAbsent(own, none -> new ArrayList<>()).add(alike);
+      for (var component : alike.components().entrySet()) {
+        var part = products.idOfComponent(component.getKey());
+        var version = policy.shownVersion(part, component.getValue());
+        places
+            .computeIfAbsent(new Place(part, id, version, alike.java()), none -> new ArrayList<>())
+            .add(alike);
+      }
+    }
+    return places.entrySet().stream().map(each -> item(each.getKey(), each.getValue(), day));
+  }
+
+  private Item item(Place place, List<Alike> nodes, LocalDate day) {
+    var isOwnFleet = policy.threshold().isOwnFleet();
+    var security = isOwnFleet && place.inside() == null ? answers.insecure(nodes) : null;
+    var release = policy.release(place.product(), place.version());
+    return new Item(
+        place.product(),
+        products.nameOf(place.product()),
+        place.inside(),
+        place.version(),
+        isOwnFleet ? place.java() : null,
+        total(nodes),
+        security == null ? null : security.yes(),
+        security == null ? null : security.unknown(),
+        release.supportOn(day),
+        release.supportEnds());
+  }
+
+  private List<Inventory.Java> java(List<Census> all, LocalDate day) {
+    var byRelease = new TreeMap<String, List<Alike>>(NEWEST_FIRST);
+    all.stream()
+        .flatMap(census -> census.byJava().stream())
+        .forEach(
+            each -> byRelease.computeIfAbsent(each.java(), none -> new ArrayList<>()).add(each));
+    var rows = new ArrayList<Inventory.Java>();
+    byRelease.forEach(
+        (java, nodes) -> {
+          var release = policy.release(ReleasedVersions.JAVA, java);
+          rows.add(
+              new Inventory.Java(
+                  java, total(nodes), release.supportOn(day), release.supportEnds()));
+        });
+    return rows;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.usagetelemetry.collector.figures.use;
+
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.RecentMessages;
+import dev.usagetelemetry.collector.figures.fields.Totals;
+import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.schema.Headings;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Who uses which feature, and sums over time: of all uses, and of the counts that are crossed. */
+public final class UseCharts {
+
+  /** Begin the ids of the charts over time. */
+  public static final String USES = "daily:";
+
+  public static final String SUM = "sum:";
+
+  /** How far back the sums reach. */
+  public static final int DAYS = 60;
+
+  private final Headings headings;
+  private final Threshold threshold;
+  private final List<Use> uses = new ArrayList<>();
+  private final List<Chart> charts = new ArrayList<>();
+
+  /** Reads no message if the product counts no use. */
+  public UseCharts(
+      Relation messages,
+      List<SchemaField> fields,
+      Headings headings,
+      NodeIdentity identity,
+      InstallationCounts counts,
+      PublicationPolicy policy)
+      throws SQLException {
+    this.headings = headings;
+    this.threshold = policy.threshold();
+    var features =
+        fields.stream()
+            .filter(
+                field -> field.kind() == SchemaField.Kind.SIZE && field.meaning() == Meaning.USES)
+            .toList();
+    var crossed =
+        fields.stream()
+            .filter(field -> Totals.addsUp(field) && policy.isCrossed(field.column()))
+            .toList();
+    if (features.isEmpty() && crossed.isEmpty()) {
+      return;
+    }
+    var recent = RecentMessages.of(messages, counts.lately(DAYS), policy);
+    var sums =
+        new DailySums(
+            recent, Stream.concat(features.stream(), crossed.stream()).toList(), identity, counts);
+    if (!features.isEmpty()) {
+      var users =
+          new FeatureUsers(recent, features, identity, counts.lately(InstallationCounts.WEEK));
+      addFeatures(features, users, sums, counts.data().to());
+      addUses(features, sums);
+    }
+    for (var field : crossed) {
+      addLines(
+          SUM + field.column(),
+          headings.of(field) + ", summed",
+          Words.sentences(field.about(), "The sum over nodes", precision()),
+          List.of(field),
+          sums);
+    }
+  }
+
+  public List<Use> uses() {
+    return uses;
+  }
+
+  public List<Chart> charts() {
+    return charts;
+  }
+
+  /** The rows of some tokens in the chart of all features; empty if there is no such chart. */
+  Optional<TallyCharts.Shares> ofTokens(List<SchemaField> tokens) {
+    var names = tokens.stream().collect(toMap(SchemaField::column, token -> token.path().get(1)));
+    return charts.stream()
+        .filter(chart -> chart.id().equals(Chart.FEATURES))
+        .findFirst()
+        .map(
+            all ->
+                new TallyCharts.Shares(
+                    all.words(),
+                    all.columns(),
+                    all.rows().stream()
+                        .filter(row -> names.containsKey(row.name()))
+                        .map(row -> row.renamed(names.getOrDefault(row.name(), "")))
+                        .toList()));
+  }
+
+  private void addFeatures(
+      List<SchemaField> features, FeatureUsers users, DailySums sums, LocalDate day) {
+    var rows = new ArrayList<Row>();
+    var labels = new ArrayList<String>();
+    for (var at = 0; at < features.size(); at++) {
+      var field = features.get(at);
+      var counted = users.users().get(at);
+      var share = threshold.proportion(counted.seen(), counted.estimated(), counted.all());
+      if (share != null) {
+        // A sum over a few installations would tell what the share hides.
+        var sum = sums.on(day, field).filter(any -> share.count() != null);
+        var use =
+            new Use(
+                field.column(),
+                users.among(),
+                share.count(),
+                share.percent(),
+                sum.map(each -> each.atLeast(threshold)).orElse(null),
+                sum.map(each -> each.atMost(threshold)).orElse(null));
+        uses.add(use);
+        rows.add(
+            Row.named(use.field())
+                .with(use.users())
+                .with(use.percent())
+                .with(use.perDay())
+                .with(use.perDayAtMost()));
+        labels.add(headings.of(field));
+      }
+    }
+    if (!rows.isEmpty()) {
+      var days = users.days();
+      var when =
+          days.days() == 1 ? "on " + days.to() : "from %s to %s".formatted(days.from(), days.to());
+      var words =
+          "Share of the %s that used a feature at least once %s, and the uses of the whole fleet on %s."
+              .formatted(users.among(), when, day);
+      var columns = List.of("feature", users.among(), "percent", "uses a day", "at most");
+      charts.add(
+          new Chart(Chart.FEATURES, "Features in use", words, Kind.SHARES, columns, rows)
+              .withLabels(labels));
+    }
+  }
+
+  /** The tokens of a tally share a chart. */
+  private void addUses(List<SchemaField> features, DailySums sums) {
+    var shown = uses.stream().filter(use -> use.users() != null).map(Use::field).collect(toSet());
+    var byChart = new LinkedHashMap<String, List<SchemaField>>();
+    for (var field : features) {
+      if (shown.contains(field.column())) {
+        byChart
+            .computeIfAbsent(
+                field.isListed() ? field.path().get(0) : field.column(), none -> new ArrayList<>())
+            .add(field);
+      }
+    }
+    byChart.forEach(
+        (key, fields) -> {
+          var first = fields.get(0);
+          var title = first.isListed() ? headings.ofSection(key) : headings.of(first);
+          addLines(
+              USES + key,
+              title + ", uses a day",
+              Words.sentences(first.about(), "Over the whole fleet", precision()),
+              fields,
+              sums);
+        });
+  }
+
+  private String precision() {
+    return threshold.isOwnFleet() ? "" : "Rounded to two digits";
+  }
+
+  private void addLines(
+      String id, String title, String words, List<SchemaField> fields, DailySums sums) {
+    var rows = sums.rows(fields, threshold);
+    var columns = new ArrayList<>(List.of("day"));
+    fields.forEach(field -> columns.add(field.path().get(field.path().size() - 1)));
+    if (!rows.isEmpty()) {
+      charts.add(new Chart(id, title, words, Kind.LINE, columns, rows));
+    }
+  }
+}

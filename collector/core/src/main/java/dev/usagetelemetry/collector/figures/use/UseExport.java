@@ -1,0 +1,60 @@
+package dev.usagetelemetry.collector.figures.use;
+
+import dev.usagetelemetry.collector.figures.chart.Export;
+import dev.usagetelemetry.collector.figures.chart.Labels;
+import dev.usagetelemetry.collector.figures.chart.Metric;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Table;
+import dev.usagetelemetry.collector.figures.chart.Table.Column;
+import java.util.List;
+
+/** The metrics and the table of uses. */
+public final class UseExport {
+
+  private static final Metric FEATURE_USERS =
+      new Metric("feature_users", "Installations, or nodes, that use a feature at all");
+  private static final Metric FEATURE_USERS_PERCENT =
+      new Metric("feature_users_percent", "The same as a share of those that count the feature");
+  private static final Metric FEATURE_USES_PER_DAY =
+      new Metric("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
+
+  private static final Table USES =
+      new Table(
+          "uses",
+          "How much each counted feature is used",
+          List.of(
+              Table.PRODUCT,
+              new Column("field", "VARCHAR", "the count of its uses"),
+              new Column(
+                  "among",
+                  "VARCHAR",
+                  "'installations', or 'nodes' if messages do not tell which belong together"),
+              new Column("users", "BIGINT", "those that use it at all"),
+              new Column("percent", "DOUBLE", "the same as a share"),
+              new Column("per_day", "BIGINT", "uses on the last day, over the whole fleet"),
+              new Column(
+                  "per_day_at_most", "BIGINT", "if coarse messages have rounded their counts")));
+
+  public static final List<Metric> METRICS =
+      List.of(FEATURE_USERS, FEATURE_USERS_PERCENT, FEATURE_USES_PER_DAY);
+  public static final List<Table> TABLES = List.of(USES);
+
+  private UseExport() {}
+
+  public static void add(String product, Use use, Export to) {
+    var of = Labels.of("product", product).and("field", use.field());
+    to.add(FEATURE_USERS, use.users(), of.and("among", use.among()));
+    to.add(FEATURE_USERS_PERCENT, use.percent(), of.and("among", use.among()));
+    to.add(FEATURE_USES_PER_DAY, use.perDay(), of.and("bound", "lower"));
+    to.add(FEATURE_USES_PER_DAY, use.perDayAtMost(), of.and("bound", "upper"));
+    to.add(
+        USES,
+        Row.named(product)
+            .withText(use.field())
+            .withText(use.among())
+            .with(use.users())
+            .with(use.percent())
+            .with(use.perDay())
+            .with(use.perDayAtMost()));
+  }
+}

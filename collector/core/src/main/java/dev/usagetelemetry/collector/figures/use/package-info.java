@@ -1,0 +1,5 @@
+/** Which features do they use, and how often? */
+@NullMarked
+package dev.usagetelemetry.collector.figures.use;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Which versions do they run? */
+@NullMarked
+package dev.usagetelemetry.collector.figures.versions;
+
+import org.jspecify.annotations.NullMarked;

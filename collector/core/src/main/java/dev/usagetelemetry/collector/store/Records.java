@@ -1,0 +1,78 @@
+package dev.usagetelemetry.collector.store;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the rows of a query as records: each column into the next component. SQL's NULL is 0 or
+ * false in a primitive, as for the sum of no rows.
+ */
+public final class Records {
+
+  /** A class whose only constructor takes several columns, as that of a record does. */
+  public interface Aggregate {}
+
+  private Records() {}
+
+  /** All columns of a relation. */
+  public static <T> List<T> of(Class<T> type, Relation relation) throws SQLException {
+    return of(type, relation, "*", "");
+  }
+
+  /**
+   * Some columns, as for {@link Relation#select}.
+   *
+   * @throws IllegalArgumentException if the record has more or fewer components
+   */
+  public static <T> List<T> of(Class<T> type, Relation relation, String columns, String clauses)
+      throws SQLException {
+    var records = new ArrayList<T>();
+    for (var row : relation.select(columns, clauses)) {
+      var cells = row.iterator();
+      records.add(type.cast(construct(type, cells)));
+      if (cells.hasNext()) {
+        throw new IllegalArgumentException("too many columns for " + type);
+      }
+    }
+    return records;
+  }
+
+  /** The one row of some aggregates. */
+  public static <T> T one(Class<T> type, Relation relation, String aggregates) throws SQLException {
+    return of(type, relation, aggregates, "").get(0);
+  }
+
+  private static Object construct(Class<?> type, Iterator<@Nullable Object> cells) {
+    var constructor = type.getDeclaredConstructors()[0];
+    var values = new ArrayList<@Nullable Object>();
+    for (var component : constructor.getParameterTypes()) {
+      if (!cells.hasNext()) {
+        throw new IllegalArgumentException("too few columns for " + type);
+      }
+      var isNested = component.isRecord() || Aggregate.class.isAssignableFrom(component);
+      values.add(isNested ? construct(component, cells) : convert(component, cells.next()));
+    }
+    try {
+      constructor.setAccessible(true);
+      return constructor.newInstance(values.toArray());
+    } catch (ReflectiveOperationException failure) {
+      throw new IllegalArgumentException("cannot make " + type, failure);
+    }
+  }
+
+  private static @Nullable Object convert(Class<?> type, @Nullable Object cell) {
+    if (type == long.class) {
+      return Rows.number(cell);
+    } else if (type == int.class) {
+      return Math.toIntExact(Rows.number(cell));
+    } else if (type == double.class) {
+      return Rows.real(cell);
+    } else if (type == boolean.class) {
+      return Boolean.TRUE.equals(cell);
+    }
+    return type == String.class && cell != null ? cell.toString() : type.cast(cell);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.usagetelemetry.collector.figures.fields;
+
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Division.Group;
+import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a field by version, of which one has only a few nodes with the flag. */
+class CrossesTest {
+
+  private static final Division FLAG =
+      new Division(
+          "flag",
+          "Flag",
+          "",
+          List.of(new Group("yes", figure(55), "flag"), new Group("no", figure(45), "NOT flag")));
+  private static final Division VERSION =
+      new Division(
+          "version",
+          "Version",
+          "",
+          List.of(new Group("2", figure(50), "version = 2"), new Group("other", figure(50), "")));
+
+  @TempDir Path folder;
+
+  @Test
+  void numbers_are_multiples_of_the_smallest_group_and_smaller_ones_are_missing() throws Exception {
+    assertThat(crosses(20, "flag"))
+        .singleElement()
+        .satisfies(
+            chart -> {
+              assertThat(chart.title()).isEqualTo("Flag by version");
+              assertThat(chart.columns()).containsExactly("Flag", "2", "other");
+              assertThat(chart.rows())
+                  .map(Row::values)
+                  .containsExactly(Arrays.asList("yes", 40L, null), Arrays.asList("no", null, 40L));
+            });
+  }
+
+  @Test
+  void an_own_fleet_sees_every_node() throws Exception {
+    assertThat(crosses(1, "flag").get(0).rows())
+        .map(Row::values)
+        .containsExactly(List.of("yes", 50L, 5L), Arrays.asList("no", null, 45L));
+  }
+
+  @Test
+  void only_the_named_fields_are_crossed() throws Exception {
+    assertThat(crosses(1, "another")).isEmpty();
+  }
+
+  private List<Chart> crosses(int minGroup, String field) throws SQLException {
+    try (var connection = DuckDb.inMemory(folder)) {
+      var nodes =
+          Relation.of(
+              connection,
+              "SELECT i < 55 AS flag, if(i < 50, 2, 1) AS version FROM range(100) t(i)");
+      var divisions = List.of(VERSION, FLAG);
+      var policy = new PublicationPolicy(new Threshold(minGroup), null, List.of(field), false);
+      return new Crosses(policy, divisions, Overlaps.of(nodes, divisions, "1")).charts();
+    }
+  }
+}

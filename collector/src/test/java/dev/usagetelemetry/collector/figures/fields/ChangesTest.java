@@ -1,0 +1,105 @@
+package dev.usagetelemetry.collector.figures.fields;
+
+import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
+import dev.usagetelemetry.collector.fleet.Fleet;
+import dev.usagetelemetry.collector.fleet.ReportTable;
+import dev.usagetelemetry.collector.fleet.Truth;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Overlaps;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what the page says about a month: what has changed, and nothing that chance explains. */
+@Tag("full")
+class ChangesTest {
+
+  private static final Division FLAG =
+      new Division(
+          "flag",
+          "Flag",
+          "",
+          List.of(
+              new Division.Group("yes", figure(0), "flag"),
+              new Division.Group("no", figure(0), "NOT flag")));
+
+  @TempDir Path folder;
+
+  @Test
+  void a_group_that_has_doubled_is_named_with_both_shares() throws Exception {
+    assertThat(changes(200, 400)).containsExactly("Flag yes: 40% of the nodes, up from 20%");
+    assertThat(changes(400, 200)).containsExactly("Flag yes: 20% of the nodes, down from 40%");
+  }
+
+  @Test
+  void a_change_that_chance_explains_is_not_named() throws Exception {
+    assertThat(changes(400, 440)).isEmpty();
+  }
+
+  @Test
+  void a_share_is_never_down_from_a_smaller_one() throws Exception {
+    assertThat(changes(200, 400, "CASE WHEN flag THEN 0.01 ELSE 1 END", 20)).isEmpty();
+  }
+
+  @Test
+  void nothing_is_said_about_fewer_nodes_than_the_smallest_group() throws Exception {
+    assertThat(changes(0, 1000, "1", 1000))
+        .containsExactly("Flag yes: 100% of the nodes, up from 0%");
+    assertThat(changes(0, 1000, "1", 1001)).isEmpty();
+  }
+
+  private List<String> changes(int before, int now) throws SQLException {
+    return changes(before, now, "1", 20);
+  }
+
+  /** Compares two days of a thousand nodes. Each was alone, and now is this part of a cluster. */
+  private List<String> changes(int before, int now, String weight, int minGroup)
+      throws SQLException {
+    try (var connection = DuckDb.inMemory(folder)) {
+      var flags = "SELECT i < %d AS flag FROM range(1000) t(i)";
+      return new Changes(
+              new Threshold(minGroup),
+              Overlaps.ofSingles(
+                  Relation.of(connection, flags.formatted(before)), List.of(FLAG), "1"),
+              Overlaps.ofSingles(
+                  Relation.of(connection, flags.formatted(now)), List.of(FLAG), weight))
+          .words(List.of(FLAG));
+    }
+  }
+
+  @Test
+  void a_release_after_which_nodes_vanish_is_named() throws Exception {
+    var days = new DaySpan(LocalDate.of(2026, 10, 24), LocalDate.of(2026, 12, 22));
+    var kafka = Products.with(List.of()).find("kafka").orElseThrow();
+    var fleet = Fleet.of(List.of(kafka), 1000, 7, days.from(), days.to());
+    var bad = new Truth(fleet, kafka).badRelease().version();
+    try (var connection = DuckDb.inMemory(folder)) {
+      var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
+      var identity = NodeIdentity.of(kafka, messages);
+      assertThat(
+              VanishedNodes.words(
+                  new StoredDays(messages, days, List.of()),
+                  kafka,
+                  identity,
+                  new PublicationPolicy(new Threshold(20), null)))
+          .singleElement()
+          .asString()
+          .contains("never seen again after version " + bad + ",");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.usagetelemetry.collector.figures.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that the same messages always give the same page. */
+class TrendChartsTest {
+
+  @TempDir Path spill;
+
+  @Test
+  void sortsEquallyCommonVersionsByName() throws Exception {
+    var kafka = Products.with(List.of()).find("kafka").orElseThrow();
+    try (var connection = DuckDb.inMemory(spill)) {
+      var messages =
+          Relation.of(
+              connection,
+              """
+          SELECT DATE '2026-11-27' AS day, unnest(v) AS version
+          FROM (VALUES (['4.4.0', '4.1.1', '3.9.1', '4.0.0', '4.3.1', '4.3.1'])) t(v)
+          """);
+      var versions =
+          new VersionCounts(messages, kafka, new PublicationPolicy(new Threshold(1), null));
+      assertThat(VersionCharts.overTime(versions).columns())
+          .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
+    }
+  }
+}

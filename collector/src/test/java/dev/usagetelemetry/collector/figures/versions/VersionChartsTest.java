@@ -1,0 +1,94 @@
+package dev.usagetelemetry.collector.figures.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.NodesOfDay;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a vendor reads about versions, with ten nodes on two days. */
+class VersionChartsTest {
+
+  private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
+
+  @TempDir Path folder;
+  private VersionCharts charts;
+  private VersionHeadlines headlines;
+
+  @BeforeEach
+  void count() throws Exception {
+    var products = Products.with(List.of());
+    var kafka = products.find("kafka").orElseThrow();
+    var file =
+        Files.writeString(
+            folder.resolve("versions.txt"),
+            """
+            kafka 4.4.0 2026-11-26 2027-11-26
+            kafka 4.3.1 2026-08-29 2027-08-29
+            kafka 4.1.1 2026-02-01 2027-02-01
+            kafka 3.9.1 2025-11-27 2026-11-27
+            """);
+    var policy = PublicationPolicy.of(new Threshold(1), List.of(file), products, List.of(), false);
+    try (var connection = DuckDb.inMemory(folder)) {
+      var messages =
+          Relation.of(
+              connection,
+              """
+          SELECT DATE '2026-11-26' AS day, unnest(repeat(['4.3.1'], 9) || ['v4.4.0']) AS version
+          UNION ALL SELECT DATE '2026-11-27',
+            unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '2', '2'])
+          """);
+      var versions = new VersionCounts(messages, kafka, policy);
+      var nodes = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
+      var inUse = VersionsInUse.of(nodes, versions, "1");
+      charts = new VersionCharts(versions, inUse, policy.threshold());
+      headlines = new VersionHeadlines(versions, inUse, policy);
+    }
+  }
+
+  @Test
+  void the_headlines_say_who_is_up_to_date() {
+    assertThat(headlines.headlines())
+        .extracting(Headline::id, headline -> headline.number().number())
+        .containsExactly(
+            Tuple.tuple("versions.latest", 50L),
+            Tuple.tuple("versions.age", 299L),
+            Tuple.tuple("versions.unsupported", 30L));
+    assertThat(headlines.headlines().get(0).words()).endsWith("4.4.0, 4.3.1 or 4.1.1");
+    assertThat(headlines.headlines().get(2).words()).contains("40% in 90 days");
+  }
+
+  @Test
+  void a_version_has_one_name_and_the_newest_comes_first() {
+    var now = charts.charts().get(0);
+    assertThat(now.rows())
+        .extracting(Row::name, row -> row.values().get(1))
+        .containsExactly(
+            Tuple.tuple("4.4.0", 2L),
+            Tuple.tuple("4.3.1", 2L),
+            Tuple.tuple("4.1.1", 1L),
+            Tuple.tuple("3.9.1", 3L),
+            Tuple.tuple("2", 2L));
+  }
+
+  @Test
+  void a_release_spreads_from_its_first_day() {
+    var spread = charts.charts().get(1);
+    assertThat(spread.columns()).startsWith("days since release", "4.4.0", "4.3.1");
+    assertThat(spread.rows().get(0).values()).startsWith(0, 10.0);
+    assertThat(spread.rows().get(1).values()).startsWith(1, 20.0);
+  }
+}
