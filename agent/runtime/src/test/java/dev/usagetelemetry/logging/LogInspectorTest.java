@@ -64,7 +64,6 @@ class LogInspectorTest {
           reload4j | CUT_AT_20                                                     | UNKNOWN
           reload4j | CUT_AT_200                                                    | LOG
           """)
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void a_text_gets_as_far_as_the_appenders_write_it(String name, String root, Reach reach)
       throws Exception {
     try (var framework = new LoggingFramework(name, folder, "INFO", root)) {
@@ -124,6 +123,7 @@ class LogInspectorTest {
       log4j.writeConfigurations("INFO", root);
       Reflected.call(
           context, "setConfigLocation", log4j.file().resolveSibling("log4j2.xml").toUri());
+      log4j.fillLogs();
 
       assertThat(reach(logger)).isEqualTo(reach);
       assertThat(reach(logger(log4j, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);
@@ -142,7 +142,6 @@ class LogInspectorTest {
   @SetSystemProperty(
       key = "log4j2.contextSelector",
       value = "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector")
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void an_asynchronous_log4j_logger_counts_like_any_other() throws Exception {
     try (var log4j = new LoggingFramework("log4j2", folder)) {
       var logger = Reflected.field(logger(log4j, LogRoute.LOGGER), "logger");
@@ -154,7 +153,6 @@ class LogInspectorTest {
 
   /** Such an appender has no reference in the configuration. */
   @Test
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void a_log4j_appender_counts_that_a_program_has_added() throws Exception {
     try (var log4j = new LoggingFramework("log4j2", folder)) {
       var logger = Reflected.field(logger(log4j, "alone"), "logger");
@@ -293,10 +291,13 @@ class LogInspectorTest {
     var before = thread.getContextClassLoader();
     thread.setContextClassLoader(framework.loader());
     try {
-      return framework
-          .load("org.slf4j.LoggerFactory")
-          .getMethod("getLogger", String.class)
-          .invoke(null, name);
+      var logger =
+          framework
+              .load("org.slf4j.LoggerFactory")
+              .getMethod("getLogger", String.class)
+              .invoke(null, name);
+      framework.fillLogs();
+      return logger;
     } finally {
       thread.setContextClassLoader(before);
     }

@@ -10,6 +10,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,18 @@ final class LoggingFramework implements AutoCloseable {
 
   static ServerLog log(ClassLoader server, LogRoute... order) {
     return new ServerLog(server, List.of(order), LOADED, SwallowedErrors.discarding());
+  }
+
+  /**
+   * Adds a line to each log file, as a started server has done. Without {@code /proc}, an empty
+   * file cannot be told from the null device.
+   */
+  void fillLogs() throws IOException {
+    try (var logs = Files.newDirectoryStream(folder, "*.log")) {
+      for (var log : logs) {
+        Files.writeString(log, "started\n", StandardOpenOption.APPEND);
+      }
+    }
   }
 
   /** What the appender FILE has written. */
