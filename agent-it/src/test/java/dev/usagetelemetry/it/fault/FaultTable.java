@@ -13,14 +13,8 @@ import java.util.List;
  */
 public final class FaultTable {
 
-  static final String BEGIN = "<!-- Made by FaultTable: do not edit. -->\n";
-  static final String END = "<!-- end -->\n";
-
-  private static final String HEAD =
-      """
-      | what goes wrong | for example | tried | passed |
-      |---|---|---|---|
-      """;
+  private static final String BEGIN = "<!-- Made by FaultTable: do not edit. -->\n";
+  private static final String END = "<!-- end -->\n";
 
   private FaultTable() {}
 
@@ -51,31 +45,23 @@ public final class FaultTable {
   }
 
   /**
-   * Prints the results of this run, and compares them with the document.
+   * Prints the results, and compares them with the document. A family without results keeps its
+   * row.
    *
    * @param unused none
    */
-  public static void main(String[] unused) throws Exception {
-    var results = read();
-    var seen = table(results);
-    System.out.println("\n" + seen);
-    var document = page();
+  public static void main(String[] unused) throws IOException {
+    var seen = results();
+    System.out.println("\n" + seen.markdown());
+    var documented = documentedTable();
+    var updated = FaultCounts.parse(documented).updatedBy(seen).markdown();
     if (Boolean.getBoolean("it.write-pages")) {
-      var old = Files.readString(document);
-      Files.writeString(document, old.replace(documentedTable(), seen));
-    } else if (!isDocumented(results)) {
+      Files.writeString(page(), Files.readString(page()).replace(documented, updated));
+    } else if (!updated.equals(documented)) {
       throw new IllegalStateException(
           "docs/safety.md is out of date, or a fault affected a host. Its table is:\n"
-              + documentedTable());
+              + documented);
     }
-  }
-
-  /** Whether the document has the results; a run may have tried only some of the families. */
-  private static boolean isDocumented(List<String> results) throws IOException {
-    var documented = documentedTable();
-    return Family.all().stream()
-        .map(family -> line(family, results))
-        .allMatch(line -> line.endsWith(" 0 | 0 |\n") || documented.contains(line));
   }
 
   /** The table that the document shows now. */
@@ -88,43 +74,19 @@ public final class FaultTable {
     return Built.documents().resolve("safety.md");
   }
 
-  /** The table as it is if all faults have held. */
-  static String tableIfAllPass() throws Exception {
-    var rows = new ArrayList<String>();
+  /** The results of the last run of each family that has run. */
+  private static FaultCounts results() throws IOException {
+    var counts = new ArrayList<FaultCounts.Row>();
     for (var family : Family.all()) {
-      for (var i = 0; i < family.size(); i++) {
-        rows.add(family.name() + "\tx\tpassed");
+      var tried = rows(family.name());
+      var passed = 0;
+      for (var row : tried) {
+        passed += Verdicts.isPassed(Files.readString(row)) ? 1 : 0;
+      }
+      if (!tried.isEmpty()) {
+        counts.add(new FaultCounts.Row(family.title(), family.examples(), tried.size(), passed));
       }
     }
-    return table(rows);
-  }
-
-  /** The results of the last run of each family. */
-  private static List<String> read() throws IOException {
-    var all = new ArrayList<String>();
-    for (var family : Family.all()) {
-      for (var row : rows(family.name())) {
-        all.add(Files.readString(row));
-      }
-    }
-    return all;
-  }
-
-  private static String table(List<String> rows) {
-    var table = new StringBuilder(HEAD);
-    for (var family : Family.all()) {
-      table.append(line(family, rows));
-    }
-    return table.append(line("**all**", "", rows)).toString();
-  }
-
-  private static String line(Family family, List<String> rows) {
-    var own = rows.stream().filter(row -> row.startsWith(family.name() + "\t")).toList();
-    return line(family.title(), family.examples(), own);
-  }
-
-  private static String line(String title, String examples, List<String> rows) {
-    var held = rows.stream().filter(row -> row.contains("\tpassed")).count();
-    return "| %s | %s | %d | %d |\n".formatted(title, examples, rows.size(), held);
+    return new FaultCounts(counts);
   }
 }

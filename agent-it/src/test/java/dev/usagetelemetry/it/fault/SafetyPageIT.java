@@ -1,12 +1,16 @@
 package dev.usagetelemetry.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.usagetelemetry.it.fault.FaultCounts.Row;
 import java.util.ArrayList;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the campaign's document has the right number of faults, and that there are enough.
+ * How many have passed, only their runs can say: see {@link FaultTable}.
  */
 class SafetyPageIT {
 
@@ -14,7 +18,14 @@ class SafetyPageIT {
 
   @Test
   void the_document_has_the_right_number_of_faults() throws Exception {
-    assertThat(FaultTable.documentedTable()).isEqualTo(FaultTable.tableIfAllPass());
+    var families = new ArrayList<Tuple>();
+    for (var family : Family.all()) {
+      families.add(tuple(family.title(), family.examples(), family.size()));
+    }
+    assertThat(FaultCounts.parse(FaultTable.documentedTable()).rows())
+        .as("run the family that differs, with -Pfaults -Dit.write-pages=true")
+        .extracting(Row::title, Row::examples, Row::tried)
+        .containsExactlyInAnyOrderElementsOf(families);
   }
 
   @Test

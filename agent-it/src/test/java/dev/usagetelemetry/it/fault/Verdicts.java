@@ -9,6 +9,8 @@ import java.util.Map;
 /** The verdict on each fault of a course, for its test and for the table. */
 public final class Verdicts {
 
+  private static final String PASSED = "passed";
+
   private final String family;
 
   /** A fault has failed until its course says that it has passed. */
@@ -32,7 +34,7 @@ public final class Verdicts {
    * @param seen what the host did and the agent said, in a few words
    */
   void passed(String fault, String seen) throws IOException {
-    record(fault, "passed", seen);
+    record(fault, PASSED, seen);
     failures.remove(fault);
     begin();
   }
@@ -50,6 +52,11 @@ public final class Verdicts {
     }
   }
 
+  /** Whether a saved row says that its fault has passed. */
+  static boolean isPassed(String row) {
+    return row.split("\t", -1)[2].equals(PASSED);
+  }
+
   private void record(String fault, String verdict, String seen) throws IOException {
     var seconds = (System.nanoTime() - begin) / 1e9;
     var row =
@@ -57,7 +64,7 @@ public final class Verdicts {
             Locale.ROOT,
             "%s\t%s\t%s\t%.1f s\t%s%n",
             family,
-            fault,
+            fault.replace('\t', ' '),
             verdict,
             seconds,
             seen.replaceAll("\\s+", " "));
