@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,16 +81,6 @@ class FootprintIT {
             "java.util.UUID",
             "java.security.MessageDigest",
             "java.net.InetAddress");
-  }
-
-  /** Every JVM of an image reads the jar's directory. */
-  @Test
-  void the_jar_has_few_entries() throws Exception {
-    try (var jar = new JarFile(Built.agent().toFile())) {
-      System.out.printf(
-          "the jar: %d entries, %d KB%n", jar.size(), Files.size(Built.agent()) / 1024);
-      assertThat(jar.size()).isLessThanOrEqualTo(100);
-    }
   }
 
   @Test

@@ -25,34 +25,18 @@ class InvalidInputIT {
 
   @TempDir Path directory;
 
+  /** {@code SettingFaultsIT} has the other ways to get a setting wrong. */
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "endpoint=http://telemetry.example.com/",
-        "endpoint=:::",
         "endpoint=https://user:secret@example.com/",
-        "more-information=javascript:x",
-        "opt-out-variable=NOT-A-VARIABLE",
         "profiles=/there/is/no/such/file.json",
-        "first-report=soon",
-        "interval=-PT1H",
-        "console=perhaps",
         "config=/there/is/no/such/file.properties",
-        "enpoint=https://example.com/",
-        "garbage",
-        "=",
-        ",,,",
+        "interval=-PT1H",
       })
   void stays_off_and_prints_one_line_for_a_bad_setting(String setting) throws Exception {
     var store = new EventStore(directory);
     var command = store.command(setting);
-    if (setting.equals(",,,")) {
-      try (var process = store.start(command)) {
-        assertThat(ownLines(process)).isEmpty();
-        assertServesAndStops(process);
-        return;
-      }
-    }
     // An argument takes precedence over a variable.
     command.variable("USAGE_TELEMETRY_PROFILES", EventStore.profile().toString());
     try (var process = store.start(command)) {
