@@ -66,6 +66,8 @@
     <checks.phase>process-sources</checks.phase>
     <checks.javac>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</checks.javac>
     <checks.mark>checked</checks.mark>
+    <!-- See the profile "built". -->
+    <skipBuild>false</skipBuild>
     <nullaway.version>0.12.10</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -273,6 +275,7 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- Its validator warns of keywords in its own schema; .mvn/jvm.config silences that. -->
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
@@ -352,6 +355,7 @@
       <activation>
         <property>
           <name>skipChecks</name>
+          <value>true</value>
         </property>
       </activation>
       <properties>
@@ -398,6 +402,39 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -DskipBuild: tests the classes and jars of the last build, whatever has changed since. -->
+      <id>built</id>
+      <activation>
+        <property>
+          <name>skipBuild</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <checks.phase>none</checks.phase>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+        <maven.plugin.skip>true</maven.plugin.skip>
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <profile>
@@ -555,7 +592,7 @@
       <!-- The demo is for people to watch; another command runs the tests. -->
       <id>demo</id>
       <properties>
-        <skipTests>true</skipTests>
+        <maven.test.skip>true</maven.test.skip>
         <checks.phase>none</checks.phase>
         <checks.javac>-proc:none</checks.javac>
         <checks.mark>unchecked</checks.mark>

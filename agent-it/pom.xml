@@ -124,7 +124,7 @@
       <!-- Without this, Kafka's client says that it has no logging. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>1.7.36</version>
+      <version>2.0.20</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -142,12 +142,14 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The starter and the tests of each server are in its folder. -->
+            <!-- The starter and the tests of each server are in its folder. The demo is here for
+                 Error Prone. -->
             <id>default-testCompile</id>
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../servers</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/demo/java</compileSourceRoot>
               </compileSourceRoots>
               <testIncludes>
                 <include>dev/**/*.java</include>
@@ -423,6 +425,29 @@
       <build>
         <plugins>
           <plugin>
+            <!-- Compiles no tests: javac finds the few classes that start processes by their names. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-the-demo</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${project.build.directory}/demo-classes"/>
+                    <mkdir dir="${project.build.directory}/demo-classes"/>
+                    <javac srcdir="src/demo/java:../servers/kafka/test" excludes="*IT.java" sourcepath="src/test/java" destdir="${project.build.directory}/demo-classes" classpathref="maven.test.classpath" encoding="UTF-8" debug="true" includeantruntime="false">
+                      <compilerarg line="-proc:none -Xprefer:source"/>
+                    </javac>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
@@ -435,6 +460,9 @@
                 <configuration>
                   <mainClass>dev.usagetelemetry.it.demo.Demo</mainClass>
                   <classpathScope>test</classpathScope>
+                  <additionalClasspathElements>
+                    <element>${project.build.directory}/demo-classes</element>
+                  </additionalClasspathElements>
                   <cleanupDaemonThreads>false</cleanupDaemonThreads>
                   <systemProperties>
                     <systemProperty>

@@ -66,8 +66,16 @@
       <exclude name="dev/usagetelemetry/java8/**"/>
       <exclude name="dev/usagetelemetry/build/**"/>
     </module>
+    <!-- The dispatcher is a class of java.base, so it is compiled as one. -->
+    <property name="dispatcher" value="${project.build.directory}/dispatcher-classes"/>
+    <delete dir="${dispatcher}" quiet="true"/>
+    <mkdir dir="${dispatcher}"/>
+    <javac srcdir="runtime/src/dispatcher/java" sourcepath="" destdir="${dispatcher}" source="17" target="17" encoding="UTF-8" debug="true" includeantruntime="false">
+      <compilerarg line="-proc:none -Xlint:-options --patch-module"/>
+      <compilerarg value="java.base=${basedir}/runtime/src/dispatcher/java"/>
+    </javac>
     <copy todir="${layout}/agent">
-      <fileset dir="${basedir}/runtime/target/dispatcher-classes" includes="**/*.class"/>
+      <fileset dir="${dispatcher}" includes="**/*.class"/>
       <globmapper from="*.class" to="*.classdata"/>
     </copy>
     <module jar="${dev.usagetelemetry:usage-telemetry-tools:jar}">
@@ -139,7 +147,7 @@
       <patternset includes="dev/**/*.class" excludes="dev/usagetelemetry/entry/**,dev/usagetelemetry/build/**,**/package-info.class"/>
     </unzip>
     <copy todir="${to-lower}">
-      <fileset dir="${basedir}/runtime/target/dispatcher-classes" includes="**/*.class"/>
+      <fileset dir="${dispatcher}" includes="**/*.class"/>
     </copy>
     <!-- Without its fast readers and writers of fractions, which are off unless asked for. -->
     <unzip src="${tools.jackson.core:jackson-core:jar}" dest="${to-lower}">

@@ -127,6 +127,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${skipBuild}</skip>
               <target>
                 <property name="git.commit.id.full" value="unknown"/>
                 <ant antfile="${project.basedir}/jar-layout.xml"/>

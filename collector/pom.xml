@@ -31,20 +31,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Only for the build order: some tests run the agent's jar. -->
-      <groupId>dev.usagetelemetry</groupId>
-      <artifactId>usage-telemetry-agent</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -123,6 +109,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
+              <skip>${skipBuild}</skip>
               <mainClass>dev.usagetelemetry.cli.build.SchemaWriter</mainClass>
               <classpathScope>test</classpathScope>
               <arguments>
@@ -217,4 +204,50 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Some of these tests run the agent's jar. Every other build makes both jars side by side. -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.usagetelemetry</groupId>
+          <artifactId>usage-telemetry-agent</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- -DskipBuild: a new jar would replace the one that has the libraries. -->
+      <id>built</id>
+      <activation>
+        <property>
+          <name>skipBuild</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-jar</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

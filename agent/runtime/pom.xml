@@ -171,6 +171,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
+              <skip>${skipBuild}</skip>
               <mainClass>dev.usagetelemetry.build.IndexWriter</mainClass>
               <arguments>
                 <argument>${project.basedir}/../../servers</argument>
@@ -226,26 +227,6 @@
               </includes>
             </configuration>
           </execution>
-          <execution>
-            <!-- The dispatcher is a class of java.base, so it is compiled as one. -->
-            <id>dispatcher</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration combine.self="override">
-              <source>17</source>
-              <target>17</target>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.basedir}/src/dispatcher/java</compileSourceRoot>
-              </compileSourceRoots>
-              <outputDirectory>${project.build.directory}/dispatcher-classes</outputDirectory>
-              <compilerArgs>
-                <arg>--patch-module</arg>
-                <arg>java.base=${project.basedir}/src/dispatcher/java</arg>
-                <arg>-proc:none</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -260,6 +241,7 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/test-libraries</outputDirectory>
+              <skip>${maven.test.skip}</skip>
               <stripVersion>true</stripVersion>
               <artifactItems>
                 <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></artifactItem>
@@ -294,6 +276,8 @@
             <configuration>
               <!-- Maven looks for this jar even with -Dmaven.test.skip. -->
               <skip>false</skip>
+              <!-- Otherwise it warns then that the jar is empty. -->
+              <forceCreation>${maven.test.skip}</forceCreation>
               <excludes>
                 <exclude>**/*Test.class</exclude>
                 <exclude>**/*Test$*.class</exclude>

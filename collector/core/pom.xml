@@ -149,6 +149,8 @@
             <configuration>
               <!-- Maven looks for this jar even with -Dmaven.test.skip. -->
               <skip>false</skip>
+              <!-- Otherwise it warns then that the jar is empty. -->
+              <forceCreation>${maven.test.skip}</forceCreation>
               <excludes>
                 <exclude>**/*Test.class</exclude>
                 <exclude>**/*Test$*.class</exclude>
