@@ -1,8 +1,15 @@
 package dev.usagetelemetry.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.OptInTrial;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.host.Tomcat;
+import dev.usagetelemetry.it.process.AgentTool;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,5 +25,50 @@ class OptInIT {
   void sends_only_with_an_opt_in_and_without_an_opt_out() throws Exception {
     var tomcat = new Tomcat(Run.newest("tomcat"), directory);
     OptInTrial.assertConsentIsObeyed("TOMCAT", directory, () -> tomcat.bootstrap("start"));
+  }
+
+  @Test
+  void a_yes_to_the_last_release_covers_its_tokens_and_tells_the_new_name() throws Exception {
+    var first = release("first", "{ 'a': 'Disk' }");
+    var second = release("second", "{ 'a': 'Disk', 'b': 'Cloud' }", "--since", first.toString());
+    var store = new EventStore(directory);
+    try (var receiver = new Receiver();
+        var process =
+            store.start(
+                store
+                    .command("")
+                    .agent(second, "first-report=PT0.1S,endpoint=" + receiver.url())
+                    .variable("DEPOT_TELEMETRY_OPTIN", fieldsOf(first)))) {
+      var message = receiver.awaitAny();
+      assertThat(message.path("primary").asString()).isEqualTo("Disk");
+      assertThat(message.toString()).doesNotContain("Cloud", "backup");
+
+      var renewal = "set the environment variable DEPOT_TELEMETRY_OPTIN to " + fieldsOf(second);
+      assertThat(store.log()).contains("\"backup\": \"Cloud\"", renewal);
+      assertThat(new AgentTool(directory, second).succeed("status %s", process.pid()))
+          .containsIgnoringWhitespaces(renewal);
+    }
+  }
+
+  private Path release(String name, String tokens, String... options) throws IOException {
+    var profile =
+        """
+        { "id": "depot", "product": "Depot", "log": "jul",
+          "capture": { "node": { "on": "exit of com.example.eventstore.Node.onStart()", "means": "started" } },
+          "message": { "primary": { "token": "'a'", "of": %1$s }, "backup": { "token": "'b'", "of": %1$s } } }
+        """;
+    Files.writeString(
+        directory.resolve("depot.json"), profile.formatted(tokens.replace('\'', '"')));
+    AgentTool.in(directory)
+        .command("brand", name + ".jar", "--profile", "depot.json", "--set", "consent=opt-in")
+        .argument(options)
+        .succeed();
+    return directory.resolve(name + ".jar");
+  }
+
+  private String fieldsOf(Path jar) throws IOException {
+    return new AgentTool(directory, jar)
+        .succeed("dictionary depot --format fields")
+        .split("\t", 2)[0];
   }
 }

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.it.demo;
 
-
 /**
  * What a part of the demo has seen.
  *

@@ -25,7 +25,8 @@ public final class DocumentsMojo extends TelemetryMojo {
 
   /**
    * Fails the build if a field was {@code added}, {@code changed} or {@code removed} since {@code
-   * lastRelease}. Name any of the three, with commas.
+   * lastRelease}. Name any of them, with commas. In place of {@code changed}, you can name {@code
+   * grown} or {@code shrunk}, for a list of tokens, and {@code retyped}.
    */
   @Parameter(property = "usage-telemetry.failOn")
   private List<String> failOn = List.of();

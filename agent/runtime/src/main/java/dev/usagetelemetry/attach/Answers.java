@@ -104,7 +104,9 @@ public final class Answers {
     var reporter = reporting.reporter();
     collectGarbage();
     var begin = System.nanoTime();
-    var report = reporter.report(Occasion.PREVIEW).sending(reporting.consent()::covers);
+    var whole = reporter.report(Occasion.PREVIEW);
+    var consent = reporting.consent();
+    var report = whole.sending(consent::covers, consent::coversToken);
     answer.writeName("message").writeRawValue(MessageJson.indented(report.message()));
     if (!report.withheld().isEmpty()) {
       answer.writeName("keptBack").writeRawValue(MessageJson.indented(report.withheld()));
@@ -169,6 +171,11 @@ public final class Answers {
         .writeStringProperty("nextReport", status.getNextReport())
         .writeStringProperty("lastReport", status.getLastReport())
         .writeStringProperty("lastOutcome", status.getLastOutcome());
+    status
+        .reporting()
+        .consent()
+        .renewal()
+        .ifPresent(line -> answer.writeStringProperty("renewal", line.body()));
   }
 
   private static void deprecated(Reporting reporting, JsonGenerator answer) {

@@ -55,6 +55,16 @@ public sealed interface Consent {
     return true;
   }
 
+  /** Whether a token may be sent in a field that it {@link #covers}. */
+  default boolean coversToken(String field, String token) {
+    return true;
+  }
+
+  /** How to say yes to today's fields, if messages are sent under a yes to an earlier set. */
+  default Optional<LogText> renewal() {
+    return Optional.empty();
+  }
+
   /** The sources that opt out although their value is neither yes nor no. */
   default List<String> unclearOptOuts() {
     return List.of();
@@ -114,6 +124,16 @@ public sealed interface Consent {
     public boolean covers(String field) {
       return (policy == null || policy.allowsSectionOf(field))
           && (yes == null || yes.covers(field));
+    }
+
+    @Override
+    public boolean coversToken(String field, String token) {
+      return yes == null || yes.covers(field, token);
+    }
+
+    @Override
+    public Optional<LogText> renewal() {
+      return yes == null ? Optional.empty() : yes.renewal();
     }
   }
 

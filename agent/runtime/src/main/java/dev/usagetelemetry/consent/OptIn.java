@@ -4,15 +4,15 @@ import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
+import dev.usagetelemetry.report.Coverage;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Statement;
 import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only a clear yes counts. A no or an unclear answer from any source prevents the opt-in,
  * whatever the other sources say. A yes may name a set of fields. Then it covers only these, and
- * later fields wait until it is renewed.
+ * later fields and tokens wait until it is renewed.
  */
 public final class OptIn {
 
@@ -59,9 +59,9 @@ public final class OptIn {
     /** Name of the set; empty if it has no name. */
     String name();
 
-    /** The fields that a yes to an earlier set covers; empty if nobody knows that set. */
-    default Set<String> coveredBy(String earlier) {
-      return Set.of();
+    /** What a yes to an earlier set covers; nothing if nobody knows that set. */
+    default Coverage coveredBy(String earlier) {
+      return Coverage.NONE;
     }
   }
 
@@ -72,9 +72,9 @@ public final class OptIn {
    * A clear yes.
    *
    * @param by the variable or setting that said it; null for the organization's policy
-   * @param onlyOrNull the only fields that it covers, null if it covers all
+   * @param earlier null if it covers all of today's fields
    */
-  public record Yes(@Nullable Statement by, @Nullable Set<String> onlyOrNull) implements Answer {
+  public record Yes(@Nullable Statement by, @Nullable EarlierSet earlier) implements Answer {
 
     /** Who said it, in words that can end "... by setting". */
     String source() {
@@ -86,9 +86,22 @@ public final class OptIn {
     }
 
     boolean covers(String field) {
-      return onlyOrNull == null || onlyOrNull.contains(field);
+      return earlier == null || earlier.coverage().covers(field);
+    }
+
+    boolean covers(String field, String token) {
+      return earlier == null || earlier.coverage().covers(field, token);
+    }
+
+    /** The line that says how to renew a yes to an earlier set. */
+    Optional<LogText> renewal() {
+      return Optional.ofNullable(earlier)
+          .map(set -> LogLine.EARLIER_OPT_IN.with(set.namedBy().source(), set.today().name()));
     }
   }
+
+  /** A yes that names another set of fields than today's. */
+  record EarlierSet(Statement namedBy, Coverage coverage, Fields today) {}
 
   /**
    * No clear yes.
@@ -109,7 +122,7 @@ public final class OptIn {
   Answer answer(Collection<Statement> statements, @Nullable Policy policy) {
     var yes = new ArrayList<Statement>();
     var notUnderstood = new ArrayList<String>();
-    @Nullable Set<String> only = null;
+    @Nullable EarlierSet earlier = null;
     for (var each : statements) {
       // Some platforms set a variable to the empty string if nobody has filled it in.
       if (!each.key().equals(Key.OPTIN) || each.value().isEmpty()) {
@@ -127,14 +140,15 @@ public final class OptIn {
       } else if (Typed.saysYes(word) || isForTheseFields(word)) {
         yes.add(each);
       } else {
-        var covered = word.length() == LENGTH_OF_A_NAME ? fields.coveredBy(word) : Set.<String>of();
-        if (covered.isEmpty()) {
+        var covered = word.length() == LENGTH_OF_A_NAME ? fields.coveredBy(word) : Coverage.NONE;
+        if (covered.fields().isEmpty()) {
           notUnderstood.add(each.source());
         } else {
           yes.add(each);
         }
-        only = only == null ? new HashSet<>(covered) : only;
-        only.retainAll(covered);
+        earlier =
+            new EarlierSet(
+                each, earlier == null ? covered : covered.and(earlier.coverage()), fields);
       }
     }
 
@@ -143,10 +157,10 @@ public final class OptIn {
       return new No(notSent, null, List.copyOf(notUnderstood), this);
     }
     if (!yes.isEmpty()) {
-      return new Yes(yes.get(0), only);
+      return new Yes(yes.get(0), earlier);
     }
     return policy != null && policy.optsIn()
-        ? new Yes(null, only)
+        ? new Yes(null, null)
         : new No(LogLine.NOT_OPTED_IN.with(), null, List.of(), this);
   }
 

@@ -20,6 +20,9 @@ public enum LogLine {
   DECLINED(Form.NOT_SENT, "since you have declined by setting {SOURCE}"),
   UNCLEAR_OPT_IN(Form.NOT_SENT, "since {SOURCE} is no clear yes to what would be sent now"),
   FIELDS_WITHHELD(Form.NOT_SENT, "since nobody has consented to these fields"),
+  EARLIER_OPT_IN(
+      Form.NOTE,
+      "your yes covers the fields of another release. To share today's, set {SOURCE} to {NAME}"),
   ENDED_MEANWHILE(Form.NOT_SENT, "since this collection ended on {DATE}"),
   COLLECTION_ENDED(Form.NOTE, "nothing more is collected, since this collection ended on {DATE}"),
   NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),

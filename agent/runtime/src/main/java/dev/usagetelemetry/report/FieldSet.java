@@ -88,17 +88,21 @@ public record FieldSet(Map<String, SentType> fields) {
     }
   }
 
-  /** The keys that a yes to another set covers: fields of both sets that reveal no more here. */
-  public Set<String> coveredBy(FieldSet consented) {
+  /** What a yes to another set covers: its fields that reveal no more here, with its tokens. */
+  public Coverage coveredBy(FieldSet consented) {
     var covered = new TreeSet<String>();
+    var tokens = new TreeMap<String, Set<String>>();
     fields.forEach(
         (key, type) -> {
           var before = consented.fields.get(key);
           if (before != null && type.revealsNoMoreThan(before)) {
             covered.add(key);
+            if (before.type() instanceof FieldType.Listed listed) {
+              tokens.put(key, new TreeSet<>(listed.tokens()));
+            }
           }
         });
-    return covered;
+    return new Coverage(covered, tokens);
   }
 
   /**

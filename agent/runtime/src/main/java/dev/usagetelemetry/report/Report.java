@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -35,15 +37,21 @@ public record Report(
   }
 
   /**
-   * The same report, with a message of fewer fields.
+   * The same report, with a message of only what may leave.
    *
-   * @param mayLeave decides on each field by its key with its section; members and tallies count as
+   * @param fields decides on each field by its key with its section; members and tallies count as
    *     one field
+   * @param tokens decides on each token in a field that may leave, by that key and the token
    */
-  public Report sending(Predicate<String> mayLeave) {
+  public Report sending(Predicate<String> fields, BiPredicate<String, String> tokens) {
+    BiFunction<String, MessagePart, TokenSplit> split =
+        (key, part) ->
+            fields.test(key)
+                ? TokenSplit.of(part, token -> tokens.test(key, token))
+                : TokenSplit.whollyIf(false, part);
     return new Report(
-        message.with((key, part) -> mayLeave.test(key) ? part : null),
-        message.with((key, part) -> mayLeave.test(key) ? null : part),
+        message.with((key, part) -> split.apply(key, part).leaving()),
+        message.with((key, part) -> split.apply(key, part).withheld()),
         leftOut,
         absent,
         deprecated);

@@ -14,9 +14,20 @@ public record SentType(FieldType type, Reduction reduction) {
     OF_ONE_RUN
   }
 
-  /** Whether a yes to the other covers this one too. */
+  /** Whether both are the same, apart from the tokens that they list. */
+  public boolean differsOnlyInTokensFrom(SentType other) {
+    return hasKindOf(other) && reduction == other.reduction;
+  }
+
+  private boolean hasKindOf(SentType other) {
+    if (type instanceof FieldType.Listed listed && other.type instanceof FieldType.Listed others) {
+      return listed.listing() == others.listing();
+    }
+    return type.equals(other.type);
+  }
+
+  /** Whether a yes to the other covers this one too, as far as both list the same tokens. */
   boolean revealsNoMoreThan(SentType other) {
-    return type.equals(other.type)
-        && (reduction == other.reduction || other.reduction == Reduction.NONE);
+    return hasKindOf(other) && (reduction == other.reduction || other.reduction == Reduction.NONE);
   }
 }

@@ -72,7 +72,7 @@ final class Cycle {
     Report whole = sender.report();
     // Ask again: creating the message takes time, and an opt-out in that time counts.
     Consent consent = sender.consent();
-    Report report = whole.sending(consent::covers);
+    Report report = whole.sending(consent::covers, consent::coversToken);
     Payload payload =
         consent instanceof Consent.Granted granted
             ? sender.payload(granted, report)
@@ -87,6 +87,7 @@ final class Cycle {
               .with()
               .followedBy("\n" + MessageJson.indented(report.withheld())));
     }
+    consent.renewal().ifPresent(log::info);
     if (!report.leftOut().isEmpty()) {
       log.info(LogLine.FIELDS_LEFT_OUT.with(reasons(report)));
     }

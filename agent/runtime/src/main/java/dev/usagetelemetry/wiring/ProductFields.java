@@ -2,12 +2,12 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.report.Coverage;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.report.ReleasedFields;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** All fields that a product may send under the settings of this JVM. */
@@ -55,14 +55,14 @@ final class ProductFields implements OptIn.Fields {
   }
 
   @Override
-  public Set<String> coveredBy(String earlier) {
+  public Coverage coveredBy(String earlier) {
     var fields = all();
     return FieldSet.find(earlier, context.profiles().history())
         .or(() -> ReleasedFields.find(profile, earlier))
         .or(() -> fields.before(earlier))
         .or(() -> ofEarlierJar(earlier))
         .map(fields::coveredBy)
-        .orElse(Set.of());
+        .orElse(Coverage.NONE);
   }
 
   /** A vendor who has not changed the profile has had no reason for {@code brand --since}. */

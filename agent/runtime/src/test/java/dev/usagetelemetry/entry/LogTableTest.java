@@ -120,6 +120,8 @@ class LogTableTest {
                   + "current set of fields");
       case FIELDS_WITHHELD ->
           aboveMessage("a policy or your yes does not cover these fields; the agent sent the rest");
+      case EARLIER_OPT_IN ->
+          inLog("you have opted in to a named set of fields, and the agent sends only what it had");
       case ENDED_MEANWHILE ->
           aboveMessage("the collection ended while the agent created this message");
       case COLLECTION_ENDED -> inLog("the agent logs this once");

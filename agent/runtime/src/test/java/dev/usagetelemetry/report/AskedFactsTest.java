@@ -46,7 +46,7 @@ class AskedFactsTest {
     var now = fields(asking, Precision.EXACT);
 
     assertThat(now.fields()).containsKey("environment.maxHeap");
-    assertThat(now.coveredBy(fields(plain, Precision.EXACT)))
+    assertThat(now.coveredBy(fields(plain, Precision.EXACT)).fields())
         .contains("environment.coreCount")
         .doesNotContain("environment.maxHeap", "environment.javaVendor");
   }

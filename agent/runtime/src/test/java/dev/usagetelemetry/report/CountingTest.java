@@ -179,7 +179,7 @@ class CountingTest {
     var before =
         fields(OneServer.profile("\"message\": { \"deliveries\": { \"count\": \"server\" } }"));
     var after = fields(profile);
-    assertThat(after.coveredBy(before))
+    assertThat(after.coveredBy(before).fields())
         .contains("uptime")
         .doesNotContain("deliveries", "countedFor");
     assertThat(FieldSet.of(after.line())).isEqualTo(after);

@@ -76,11 +76,18 @@ class DeprecatedUseTest {
 
   private Map<String, MessagePart> message(String parts) {
     var report = reporter(OneServer.profile(parts), Precision.EXACT).report(Occasion.MESSAGE);
-    return report.sending(key -> !key.startsWith("environment")).message().parts();
+    return report
+        .sending(key -> !key.startsWith("environment"), (key, token) -> true)
+        .message()
+        .parts();
   }
 
   private static List<String> news(Reporter reporter) {
-    return reporter.report(Occasion.MESSAGE).sending(key -> false).deprecated().stream()
+    return reporter
+        .report(Occasion.MESSAGE)
+        .sending(key -> false, (key, token) -> false)
+        .deprecated()
+        .stream()
         .map(DeprecatedUse::describe)
         .toList();
   }

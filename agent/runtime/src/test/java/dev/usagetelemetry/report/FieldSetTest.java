@@ -14,8 +14,8 @@ class FieldSetTest {
   @Test
   void covers_only_earlier_fields_that_reveal_no_more() {
     var now = FieldSet.of("\tversion=version (coarse)\tqueues.count=count\tnew=count");
-    assertThat(now.coveredBy(OLD)).containsExactly("version");
-    assertThat(now.coveredBy(now)).isEqualTo(now.fields().keySet());
+    assertThat(now.coveredBy(OLD).fields()).containsExactly("version");
+    assertThat(now.coveredBy(now).fields()).isEqualTo(now.fields().keySet());
   }
 
   @Test
@@ -33,7 +33,7 @@ class FieldSetTest {
         FieldSet.of(
             "\tenvironment.coreCount=count\tenvironment.javaVersion=count"
                 + "\tenvironment.operatingSystem=one of Linux");
-    assertThat(now.before(before.name()).map(now::coveredBy))
+    assertThat(now.before(before.name()).map(now::coveredBy).map(Coverage::fields))
         .contains(Set.of("environment.coreCount"));
     assertThat(now.before(OLD.name())).isEmpty();
   }
@@ -42,7 +42,7 @@ class FieldSetTest {
   void keeps_a_type_of_another_release_as_it_was_stored() {
     var other = FieldSet.of("\tload=fraction (coarse)");
     assertThat(other.line()).endsWith("\tload=fraction (coarse)");
-    assertThat(FieldSet.of("\tload=count").coveredBy(other)).isEmpty();
+    assertThat(FieldSet.of("\tload=count").coveredBy(other).fields()).isEmpty();
   }
 
   @Test
@@ -57,7 +57,7 @@ class FieldSetTest {
                     Map.of("count", new Value.Count(1), "new", new Value.Count(2)))));
     var parted =
         new Report(message, Map.of(), Map.of())
-            .sending(Set.of("version", "queues.count")::contains);
+            .sending(Set.of("version", "queues.count")::contains, (key, token) -> true);
     assertThat(MessageJson.compact(parted.message()))
         .isEqualTo("{\"version\":\"1.0\",\"queues\":{\"count\":1}}");
     assertThat(MessageJson.compact(parted.withheld())).isEqualTo("{\"queues\":{\"new\":2}}");

@@ -35,7 +35,7 @@ class ReleasedFieldsTest {
     var profiles = Profiles.read(List.of());
     var now = FieldSet.of(profiles.get(product), profiles.components(), precision, ids);
 
-    assertThat(now.coveredBy(ReleasedFields.find(product, name).orElseThrow()))
+    assertThat(now.coveredBy(ReleasedFields.find(product, name).orElseThrow()).fields())
         .contains("version", "uptime", "configuration.clusterSize")
         .doesNotContain("transactions", "countedFor", "configuration.authentication");
     assertThat(ReleasedFields.find("tomcat", name)).isEmpty();
@@ -48,7 +48,8 @@ class ReleasedFieldsTest {
     var now =
         FieldSet.of(profiles.get("kafka"), profiles.components(), Precision.EXACT, Ids.PERIOD);
 
-    assertThat(now.coveredBy(ReleasedFields.find("kafka", "9764238b19b0a140").orElseThrow()))
+    assertThat(
+            now.coveredBy(ReleasedFields.find("kafka", "9764238b19b0a140").orElseThrow()).fields())
         .contains("version", "transactions", "countedFor");
   }
 }

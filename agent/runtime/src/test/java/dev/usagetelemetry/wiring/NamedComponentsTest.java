@@ -45,7 +45,7 @@ class NamedComponentsTest {
     jvm.brand.put(Brand.PROFILES_OF_THE_BRAND, "tomcat");
     var fields = new ProductFields(jvm.agent(), "tomcat");
     assertThat(fields.name()).isNotEqualTo(withAll);
-    assertThat(fields.coveredBy(withAll)).isEqualTo(fields.all().fields().keySet());
+    assertThat(fields.coveredBy(withAll).fields()).isEqualTo(fields.all().fields().keySet());
   }
 
   @Test

@@ -84,7 +84,8 @@ public final class DictionaryCommand extends Command {
       paramLabel = "CHANGE",
       split = ",",
       description =
-          "With --diff: exits with 1 if a field was added, changed or removed. Name any of the three.")
+          "With --diff: exits with 1 if a field was added, changed or removed. In place of changed,"
+              + " you can name grown or shrunk, for a list of tokens, and retyped.")
   private List<FieldChanges.Kind> forbidden = List.of();
 
   @Option(
@@ -122,8 +123,10 @@ public final class DictionaryCommand extends Command {
   private void requireAllowed(FieldChanges changes, Set<String> unasked) {
     var found =
         changes.all().stream()
-            .filter(change -> forbidden.contains(change.kind()) && !unasked.contains(change.key()))
-            .map(change -> change.key() + " was " + change.kind())
+            .filter(change -> !unasked.contains(change.key()))
+            .flatMap(
+                change ->
+                    change.kinds().filter(forbidden::contains).map(kind -> kind.of(change.key())))
             .toList();
     if (!found.isEmpty()) {
       out().flush();

@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.report.SentType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,8 +20,20 @@ record FieldChanges(FieldSet old, FieldSet now) {
   /** What has happened to a field. */
   enum Kind {
     ADDED,
+    /** Any of the next three. */
     CHANGED,
+    /** Its list has a new token. */
+    GROWN,
+    /** Its list has lost a token. */
+    SHRUNK,
+    /** It has another type, or another precision. */
+    RETYPED,
     REMOVED;
+
+    /** Says that this has happened to a field. */
+    String of(String key) {
+      return key + (this == GROWN || this == SHRUNK ? " has " : " was ") + this;
+    }
 
     /** As it is written on the command line. */
     @Override
@@ -32,9 +45,16 @@ record FieldChanges(FieldSet old, FieldSet now) {
   /**
    * One field.
    *
+   * @param ways in which it has changed, if it has
    * @param detail follows the key in a document
    */
-  record Change(Kind kind, String key, String detail) {}
+  record Change(Kind kind, List<Kind> ways, String key, String detail) {
+
+    /** Its kind, and the finer ones. */
+    Stream<Kind> kinds() {
+      return Stream.concat(Stream.of(kind), ways.stream());
+    }
+  }
 
   List<Change> all() {
     var all = new ArrayList<Change>();
@@ -43,25 +63,48 @@ record FieldChanges(FieldSet old, FieldSet now) {
             (key, type) -> {
               var before = old.fields().get(key);
               if (before == null) {
-                all.add(new Change(Kind.ADDED, key, " (%s)".formatted(TypeDescriptions.of(type))));
+                all.add(
+                    new Change(
+                        Kind.ADDED, List.of(), key, " (%s)".formatted(TypeDescriptions.of(type))));
               } else if (!before.equals(type)) {
-                all.add(new Change(Kind.CHANGED, key, " (%s)".formatted(change(before, type))));
+                all.add(
+                    new Change(
+                        Kind.CHANGED,
+                        ways(before, type),
+                        key,
+                        " (%s)".formatted(change(before, type))));
               }
             });
     for (var key : old.fields().keySet()) {
       if (!now.fields().containsKey(key)) {
-        all.add(new Change(Kind.REMOVED, key, ""));
+        all.add(new Change(Kind.REMOVED, List.of(), key, ""));
       }
     }
     return all;
   }
 
+  private static List<Kind> ways(SentType before, SentType now) {
+    var ways = new ArrayList<Kind>();
+    if (!now.differsOnlyInTokensFrom(before)) {
+      ways.add(Kind.RETYPED);
+    }
+    if (before.type() instanceof FieldType.Listed had
+        && now.type() instanceof FieldType.Listed has) {
+      if (!new HashSet<>(had.tokens()).containsAll(has.tokens())) {
+        ways.add(Kind.GROWN);
+      }
+      if (!new HashSet<>(has.tokens()).containsAll(had.tokens())) {
+        ways.add(Kind.SHRUNK);
+      }
+    }
+    return ways;
+  }
+
   /** Nobody finds the difference between two long lists. */
   private static String change(SentType before, SentType now) {
-    if (before.reduction() == now.reduction()
+    if (now.differsOnlyInTokensFrom(before)
         && before.type() instanceof FieldType.Listed had
         && now.type() instanceof FieldType.Listed has
-        && had.listing() == has.listing()
         && had.tokens().size() + has.tokens().size() > TOKENS_AT_A_GLANCE) {
       return Stream.of(only("new", has, had), only("gone", had, has))
           .flatMap(Optional::stream)

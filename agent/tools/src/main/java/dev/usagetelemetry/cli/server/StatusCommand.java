@@ -24,6 +24,7 @@ public final class StatusCommand extends AskingCommand {
       return;
     }
     line("Consent", answer.at("/consent").asString());
+    line("Opt in", answer.at("/renewal").asString(""));
     var isOptedOut = answer.at("/optedOut").asBoolean(false);
     var endpoint = answer.at("/endpoint").asString();
     line("Endpoint", isOptedOut && endpoint.isEmpty() ? "none in use" : orNone(endpoint));

@@ -45,6 +45,30 @@ class DictionaryCommandTest {
     assertThat(run.err().strip()).isEqualTo(complaint.isEmpty() ? "" : "dictionary: " + complaint);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          tally | 'Get', 'Put', 'Scan' | retyped,shrunk,added | ""
+          tally | 'Get', 'Put', 'Scan' | grown                | jobs has grown
+          tally | 'Get', 'Put', 'Scan' | changed              | jobs was changed
+          tally | 'Get'                | retyped,grown        | ""
+          tally | 'Get', 'Scan'        | grown,shrunk         | jobs has grown, jobs has shrunk
+          token | 'Get', 'Put'         | retyped,grown,shrunk | jobs was retyped
+          """)
+  void tells_a_list_that_has_grown_from_a_field_of_another_type(
+      String type, String tokens, String kinds, String complaint) throws Exception {
+    var old = profile("old", "'jobs': { 'tally': 'server.jobs', 'of': ['Get', 'Put'] }");
+    var now = profile("new", "'jobs': { '%s': 'server.jobs', 'of': [%s] }".formatted(type, tokens));
+
+    var run = CommandRun.of("dictionary", now, "--diff", old, "--fail-on", kinds);
+
+    assertThat(run.exit()).isEqualTo(complaint.isEmpty() ? 0 : 1);
+    assertThat(run.err().strip()).isEqualTo(complaint.isEmpty() ? "" : "dictionary: " + complaint);
+  }
+
   @Test
   void failing_on_a_change_needs_something_to_compare_with() {
     assertThat(CommandRun.of("dictionary", "kafka", "--fail-on", "added").exit()).isEqualTo(2);
