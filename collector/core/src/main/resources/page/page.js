@@ -1,7 +1,7 @@
 // Draws the charts of the product that is looked at. The figures stand in the page; nothing is fetched.
 (function () {
   'use strict';
-  // Okabe and Ito's colors, which the color-blind can tell; "other" and "absent" are gray.
+  // Okabe and Ito's colors, which the color-blind can tell; "other", "absent" and "unknown" are gray.
   var COLORS = ['#0072B2', '#E69F00', '#009E73', '#CC79A7', '#56B4E9', '#D55E00', '#8172B3', '#B8A500'];
   var GRAY = '#8b949e';
   var figures = JSON.parse(document.getElementById('figures').textContent);
@@ -34,7 +34,7 @@
 
   // A version has the same color in every chart, and the newest comes first.
   function color(name, place, versions) {
-    return name === 'other' || name === 'absent' ? GRAY : COLORS[(versions.includes(name) ? versions.indexOf(name) : place) % COLORS.length];
+    return name === 'other' || name === 'absent' || name === 'unknown' ? GRAY : COLORS[(versions.includes(name) ? versions.indexOf(name) : place) % COLORS.length];
   }
 
   function seriesNames(chart, versions) {

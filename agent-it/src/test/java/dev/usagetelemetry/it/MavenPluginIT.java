@@ -94,29 +94,32 @@ class MavenPluginIT {
     }
   }
 
-  private static String installation() throws IOException {
+  static String installation() throws IOException {
     return blocks("vendors.md", "sh")
         .lines()
         .filter(line -> line.contains("install:install-file"))
         .collect(Collectors.joining("\n"));
   }
 
-  /** The guide's POM, for a module with classes of its own. */
   private static void writePom(VendorsProject project, String version, String configuration)
       throws IOException {
-    Files.writeString(
-        project.folder().resolve("pom.xml"),
-        blocks("vendors.md", "xml")
-            .replaceFirst("(?s)<packaging>.*</dependencies>", PLATFORM)
-            .replace("distribution", "job-server")
-            .replace("hsqldb", "job-server")
-            .replace("<version>1.0<", "<version>" + version + "<")
-            .replace("Example Ltd", COMPANY)
-            .replace("</configuration>", configuration + "</configuration>")
-            .replace("</plugins>", COMPILER + "</plugins>"));
+    Files.writeString(project.folder().resolve("pom.xml"), pom(version, PLATFORM, configuration));
   }
 
-  private static String blocks(String document, String language) throws IOException {
+  /** The guide's POM, for a module with classes and a version of its own. */
+  static String pom(String version, String dependencies, String configuration) throws IOException {
+    return blocks("vendors.md", "xml")
+        .replaceFirst("<release>.*</release>", "")
+        .replaceFirst("(?s)<packaging>.*</dependencies>", dependencies)
+        .replace("distribution", "job-server")
+        .replace("hsqldb", "job-server")
+        .replace("<version>1.0<", "<version>" + version + "<")
+        .replace("Example Ltd", COMPANY)
+        .replace("</configuration>", configuration + "</configuration>")
+        .replace("</plugins>", COMPILER + "</plugins>");
+  }
+
+  static String blocks(String document, String language) throws IOException {
     return FencedBlock.in(Built.documents().resolve(document)).stream()
         .filter(block -> block.language().equals(language))
         .map(FencedBlock::text)

@@ -59,9 +59,11 @@ final class OpenSearchOfMessages {
   }
 
   /** The figures of the page that a collector publishes from it. */
-  String figures() throws Exception {
+  String figures(String... options) throws Exception {
     var page = directory.resolve("page-of-opensearch");
-    command("publish", "--min-group=1", "--to", page.toString(), "--from").succeed();
+    command("publish", "--min-group=1", "--to", page.toString(), "--from")
+        .argument(options)
+        .succeed();
     return Files.readString(page.resolve("figures.json"));
   }
 

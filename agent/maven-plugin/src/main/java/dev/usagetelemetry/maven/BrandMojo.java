@@ -38,6 +38,10 @@ public final class BrandMojo extends TelemetryMojo {
   /** The first day without support for this release, such as {@code 2028-06-30}. */
   @Parameter private @Nullable String supportEnds;
 
+  /** The version that the servers of this release report. The schema names it for the collector. */
+  @Parameter(defaultValue = "${project.version}")
+  private String release;
+
   /** The classifier under which the jar is installed and deployed. */
   @Parameter(defaultValue = "telemetry")
   private String classifier;
@@ -59,6 +63,7 @@ public final class BrandMojo extends TelemetryMojo {
     }
     brand.option("--facts", facts);
     brand.option("--support-ends", supportEnds);
+    brand.option("--release", release);
     brand.option("--since", lastRelease());
     return brand;
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,13 +22,19 @@ public final class ReleasedFields {
 
   /** The set of a product that had this name, under any settings. */
   public static Optional<FieldSet> find(String product, String name) {
+    return all(product).stream()
+        .flatMap(ReleasedFields::underAllSettings)
+        .flatMap(set -> set.name().equals(name) ? Stream.of(set) : set.before(name).stream())
+        .findFirst();
+  }
+
+  /** The sets of a product under the default settings, the oldest first. */
+  public static List<FieldSet> all(String product) {
     return text()
         .lines()
         .filter(line -> line.startsWith(product + "\t"))
         .map(line -> FieldSet.of(line.substring(product.length() + 1)))
-        .flatMap(ReleasedFields::underAllSettings)
-        .flatMap(set -> set.name().equals(name) ? Stream.of(set) : set.before(name).stream())
-        .findFirst();
+        .toList();
   }
 
   private static Stream<FieldSet> underAllSettings(FieldSet exact) {

@@ -19,7 +19,7 @@ final class ProductOptions {
       converter = SchemaArgument.class,
       description =
           "The JSON Schema of another product, in a file ID.json or given as ID=FILE. The agent's"
-              + " command 'dictionary --format json-schema' writes it.")
+              + " command 'dictionary --format json-schema' writes it. Repeatable: the schemas of one product add up.")
   private List<Given> given = new ArrayList<>();
 
   /** A file, and the id before it if there is one. */

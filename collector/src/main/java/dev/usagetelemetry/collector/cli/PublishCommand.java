@@ -13,6 +13,7 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
+import dev.usagetelemetry.collector.store.KeptSchemas;
 import dev.usagetelemetry.collector.store.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,12 +98,13 @@ final class PublishCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var products = known.products();
+    var data = source.folder == null ? null : TypedPath.messages(source.folder);
+    var products = data == null ? known.products() : KeptSchemas.read(data, known.schemas());
     var policy = figureOptions.policy(products);
     var figures =
-        source.folder == null
+        data == null
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
-            : figures(TypedPath.messages(source.folder), products, policy);
+            : figures(data, products, policy);
     Publication.write(figures, products, to);
     Publication.writeNotices(ReleaseOptions.Lists.of(policy).notices(choice.of(products)), to);
     System.out.println("Wrote " + to.resolve("index.html"));

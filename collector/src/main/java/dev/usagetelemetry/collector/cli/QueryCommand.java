@@ -7,6 +7,8 @@ import dev.usagetelemetry.collector.query.ResultTable;
 import dev.usagetelemetry.collector.query.TableList;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.KeptSchemas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -69,13 +71,15 @@ final class QueryCommand implements Callable<Integer> {
       ReadyQuery.all().forEach(QueryCommand::print);
       return 0;
     }
-    var products = known.products();
+    var messages = folder == null ? null : TypedPath.messages(folder);
+    var products =
+        messages == null ? known.products() : KeptSchemas.read(messages, known.schemas());
     if (tables) {
       System.out.print(
           product == null ? TableList.text() : TableList.text(products.named(product)));
       return 0;
     }
-    if (query == null || folder == null) {
+    if (query == null || messages == null) {
       throw new ParameterException(
           spec.commandLine(), query == null ? "give a query, or --list" : "name the --data folder");
     }
@@ -85,7 +89,7 @@ final class QueryCommand implements Callable<Integer> {
           spec.commandLine(), "there is no ready query '" + query + "': --list shows them");
     }
     var sql = ready.map(ReadyQuery::sql).orElse(query);
-    var result = answer(sql, folder, products);
+    var result = answer(sql, messages, products);
     System.out.print(csv ? result.csv() : result.text());
     return 0;
   }
@@ -96,10 +100,10 @@ final class QueryCommand implements Callable<Integer> {
         ready.name(), ready.about(), ready.needsNodes() ? " (needs --min-group 1)" : "");
   }
 
-  private ResultTable answer(String sql, Path data, Products products)
+  private ResultTable answer(String sql, DataFolder messages, Products products)
       throws IOException, SQLException, InterruptedException {
     var today = LocalDate.now(Clock.systemUTC());
-    var messages = TypedPath.messages(data);
+
     var policy = figureOptions.policy(products);
     var maker = new FiguresMaker(messages, products, policy);
     var answering =

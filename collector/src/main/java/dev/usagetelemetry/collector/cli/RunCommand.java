@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.server.Documents;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.ArchiveMaintenance;
 import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.KeptSchemas;
 import dev.usagetelemetry.collector.store.MessageStore;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -46,7 +47,7 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     var data = DataFolder.in(folder);
-    var all = known.products();
+    var all = KeptSchemas.keep(data, known.schemas());
     var products = choice.of(all);
     // Days that were stored before the limit are still packed, and removed in time.
     var archive = new Archive(data, all);

@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.DayStore;
+import dev.usagetelemetry.collector.store.KeptSchemas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -84,7 +85,7 @@ final class StoreCommand implements Callable<Integer> {
 
   private TopicReader intoFolder(Path folder) throws IOException {
     var data = DataFolder.in(folder);
-    var archive = new Archive(data, known.products());
+    var archive = new Archive(data, KeptSchemas.keep(data, known.schemas()));
     return reader(TopicReader.Target.FOLDER, new DayFiles(data, archive, keep));
   }
 

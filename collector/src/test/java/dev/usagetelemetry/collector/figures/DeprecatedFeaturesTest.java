@@ -60,7 +60,8 @@ class DeprecatedFeaturesTest {
             page.indexOf("</figure>", page.indexOf("Can we remove it?")));
     assertThat(part.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "))
         .containsSubsequence(
-            "Debian In use: 40 of 200 installations (20.0%) No trend yet.",
+            "Debian In use: 40 of 200 installations (20.0%) Note: No schema names the release",
+            "like a non-user. No trend yet.",
             "TLS To be removed in 9.0. Use &lt;b&gt;TLS. In use: fewer than 20 of 140 installations"
                 + " Not counted: 60 whose messages lack it. A week earlier: 200 of 200.",
             "Logins: Stomp In use: fewer than 20 of 200 installations",

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Checks that extreme values do not break the page: anybody can send what the schema allows. */
@@ -124,9 +125,11 @@ class ExtremeValuesTest {
   }
 
   private static boolean isAllowed(Product product, SchemaField field, long size) {
-    var message = JsonMapper.shared().createObjectNode();
-    put(message, field, size);
-    return product.schema().validate(message).isEmpty();
+    var allowed = product.allowed();
+    for (var key : field.path()) {
+      allowed = allowed.below(key);
+    }
+    return allowed.accepts(JsonNodeFactory.instance.numberNode(size));
   }
 
   private static void put(ObjectNode message, SchemaField field, long size) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Two hundred request bodies that are not valid messages, each with a name. */
 public final class BadInputs {
@@ -47,7 +48,33 @@ public final class BadInputs {
           "\"Leader\\n\"",
           "'x'");
 
+  /** Of those, what is not even JSON. */
+  private static final List<String> NOT_JSON = List.of("NaN", "Infinity", "0x10", "'x'");
+
+  /** The other inputs that are a message with one bad value. */
+  private static final Set<String> ONE_BAD_VALUE =
+      Set.of(
+          "a number with a large exponent",
+          "a section that is a number",
+          "gossip of no id",
+          "gossip of no state",
+          "a time of day",
+          "a component that is a path",
+          "a component with a name",
+          "half a character",
+          "a forged line",
+          "U+007F in a word",
+          "U+2028 in a word",
+          "U+202E in a word");
+
   private BadInputs() {}
+
+  /** Whether the input of this name is a message in which only one value is bad. */
+  public static boolean isMessage(String name) {
+    return ONE_BAD_VALUE.contains(name)
+        || WRONG.stream()
+            .anyMatch(wrong -> !NOT_JSON.contains(wrong) && name.endsWith(" is " + wrong));
+  }
 
   /** The bad inputs by name. */
   public static Map<String, byte[]> all() {

@@ -65,7 +65,7 @@ class BatchTest {
       all.add(headers[at], headers[at + 1]);
     }
     var post = Post.of(path.replace("v1/logs", ""), path.equals("v1/logs"), all);
-    return Batch.read(post, body, reader, new HeldBytes(new AtomicLong()));
+    return Batch.read(post, body, reader, new HeldBytes(new AtomicLong()), leftOut -> {});
   }
 
   private static UUID node(String body, String... headers) throws RefusedRequest {
@@ -208,7 +208,16 @@ class BatchTest {
     assertRefused(400, "not JSON", "", logs(RECORD).replace("]}]}]}\n", "").getBytes(UTF_8));
     assertRefused(
         400, "1,024 letters", "", logs(RECORD.replace("11.0.2", "1.".repeat(600))).getBytes(UTF_8));
-    assertRefused(400, "schema", "", logs(RECORD.replace("\"200\"", "\"many\"")).getBytes(UTF_8));
+  }
+
+  @Test
+  void a_record_with_one_bad_value_is_stored_without_it() throws RefusedRequest {
+    var batch = read("", logs(RECORD.replace("\"200\"", "\"many\"")).getBytes(UTF_8));
+
+    assertThat(batch.messages()).hasSize(1);
+    assertThat(batch.messages().get(0).body())
+        .contains("11.0.2", "_unknown")
+        .doesNotContain("many");
   }
 
   @Test

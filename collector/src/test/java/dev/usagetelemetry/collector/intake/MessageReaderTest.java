@@ -12,6 +12,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests which messages the collector accepts, and which of their fields it keeps. */
 class MessageReaderTest {
@@ -116,6 +118,7 @@ class MessageReaderTest {
   void rejectsBadInputsWithoutRepeatingThem() {
     var inputs = BadInputs.all();
     assertThat(inputs).hasSizeGreaterThanOrEqualTo(190);
+    inputs.keySet().removeIf(BadInputs::isMessage);
     inputs.forEach(
         (name, bytes) ->
             assertThatThrownBy(() -> reader.read("kafka", bytes))
@@ -126,6 +129,41 @@ class MessageReaderTest {
                       assertThat(refusal.status()).isEqualTo(400);
                       assertThat(refusal.reason()).matches("[ -~]{3,120}").doesNotContain("passwd");
                     }));
+  }
+
+  @Test
+  void oneBadValueCostsOnlyThatValue() throws RefusedRequest {
+    var inputs = BadInputs.all();
+    inputs.keySet().removeIf(name -> !BadInputs.isMessage(name));
+    assertThat(inputs).hasSizeGreaterThan(130);
+    for (var input : inputs.entrySet()) {
+      var stored =
+          (ObjectNode) JsonMapper.shared().readTree(reader.read("kafka", input.getValue()).body());
+      var lost = stored.remove("_unknown");
+      assertThat(lost).as(input.getKey()).hasSize(1);
+      var expected = JsonMapper.shared().readTree(BadInputs.GOOD);
+      var path = lost.get(0).stringValue().split("\\.", -1);
+      if (input.getKey().equals("gossip of no state")) {
+        // The member still counts for the size of its cluster.
+        expected.withObject("/gossip").put("509748ec-4892-8c90-a597-47cf24c7ab4c", "Unknown");
+      } else {
+        expected.withObject(path.length == 1 ? "" : "/" + path[0]).remove(path[path.length - 1]);
+      }
+      assertThat(stored.toString()).as(input.getKey()).isEqualTo(expected.toString());
+    }
+    assertThat(
+            metrics
+                .get("telemetry.values.dropped")
+                .tags("product", "kafka", "reason", "unknown-value")
+                .counter()
+                .count())
+        .isEqualTo(inputs.size());
+  }
+
+  @Test
+  void aSenderCannotFillTheListOfUnknownValues() throws RefusedRequest {
+    var text = BadInputs.GOOD.replaceFirst("\\{", "{\"_unknown\":[\"db1\"],");
+    assertThat(reader.read("kafka", text.getBytes(UTF_8)).body()).isEqualTo(BadInputs.GOOD);
   }
 
   private double dropped(String name) {

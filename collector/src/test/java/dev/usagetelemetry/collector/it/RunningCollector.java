@@ -114,7 +114,7 @@ final class RunningCollector implements AutoCloseable {
     return new Result(process.waitFor(), said);
   }
 
-  private static List<String> jar(String... arguments) {
+  static List<String> jar(String... arguments) {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(COMPILER);

@@ -41,7 +41,7 @@ class AnnotationsTest {
       stripped.findParents(keyword).forEach(schema -> ((ObjectNode) schema).remove(keyword));
       assertThat(stripped.toString()).doesNotContain(keyword);
 
-      assertThat(Understood.of(SchemaReader.read(product.id(), stripped.toString())))
+      assertThat(Understood.of(Products.read(product.id(), stripped.toString())))
           .as(product.id())
           .isEqualTo(Understood.of(product));
     }
@@ -50,7 +50,7 @@ class AnnotationsTest {
   @Test
   void a_constant_counts_before_a_comment_and_other_definitions_are_ignored() {
     var product =
-        SchemaReader.read(
+        Products.read(
             "job-mq",
             """
             {"properties": {"timeout": {

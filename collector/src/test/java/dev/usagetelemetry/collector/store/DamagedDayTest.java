@@ -1,19 +1,24 @@
 package dev.usagetelemetry.collector.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.LocalDate;
 import java.time.Period;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,5 +108,57 @@ class DamagedDayTest {
     assertThat(data.damagedDays()).isNotEmpty();
     archive.tidy(DAY.plusDays(3), Period.ofDays(2));
     assertThat(data.damagedDays()).isEmpty();
+  }
+
+  @Test
+  void aLogThatIsLeftFromAnEarlierCopyIsSetAside() throws IOException, SQLException {
+    var log = Path.of(file + ".wal");
+    var stale = Files.readAllBytes(log);
+    try (var day = OpenDay.open(data, DAY)) {
+      day.append(List.of(another()));
+    }
+    Files.write(log, stale);
+
+    assertThat(messages()).isEqualTo(GROUPS + 1);
+    assertThat(Path.of(log + ".damaged")).hasBinaryContent(stale);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void aRemovedFileTakesNoMessage() throws IOException, SQLException {
+    try (var day = OpenDay.open(data, DAY)) {
+      Files.delete(file);
+      assertThatThrownBy(() -> day.append(List.of(another()))).hasMessageContaining("was removed");
+    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void afterTodaysFileIsRemovedTheNextMessageBeginsAnother() throws Exception {
+    try (var store =
+        MessageStore.open(
+            data, Clock.fixed(DAY.atStartOfDay().toInstant(ZoneOffset.UTC), ZoneOffset.UTC))) {
+      data.removeOpenDay(DAY);
+      store.store(another()).toCompletableFuture().get();
+    }
+    assertThat(messages()).isEqualTo(1);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void afterTheLogIsRemovedACrashLosesNothing() throws IOException, SQLException {
+    var crashed = DataFolder.in(folder.resolve("crashed"));
+    try (var day = OpenDay.open(data, DAY)) {
+      day.append(List.of(another()));
+      Files.delete(Path.of(file + ".wal"));
+      day.append(List.of(another()));
+      Files.copy(file, crashed.openDay(DAY));
+    }
+    data = crashed;
+    assertThat(messages()).isEqualTo(GROUPS + 2);
+  }
+
+  private static StoredMessage another() {
+    return new StoredMessage("kafka", UUID.randomUUID(), "{}");
   }
 }

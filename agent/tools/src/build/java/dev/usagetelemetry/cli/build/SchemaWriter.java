@@ -3,8 +3,10 @@ package dev.usagetelemetry.cli.build;
 import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.document.MessageSchema;
+import dev.usagetelemetry.cli.document.SchemaHistory;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.recognize.NamedServer;
+import dev.usagetelemetry.report.ReleasedFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,8 @@ public final class SchemaWriter {
       var profile = NamedProfile.read(id);
       // A component adds to the messages of others, and sends none itself.
       if (profile.rank() != Rank.COMPONENT) {
-        Files.writeString(folder.resolve(id + ".json"), MessageSchema.of(profile));
+        Files.writeString(
+            folder.resolve(id + ".json"), SchemaHistory.ofBuiltIn(profile, ReleasedFields.all(id)));
         products.add(id);
       }
     }

@@ -9,6 +9,7 @@ import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.cli.document.ManifestCommand;
 import dev.usagetelemetry.cli.document.OldFields;
 import dev.usagetelemetry.cli.document.Processing;
+import dev.usagetelemetry.cli.document.SchemaHistory;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Profile;
@@ -91,10 +92,19 @@ public final class BrandCommand extends Command {
       names = "--since",
       paramLabel = "JAR",
       description = {
-        "The jar of your last release, if your product asks first. An opt-in to its fields stays"
-            + " valid; new fields need a new opt-in."
+        "The jar of your last release. The schema then covers the earlier releases too. An opt-in"
+            + " to their fields stays valid; new fields need a new opt-in."
       })
   private @Nullable File since;
+
+  @Option(
+      names = "--release",
+      paramLabel = "VERSION",
+      description = {
+        "The version that the servers of this release report, for the schema. By it, a collector"
+            + " knows what a server can report. The setting version counts before it."
+      })
+  private String release = "";
 
   @Option(
       names = "--support-ends",
@@ -236,6 +246,13 @@ public final class BrandCommand extends Command {
       branded.add(
           OldFields.HISTORY,
           OldFields.history(since, products(named).stream().map(Profile::id).toList()));
+    }
+    var version = brand.getOrDefault("version", Typed.text(release));
+    if (since != null || !version.isEmpty()) {
+      for (var product : products(named)) {
+        branded.add(
+            SchemaHistory.entry(product.id()), SchemaHistory.toBake(product.id(), version, since));
+      }
     }
   }
 

@@ -156,7 +156,7 @@ public final class DictionaryCommand extends Command {
     var profile = processing.dictionary().profile();
     return switch (format) {
       case MARKDOWN -> Documents.write("dictionary.md", Dictionary.of(profile));
-      case JSON_SCHEMA -> MessageSchema.of(profile);
+      case JSON_SCHEMA -> SchemaHistory.ofThisJar(profile);
       case HTML -> Documents.write("what-we-collect.html", processing);
       case NOTICE -> Documents.write("notice.md", processing);
       case RECORD -> Documents.write("record.md", processing);

@@ -9,9 +9,13 @@ import dev.usagetelemetry.model.FieldType.Plain;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.report.CommonField;
+import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.report.MessagePart;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -54,6 +58,37 @@ public final class MessageSchema {
     // A collector may know the schema under another name than the one in the requests.
     note(document, "profile=" + profile.id());
     closed(document, schema.properties);
+    return printed(document);
+  }
+
+  /**
+   * The schema of an earlier set of fields. A set has no units, so a field has the one that it has
+   * today.
+   */
+  static String of(Profile profile, FieldSet earlier) {
+    var dictionary = Dictionary.of(profile);
+    var units = new HashMap<String, Field.Unit>();
+    Stream.concat(dictionary.components().stream(), Stream.of(dictionary))
+        .flatMap(each -> each.entries().stream())
+        .forEach(entry -> units.put(entry.key(), entry.unit()));
+    var schema = new MessageSchema();
+    earlier
+        .fields()
+        .forEach(
+            (key, sent) ->
+                schema.add(
+                    new Entry(
+                        key,
+                        sent.type(),
+                        units.getOrDefault(key, Field.Unit.NONE),
+                        "",
+                        "",
+                        "",
+                        List.of())));
+    return printed(closed(object(), schema.properties));
+  }
+
+  static String printed(JsonNode document) {
     return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
   }
 

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,6 +74,12 @@ public final class OldFields {
     if (!file.getName().endsWith(".jar")) {
       return List.of();
     }
+    var key = Brand.PROFILES_OF_THE_BRAND;
+    return Brand.productsOf(Map.of(key, brand(file).getProperty(key, "")));
+  }
+
+  /** The settings that are baked into a jar. */
+  static Properties brand(File file) throws IOException {
     var brand = new Properties();
     try (var jar = new JarFile(file, false)) {
       var entry = jar.getEntry("agent" + Brand.RESOURCE);
@@ -80,8 +87,7 @@ public final class OldFields {
         brand.load(jar.getInputStream(entry));
       }
     }
-    var key = Brand.PROFILES_OF_THE_BRAND;
-    return Brand.productsOf(Map.of(key, brand.getProperty(key, "")));
+    return brand;
   }
 
   private static FieldSet exact(Profile profile, Collection<Profile> components) {
@@ -110,25 +116,30 @@ public final class OldFields {
   }
 
   private static String line(File jar, String id) {
+    return dictionary(jar, id, "fields").orElseGet(() -> ofProfilesIn(jar, id).line());
+  }
+
+  /** What a jar's own command prints; empty if it does not know the profile or the format. */
+  static Optional<String> dictionary(File jar, String id, String format) {
     if (!jar.isFile()) {
       throw new Command.Failed("no such jar: " + jar);
     }
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     try {
       var process =
-          new ProcessBuilder(java, "-jar", jar.getPath(), "dictionary", id, "--format", "fields")
+          new ProcessBuilder(java, "-jar", jar.getPath(), "dictionary", id, "--format", format)
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
-      var line = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-      if (process.waitFor() == 0 && !line.isEmpty()) {
-        return line;
+      var text = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+      if (process.waitFor() == 0 && !text.isEmpty()) {
+        return Optional.of(text);
       }
     } catch (IOException notStarted) {
       throw new Command.Failed("cannot run \"" + java + "\"", notStarted);
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }
-    return ofProfilesIn(jar, id).line();
+    return Optional.empty();
   }
 
   /** The first jars did not list their fields, but have their profiles as plain files. */

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.opensearch;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.usagetelemetry.collector.store.DayStore;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.StoredMessage;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the documents of nodes from OpenSearch, one day after the other. */
 public final class DocumentReader {
@@ -31,7 +34,7 @@ public final class DocumentReader {
   /** Sorted by node. Each node is there once, so the paging needs no snapshot. */
   private static final String NEXT =
       """
-      {"size": %d, "track_total_hits": false, "_source": "message", "sort": "node",
+      {"size": %d, "track_total_hits": false, "_source": true, "sort": "node",
         "query": {"term": {"day": "%s"}}, "search_after": ["%s"]}
       """;
 
@@ -74,11 +77,19 @@ public final class DocumentReader {
       messages.clear();
       for (var hit : cluster.post(path, NEXT.formatted(AT_A_TIME, day, last), HITS).at(HITS)) {
         last = hit.at("/sort/0").asString();
-        messages.add(
-            new StoredMessage(
-                product, UUID.fromString(last), hit.at("/_source/message").toString()));
+        messages.add(new StoredMessage(product, UUID.fromString(last), body(hit.path("_source"))));
       }
       to.store(day, messages);
     } while (messages.size() == AT_A_TIME);
+  }
+
+  private static String body(JsonNode document) {
+    return document.has("message")
+        ? document.path("message").toString()
+        : document
+            .path(DocumentWriter.UNINDEXED)
+            .valueStream()
+            .map(JsonNode::stringValue)
+            .collect(joining());
   }
 }

@@ -45,7 +45,7 @@ public enum Preparation {
             field ->
                 field.kind() == SchemaField.Kind.MAP
                     || field.kind() == SchemaField.Kind.VERSION_TALLY)
-        .map(SchemaField::column)
+        .map(SchemaField::sentKey)
         .distinct()
         .forEach(
             column -> {

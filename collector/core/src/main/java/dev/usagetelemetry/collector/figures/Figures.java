@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -26,13 +27,24 @@ import org.jspecify.annotations.Nullable;
  * @param fleet all products side by side, if everything may be shown
  * @param products those with enough nodes
  * @param inventory of these products together; null if there is none
+ * @param notes on what is missing from these figures
  */
 public record Figures(
     LocalDate made,
     @JsonProperty("minGroup") Threshold threshold,
     @Nullable Chart fleet,
     List<ProductFigures> products,
-    @Nullable Inventory inventory) {
+    @Nullable Inventory inventory,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes) {
+  /** Figures from which nothing is missing. */
+  public Figures(
+      LocalDate made,
+      Threshold threshold,
+      @Nullable Chart fleet,
+      List<ProductFigures> products,
+      @Nullable Inventory inventory) {
+    this(made, threshold, fleet, products, inventory, List.of());
+  }
 
   /**
    * The figures of a product.

@@ -8,6 +8,9 @@ import dev.usagetelemetry.collector.figures.inventory.Answers;
 import dev.usagetelemetry.collector.figures.inventory.Census;
 import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
+import dev.usagetelemetry.collector.figures.losses.DayNotes;
+import dev.usagetelemetry.collector.figures.losses.FieldNotes;
+import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -41,6 +44,11 @@ public final class FiguresMaker {
     var shown = new ArrayList<ProductFigures>();
     var fleet = new ArrayList<Row>();
     var censuses = new ArrayList<Census>();
+    var notes = new ArrayList<Note>();
+    for (var product : products.all()) {
+      DayNotes.damaged(product, data, files.getOrDefault(product.id(), List.of()))
+          .ifPresent(notes::add);
+    }
     var answers = new Answers(products, policy);
     try (var database = DuckDb.inMemory(data.scratch())) {
       for (var entry : files.entrySet()) {
@@ -49,11 +57,19 @@ public final class FiguresMaker {
           // A product's temporary tables end with its connection.
           try (var connection = database.duplicate()) {
             DuckDb.expectColumns(connection, product.get().fields().size());
-            var days = StoredDays.of(connection, entry.getValue(), today);
+            var days = StoredDays.of(connection, product.get(), entry.getValue(), today);
             var made = new ProductMaker(product.get(), days, policy).make().orElse(null);
             if (made != null) {
               shown.add(made.figures());
               censuses.add(made.census());
+              var last = made.figures().day();
+              DayNotes.refused(
+                      product.get(),
+                      days.messages(),
+                      files,
+                      last.isBefore(today) ? today.minusDays(1) : last)
+                  .ifPresent(notes::add);
+              notes.addAll(FieldNotes.of(product.get(), days.messages(), last));
               if (policy.threshold().isOwnFleet()) {
                 fleet.add(FleetRow.of(made.census(), days, answers, policy.threshold()));
               }
@@ -64,6 +80,7 @@ public final class FiguresMaker {
     }
     var chart = fleet.isEmpty() ? null : FleetRow.chart(fleet);
     var inventory = new InventoryMaker(products, policy).make(censuses, today);
-    return new Figures(today, policy.threshold(), chart, List.copyOf(shown), inventory);
+    return new Figures(
+        today, policy.threshold(), chart, List.copyOf(shown), inventory, List.copyOf(notes));
   }
 }

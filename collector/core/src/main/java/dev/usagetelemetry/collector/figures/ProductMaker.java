@@ -140,7 +140,7 @@ final class ProductMaker {
             sections(headings),
             tokens.tallies(),
             DeprecatedFeatures.of(
-                days.messages(), product.deprecations(), headings, identity, installations, policy),
+                days.messages(), product, headings, identity, installations, policy),
             exposure);
     var census =
         threshold.isOwnFleet()

@@ -1,7 +1,9 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.PackedDays;
 import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,15 +15,27 @@ import java.util.Map;
 /** Makes the view of stored messages that the rules of this package expect. */
 public final class MessageView {
 
-  /** A schema from elsewhere may lack the first two, and a day without counters the third. */
+  /**
+   * A schema from elsewhere may lack the first two, a day without counters the third, and most days
+   * the last.
+   */
   private static final Map<String, String> NEEDED =
-      Map.of("version", "VARCHAR", "uptime", "BIGINT", SchemaField.COUNTED_FOR, "BIGINT");
+      Map.of(
+          "version",
+          "VARCHAR",
+          "uptime",
+          "BIGINT",
+          SchemaField.COUNTED_FOR,
+          "BIGINT",
+          SchemaField.UNKNOWN,
+          "VARCHAR[]");
 
   private MessageView() {}
 
   /** A view of some files. It has all columns that the queries name, if necessary empty. */
-  public static Relation of(Connection connection, List<Path> files) throws SQLException {
-    var messages = DuckDb.messages(files);
+  public static Relation of(Connection connection, Product product, List<Path> files)
+      throws SQLException {
+    var messages = PackedDays.of(connection, product, files);
     var types = DuckDb.columns(connection, messages);
     var columns = new ArrayList<String>();
     types.forEach(

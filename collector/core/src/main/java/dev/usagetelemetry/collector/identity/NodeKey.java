@@ -22,6 +22,9 @@ public final class NodeKey {
   /** An exact uptime ends in ten-millionths of a second. */
   private static final Pattern FRACTION = Pattern.compile(":\\d\\d\\.\\d");
 
+  private static final Pattern ID =
+      Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
   private NodeKey() {}
 
   /**
@@ -32,7 +35,8 @@ public final class NodeKey {
    */
   public static UUID of(Product product, JsonNode message, String text, @Nullable String attempts) {
     var id = product.hasNodes() ? message.path("cluster").path("nodeId").asString("") : "";
-    if (!id.isEmpty() && !NOBODY.equals(UUID.fromString(id))) {
+    // Another release may have a field of another type under this name.
+    if (ID.matcher(id).matches() && !NOBODY.equals(UUID.fromString(id))) {
       return UUID.fromString(id);
     } else if (attempts != null) {
       return digest(attempts + "\n" + text);

@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +34,9 @@ public final class Intake {
   /** The sender has given up by then. */
   private static final long PATIENCE_SECONDS = 15;
 
+  /** Between two stored counts of refusals, so that a flood of them fills no disk. */
+  private static final long REFUSALS_MILLIS = 10_000;
+
   private final Vertx engine;
   private final WorkerExecutor workers;
   private final AddressBudget budget;
@@ -40,6 +44,7 @@ public final class Intake {
   private final MessageReader reader;
   private final Destination store;
   private final MessageCounts counts;
+  private final Refusals refusals;
   private final NoticeReplies notices;
   private final AtomicInteger atWork = new AtomicInteger();
   private final AtomicLong bytesAtWork = new AtomicLong();
@@ -67,11 +72,25 @@ public final class Intake {
     this.store = store;
     this.counts = new MessageCounts(metrics);
     this.notices = notices;
+    this.refusals = new Refusals(metrics, reader, store);
+    engine.setPeriodic(
+        REFUSALS_MILLIS, now -> engine.executeBlocking(Executors.callable(refusals::store)));
+  }
+
+  /** Stores what it has counted. Call it after the last answer. */
+  public void finish() {
+    refusals.store();
+  }
+
+  /** Counts a post to a path that takes no messages. */
+  public void countMisdirected(Post post) {
+    refusals.count(post, RefusedRequest.unknownProduct());
   }
 
   /** Receives messages. A refusal is an answer in the sender's protocol. */
   public Future<Reply> receive(HttpServerRequest request, Post post) {
     return admit(request, post)
+        .onFailure(failure -> refusals.count(post, Reply.refusal(failure)))
         .otherwise(
             failure ->
                 post.otlp()
@@ -106,7 +125,7 @@ public final class Intake {
   }
 
   private Batch read(Post post, Buffer body, HeldBytes held) throws RefusedRequest {
-    var batch = Batch.read(post, body.getBytes(), reader, held);
+    var batch = Batch.read(post, body.getBytes(), reader, held, bad -> refusals.count(post, bad));
     return new Batch(batch.messages(), notices.after(batch, post));
   }
 

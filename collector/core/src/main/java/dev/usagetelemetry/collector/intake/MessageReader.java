@@ -7,12 +7,13 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads a message from a request's body. Keeps only known fields, and checks them against the
- * schema.
+ * Reads a message from a request's body. Keeps only the values that a release of its product can
+ * send.
  */
 public final class MessageReader {
 
@@ -32,7 +33,9 @@ public final class MessageReader {
   void prepare() {
     for (var product : products.all().stream().limit(1).toList()) {
       try {
-        read(product.id(), "{\"version\":\"1.0.0\",\"uptime\":\"00:00:01\"}".getBytes(UTF_8));
+        var body =
+            JsonBody.parse("{\"version\":\"1.0.0\",\"uptime\":\"00:00:01\"}".getBytes(UTF_8));
+        read(product, new Delivery("", null, body), notALoss -> {});
       } catch (RefusedRequest alsoReadsIt) {
         // Its schema may know neither field.
       }
@@ -71,36 +74,30 @@ public final class MessageReader {
    */
   StoredMessage read(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
     var product = finder.find(inPath, inHeader, delivery);
+    try {
+      return read(product, delivery, dropped -> unknown.count(product.id(), dropped));
+    } catch (RefusedRequest refused) {
+      throw refused.of(product.id());
+    }
+  }
+
+  private static StoredMessage read(Product product, Delivery delivery, Consumer<Dropped> losses)
+      throws RefusedRequest {
     JsonBody.requireSmall(delivery.message());
     if (!(delivery.message() instanceof ObjectNode message)) {
       throw new RefusedRequest(BAD_REQUEST, "not a JSON object");
     }
-    KnownFields.keep(message, product, unknown);
+    var dropped = KnownFields.keep(message, product);
     if (!message.has("version") && !message.has("uptime")) {
-      throw new RefusedRequest(BAD_REQUEST, "\"version\" and \"uptime\" are missing");
+      throw new RefusedRequest(BAD_REQUEST, "\"version\" and \"uptime\" are missing or invalid");
     }
-    validate(message, product);
+
     var text = message.toString();
     if (text.length() > MessageBody.LONGEST) {
       throw RefusedRequest.tooLong(MessageBody.LONGEST);
     }
+    dropped.forEach(losses);
     return new StoredMessage(
         product.id(), NodeKey.of(product, message, text, delivery.key()), text);
-  }
-
-  private static void validate(ObjectNode message, Product product) throws RefusedRequest {
-    PlainValues.require(message);
-    var errors = product.schema().validate(message);
-    if (EarlierVersions.shorten(message, product, errors)) {
-      errors = product.schema().validate(message);
-    }
-    if (!errors.isEmpty()) {
-      var first = errors.get(0);
-      throw new RefusedRequest(
-          BAD_REQUEST,
-          "%s does not match the schema (%s)"
-              .formatted(
-                  KnownFields.name(first.getInstanceLocation(), product), first.getKeyword()));
-    }
   }
 }

@@ -15,9 +15,9 @@ final class OwnFields {
   private record Field(String section, String key) {
 
     boolean isIn(Product product) {
-      var schema = product.document().path("properties").path(section);
-      // A section without properties is a map, whose keys are not in the schema.
-      return schema.has("properties") ? schema.path("properties").has(key) : schema.isObject();
+      var allowed = product.allowed().below(section);
+      // A section without keys is a map, whose keys are not in the schema.
+      return allowed != null && (!allowed.hasKeys() || allowed.below(key) != null);
     }
   }
 

@@ -3,22 +3,27 @@ package dev.usagetelemetry.collector.intake;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Refuses values that pass a JSON Schema but are in no real message. To a schema, {@code 1e999} and
+ * Finds values that pass a JSON Schema but are in no real message. To a schema, {@code 1e999} and
  * {@code 1.0} are whole numbers, and a pattern may end before a line feed as well as after it.
  */
 final class PlainValues {
 
   private PlainValues() {}
 
-  static void require(JsonNode value) throws RefusedRequest {
-    if (value.isNumber() && !(value.isIntegralNumber() && value.canConvertToLong())) {
-      throw new RefusedRequest(400, "a number is not a 64-bit integer");
-    } else if (value.isString()
-        && value.stringValue().chars().anyMatch(character -> character <= ' ' || character > '~')) {
-      throw new RefusedRequest(400, "a string has whitespace, control or non-ASCII characters");
+  static boolean isPlain(JsonNode value) {
+    if (value.isObject()) {
+      return value
+          .propertyStream()
+          .allMatch(entry -> isPlain(entry.getKey()) && isPlain(entry.getValue()));
+    } else if (value.isNumber()) {
+      return value.isIntegralNumber() && value.canConvertToLong();
     }
-    for (var below : value) {
-      require(below);
-    }
+    return value.isString()
+        ? isPlain(value.stringValue())
+        : value.valueStream().allMatch(PlainValues::isPlain);
+  }
+
+  private static boolean isPlain(String text) {
+    return text.chars().allMatch(character -> character > ' ' && character <= '~');
   }
 }

@@ -76,7 +76,10 @@ final class ProductFinder {
     var profile = product.profile();
     if (profile.isPresent()) {
       var isRenamed = !profile.get().equals(product.id());
-      return named.equals(profile.get()) || (isRenamed && named.equals(NAMED_BY_OPERATOR));
+      return named.equals(profile.get())
+          || product.history().releases().stream()
+              .anyMatch(release -> release.profile().equals(Optional.of(named)))
+          || (isRenamed && named.equals(NAMED_BY_OPERATOR));
     }
     // An older schema may be that of any profile, and may lack the fields of later releases.
     var other = known.find(named).filter(each -> !each.name().equals(product.name()));

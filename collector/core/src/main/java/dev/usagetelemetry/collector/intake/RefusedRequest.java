@@ -25,27 +25,39 @@ public final class RefusedRequest extends Exception {
   private final int status;
   private final String reason;
   private final @Nullable Code code;
+  private final @Nullable String product;
 
   public RefusedRequest(int status, String reason) {
-    this(status, reason, null);
+    this(status, reason, null, null);
   }
 
-  private RefusedRequest(int status, String reason, @Nullable Code code) {
+  private RefusedRequest(int status, String reason, @Nullable Code code, @Nullable String product) {
     super(reason, null, false, false);
     this.status = status;
     this.reason = reason;
     this.code = code;
+    this.product = product;
+  }
+
+  /** The same, once the message is known to be of a product that has a schema. */
+  RefusedRequest of(String id) {
+    return new RefusedRequest(status, reason, code, id);
+  }
+
+  Optional<String> product() {
+    return Optional.ofNullable(product);
   }
 
   static RefusedRequest unknownProduct() {
-    return new RefusedRequest(404, "unknown product", Code.UNKNOWN_PRODUCT);
+    return new RefusedRequest(404, "unknown product", Code.UNKNOWN_PRODUCT, null);
   }
 
   static RefusedRequest otherProduct() {
     return new RefusedRequest(
         422,
         "this URL is for another product; the root URL takes all products",
-        Code.OTHER_PRODUCT);
+        Code.OTHER_PRODUCT,
+        null);
   }
 
   static RefusedRequest tooLong(int longest) {

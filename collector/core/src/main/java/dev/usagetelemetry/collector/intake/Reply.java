@@ -73,7 +73,7 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
         .withCodeOf(refused);
   }
 
-  private static RefusedRequest refusal(Throwable failure) {
+  static RefusedRequest refusal(Throwable failure) {
     return failure instanceof RefusedRequest refused
         ? refused
         : new RefusedRequest(503, "not possible now, try again later");

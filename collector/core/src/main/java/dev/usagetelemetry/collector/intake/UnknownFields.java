@@ -4,8 +4,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts the fields that no schema has, by name and only in memory. Anybody can make up names, so
- * it keeps a hundred and counts all further ones as "other".
+ * Counts the values that no schema allows, by product and reason, and by field. Anybody can make up
+ * names, so it keeps a hundred and counts all further ones as "other".
  */
 public final class UnknownFields {
 
@@ -13,20 +13,30 @@ public final class UnknownFields {
   private static final String WORD = "[a-z0-9-]+(\\.[A-Za-z][A-Za-z0-9]{0,39})+";
 
   private final MeterRegistry registry;
+  private final LossLog losses;
   private final ConcurrentHashMap<String, Boolean> names = new ConcurrentHashMap<>();
 
   public UnknownFields(MeterRegistry registry) {
     this.registry = registry;
+    this.losses = new LossLog(registry, "telemetry.values.dropped");
   }
 
-  /**
-   * Counts a dropped field.
-   *
-   * @param name with its product and section
-   */
-  void countDropped(String name) {
+  void count(String product, Dropped dropped) {
+    losses.count(product, dropped.reason(), () -> line(product, dropped));
+    var name = product + "." + dropped.field();
     var told = name.matches(WORD) && isAmongTheFirst(name) ? name : "other";
     registry.counter("telemetry.fields.dropped", "field", told).increment();
+  }
+
+  private static String line(String product, Dropped dropped) {
+    var what =
+        switch (dropped.reason()) {
+          case UNKNOWN_FIELD -> "a field";
+          case UNKNOWN_TOKEN -> "a token of " + dropped.field();
+          case UNKNOWN_VALUE -> "a value of " + dropped.field();
+        };
+    return "A message of %s has lost %s that no schema lists. Give the schema of its release with --schema, or update the collector for a built-in product"
+        .formatted(product, what);
   }
 
   private boolean isAmongTheFirst(String name) {

@@ -11,13 +11,13 @@ import java.util.List;
  * What {@code deprecations.html} shows. It says what was seen and who was not, and gives no
  * assurance: those who opt out may be just the ones who need a feature.
  */
-record CanWeRemoveIt(List<DeprecatedFeature> features) {
+record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
 
   /** A week in the trend of a feature; its height is in percent of the highest. */
   record Bar(Week week, String share, long height) {}
 
   /** One feature. */
-  record Entry(DeprecatedFeature feature) {
+  record Entry(DeprecatedFeature feature, List<String> notes) {
 
     Week lately() {
       return feature.lately();
@@ -64,7 +64,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features) {
   }
 
   List<Entry> entries() {
-    return features.stream().map(Entry::new).toList();
+    return features.stream().map(feature -> new Entry(feature, pageNotes.beside(feature))).toList();
   }
 
   String days() {
@@ -72,10 +72,6 @@ record CanWeRemoveIt(List<DeprecatedFeature> features) {
     return days.since().equals(days.until())
         ? "on " + days.until()
         : "from %s to %s".formatted(days.since(), days.until());
-  }
-
-  boolean hasTokens() {
-    return features.stream().anyMatch(each -> !each.token().isEmpty());
   }
 
   /** As in "fewer than 20 of 12,400". */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param tally if the chart is that of one
  * @param overTime the uses of its tokens
  */
-record ChartView(Chart chart, @Nullable Tally tally, @Nullable ChartView overTime) {
+record ChartView(
+    Chart chart, @Nullable Tally tally, @Nullable ChartView overTime, List<String> notes) {
 
   /** A line with fewer points does not need the whole width. */
   private static final int FEW = 14;
@@ -21,17 +22,17 @@ record ChartView(Chart chart, @Nullable Tally tally, @Nullable ChartView overTim
   record Line(List<String> cells) {}
 
   static ChartView of(Chart chart) {
-    return new ChartView(chart, null, null);
+    return new ChartView(chart, null, null, List.of());
   }
 
-  static ChartView of(Chart chart, Figures.ProductFigures product) {
+  static ChartView of(Chart chart, Figures.ProductFigures product, PageNotes notes) {
     for (var tally : product.tallies()) {
       if (tally.chart().equals(chart.id())) {
         var overTime = product.chart(UseCharts.USES + tally.field()).map(ChartView::of);
-        return new ChartView(chart, tally, overTime.orElse(null));
+        return new ChartView(chart, tally, overTime.orElse(null), notes.beside(chart));
       }
     }
-    return of(chart);
+    return new ChartView(chart, null, null, notes.beside(chart));
   }
 
   /** Its class in the style sheet. */

@@ -23,14 +23,23 @@ public final class DictionaryPage {
     for (var field : product.fields()) {
       var tokens = tallies.getOrDefault(field.path().get(0), List.of());
       if (!field.isToken()) {
-        entries.add(new Entry(field.column(), kind(field), field.about()));
+        entries.add(
+            new Entry(
+                String.join(".", field.sentAs()),
+                kind(field) + earlier(product, field),
+                field.about()));
       } else if (field.equals(tokens.get(0))) {
-        var names = tokens.stream().map(token -> token.path().get(1)).toList();
+        var names =
+            tokens.stream().map(token -> token.sentAs().get(1) + earlier(product, token)).toList();
         var value = kind(field) + ", for each of " + String.join(", ", names);
-        entries.add(new Entry(field.path().get(0), value, field.about()));
+        entries.add(new Entry(field.sentKey(), value, field.about()));
       }
     }
     return Html.page("dictionary.html", Map.of("title", title, "fields", entries));
+  }
+
+  private static String earlier(Product product, SchemaField field) {
+    return product.history().isRetired(field) ? " (earlier releases only)" : "";
   }
 
   private static String kind(SchemaField field) {
@@ -38,7 +47,10 @@ public final class DictionaryPage {
       case SIZE -> number(field);
       case VERSION_TALLY -> number(field) + ", for each version";
       case FLAG -> "true or false";
-      case WORD -> "word or version";
+      case WORD ->
+          field.words().isEmpty()
+              ? "word or version"
+              : "one of " + String.join(", ", field.words());
       case ID -> "pseudonym";
       case TIME_SPAN -> "time span";
       case MAP -> "a word for each name";

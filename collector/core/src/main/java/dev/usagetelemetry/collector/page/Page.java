@@ -27,7 +27,11 @@ public final class Page {
       @Nullable AllProducts allProducts,
       List<Section> sections,
       String data,
-      List<String> scripts) {}
+      List<String> scripts) {
+    List<String> gaps() {
+      return PageNotes.gaps(figures);
+    }
+  }
 
   private Page() {}
 
@@ -41,7 +45,7 @@ public final class Page {
     var figures = PageCharts.of(all);
     var sections =
         figures.products().stream()
-            .map(Section::new)
+            .map(product -> new Section(product, PageNotes.of(figures, product)))
             .sorted(Comparator.comparing(Section::isUnrecognized))
             .toList();
     return Html.page(

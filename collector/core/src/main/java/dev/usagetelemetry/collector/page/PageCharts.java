@@ -24,7 +24,8 @@ final class PageCharts {
 
   static Figures of(Figures all) {
     var products = all.products().stream().map(PageCharts::of).toList();
-    return new Figures(all.made(), all.threshold(), all.fleet(), products, all.inventory());
+    return new Figures(
+        all.made(), all.threshold(), all.fleet(), products, all.inventory(), all.notes());
   }
 
   private static ProductFigures of(ProductFigures product) {

@@ -8,14 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code product.html} shows. */
-record Section(Figures.ProductFigures product) {
+record Section(Figures.ProductFigures product, PageNotes pageNotes) {
 
   boolean isUnrecognized() {
     return Inventory.UNRECOGNIZED.contains(product.id());
   }
 
   @Nullable CanWeRemoveIt removals() {
-    return product.deprecations().isEmpty() ? null : new CanWeRemoveIt(product.deprecations());
+    return product.deprecations().isEmpty()
+        ? null
+        : new CanWeRemoveIt(product.deprecations(), pageNotes);
   }
 
   @Nullable WhoIsExposed exposed() {
@@ -24,7 +26,7 @@ record Section(Figures.ProductFigures product) {
   }
 
   List<Topic> topics() {
-    return Topic.of(product);
+    return Topic.of(product, pageNotes);
   }
 
   boolean hasCrosses() {
@@ -39,5 +41,9 @@ record Section(Figures.ProductFigures product) {
   @Nullable Figure leftOut() {
     var tests = product.tests();
     return tests == null || tests.isZero() ? null : tests;
+  }
+
+  List<String> notes() {
+    return pageNotes.atTheTop(product);
   }
 }

@@ -34,7 +34,7 @@ record Topic(String name, List<ChartView> charts) {
   private static final String MORE = "More";
 
   /** Those of a product, in the order of its charts. */
-  static List<Topic> of(ProductFigures product) {
+  static List<Topic> of(ProductFigures product, PageNotes notes) {
     Map<String, List<ChartView>> topics = new LinkedHashMap<>();
     for (var name : List.of("", "Over time", USE)) {
       topics.put(name, new ArrayList<>());
@@ -44,7 +44,7 @@ record Topic(String name, List<ChartView> charts) {
       if (PageCharts.tallyOverTime(chart, product).isEmpty()) {
         topics
             .computeIfAbsent(name(chart, product), none -> new ArrayList<>())
-            .add(ChartView.of(chart, product));
+            .add(ChartView.of(chart, product, notes));
       }
     }
     topics.put(MORE, Optional.ofNullable(topics.remove(MORE)).orElse(List.of()));

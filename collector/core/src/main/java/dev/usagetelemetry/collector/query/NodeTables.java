@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.PackedDays;
 import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -76,8 +77,10 @@ final class NodeTables {
         if (product.isPresent()) {
           var view = DuckDb.quoteIdentifier(entry.getKey());
           statement.execute(
-              "CREATE VIEW %s AS FROM %s".formatted(view, DuckDb.messages(entry.getValue())));
-          selects.add(select(product.get(), MessageView.of(connection, entry.getValue())));
+              "CREATE VIEW %s AS FROM %s"
+                  .formatted(view, PackedDays.of(connection, product.get(), entry.getValue())));
+          selects.add(
+              select(product.get(), MessageView.of(connection, product.get(), entry.getValue())));
         }
       }
       if (selects.isEmpty()) {

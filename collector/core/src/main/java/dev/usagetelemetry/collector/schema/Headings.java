@@ -22,6 +22,8 @@ public final class Headings {
 
   private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
 
+  private static final Pattern EARLIER_TYPE = Pattern.compile("(.+?)_(.+)");
+
   /** A capital that no start of a sentence explains. */
   private static final Pattern NAME = Pattern.compile("(?<=[a-z,] )[A-Z][a-z0-9]+\\b");
 
@@ -39,7 +41,12 @@ public final class Headings {
 
   private final Set<String> ordinary = new HashSet<>();
 
+  private final Set<String> earlierKeys = new HashSet<>();
+
   public Headings(Product product) {
+    for (var field : product.fields()) {
+      field.path().stream().filter(key -> !field.sentAs().contains(key)).forEach(earlierKeys::add);
+    }
     var texts =
         Stream.concat(Stream.of(product.name()), product.fields().stream().map(SchemaField::about));
     for (var word :
@@ -83,6 +90,11 @@ public final class Headings {
   }
 
   private String words(String key, String about) {
+    var earlier = EARLIER_TYPE.matcher(key);
+    if (earlier.matches() && earlierKeys.contains(key)) {
+      return "%s (earlier, as %s)"
+          .formatted(words(earlier.group(1), about), earlier.group(2).replace('_', ' '));
+    }
     var known = new HashMap<>(spellings);
     NAME.matcher(about)
         .results()

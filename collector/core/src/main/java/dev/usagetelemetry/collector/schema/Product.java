@@ -1,34 +1,49 @@
 package dev.usagetelemetry.collector.schema;
 
-import com.networknt.schema.Schema;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A product whose messages the collector accepts.
+ * A product whose messages the collector accepts, with all its releases.
  *
  * @param id the last part of the URL that its messages are sent to
  * @param name as people know it
- * @param document its JSON Schema
- * @param schema the same, for validation
- * @param fields the leaves of the schema, in its order
- * @param deprecations what it marks as deprecated
+ * @param document the JSON Schema of its newest release
+ * @param allowed what any release may send
+ * @param fields of all releases; those of the newest first, in the order of its schema
+ * @param deprecations also of features that only earlier releases have
  */
 public record Product(
     String id,
     String name,
     JsonNode document,
-    Schema schema,
+    Allowed allowed,
     List<SchemaField> fields,
-    List<Deprecation> deprecations) {
+    List<Deprecation> deprecations,
+    History history) {
+  private static final String TITLE = "Usage telemetry of ";
+
+  static Product of(String id, History history) {
+    var document = history.newest().document();
+    var title = document.path("title").asString(id);
+    var name = title.startsWith(TITLE) ? title.substring(TITLE.length()) : title;
+    return new Product(
+        id,
+        name,
+        document,
+        Allowed.by(history.releases()),
+        history.fields(),
+        history.deprecations(),
+        history);
+  }
 
   /**
    * The id of the profile whose messages the schema describes. A vendor may have given the product
    * another one. Schemas up to 1.0.0-rc.2 do not say.
    */
   public Optional<String> profile() {
-    return Annotations.of(document).text("profile");
+    return history.newest().profile();
   }
 
   /** Whether its messages tell one node from another. */

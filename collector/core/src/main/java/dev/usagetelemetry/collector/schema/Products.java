@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.schema;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The products whose messages the collector accepts: the built-in ones and those that the user
@@ -36,17 +39,37 @@ public final class Products {
   }
 
   /**
-   * The built-in products, and those of these schemas. Each replaces a built-in schema of its name.
+   * The built-in products, and those of these schemas. Those of one product add up, and together
+   * they replace a built-in schema of that name.
    *
    * @throws IllegalArgumentException if a file is not a schema; names the file
    */
   public static Products withNamed(List<NamedSchema> schemas) throws IOException {
+    return withNamed(schemas, List.of());
+  }
+
+  /**
+   * The same, with the releases that a collector was given before.
+   *
+   * @param kept the oldest first. They add releases to a product, but no product
+   */
+  public static Products withNamed(List<NamedSchema> schemas, List<NamedSchema> kept)
+      throws IOException {
+    var given = schemas.stream().collect(groupingBy(NamedSchema::id));
+    var earlier = kept.stream().collect(groupingBy(NamedSchema::id));
+    var ids = new TreeSet<>(given.keySet());
+    resource("/schemas/index").lines().forEach(ids::add);
     var products = new TreeMap<String, Product>();
-    for (var id : resource("/schemas/index").lines().toList()) {
-      products.put(id, SchemaReader.read(id, resource("/schemas/" + id + ".json")));
-    }
-    for (var named : schemas) {
-      products.put(named.id(), read(named));
+    for (var id : ids) {
+      var reader = new ProductReader(id);
+      earlier.getOrDefault(id, List.of()).forEach(schema -> reader.addKept(schema.file()));
+      for (var schema : given.getOrDefault(id, List.of())) {
+        reader.add(schema.file());
+      }
+      if (!given.containsKey(id)) {
+        reader.add(resource("/schemas/" + id + ".json"));
+      }
+      products.put(id, reader.product());
     }
     var components = new TreeMap<String, String>();
     for (var line : resource("/schemas/components").lines().toList()) {
@@ -56,13 +79,9 @@ public final class Products {
     return new Products(new LinkedHashMap<>(products), products, Map.copyOf(components));
   }
 
-  private static Product read(NamedSchema schema) throws IOException {
-    try {
-      return SchemaReader.read(schema.id(), TextFile.read(schema.file()));
-    } catch (RuntimeException unusable) {
-      throw new IllegalArgumentException(
-          schema.file() + " is not a message schema: " + unusable.getMessage(), unusable);
-    }
+  /** A product that is not among these, from the text of its schema. */
+  public static Product read(String id, String schema) {
+    return new ProductReader(id).add(schema).product();
   }
 
   private static String resource(String name) throws IOException {

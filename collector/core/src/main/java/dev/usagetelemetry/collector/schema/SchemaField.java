@@ -11,12 +11,14 @@ import java.util.stream.Stream;
 /**
  * One field of a product's messages.
  *
- * @param path its keys from the top of the message
+ * @param path its keys, which are unique in its product. A type that a later release has replaced
+ *     has an ending, as in {@code timeout_seconds}
  * @param about what it means, empty if the schema does not say
  * @param words its allowed values; empty if there is no list
  * @param meaning of a number, or of the numbers in a map
  * @param isListed whether it is a token of a tally or a name in a list. If the tally or the list is
  *     there, a missing one means "none", not "unknown"
+ * @param sentAs its keys from the top of the message
  */
 public record SchemaField(
     List<String> path,
@@ -25,7 +27,10 @@ public record SchemaField(
     List<String> words,
     Meaning meaning,
     Unit unit,
-    boolean isListed) {
+    boolean isListed,
+    List<String> sentAs) {
+  /** The key and the column that list the fields of a stored message whose value was dropped. */
+  public static final String UNKNOWN = "_unknown";
 
   /** The key of the time span that a message's uses and peaks cover. */
   public static final String COUNTED_FOR = "countedFor";
@@ -103,5 +108,21 @@ public record SchemaField(
   /** Its name in a table: {@code environment.coreCount}. */
   public String column() {
     return String.join(".", path);
+  }
+
+  /** Its name in {@link #UNKNOWN}, where a tally or a list stands for its tokens. */
+  public String sentKey() {
+    return isListed ? sentAs.get(0) : String.join(".", sentAs);
+  }
+
+  /**
+   * Whether keys lead to a token. Those of a section begin in lower case, and tokens in upper case.
+   */
+  public static boolean isListed(List<String> path) {
+    return path.size() == 2 && path.get(1).matches("[A-Z].*");
+  }
+
+  SchemaField at(List<String> otherPath, List<String> allWords) {
+    return new SchemaField(otherPath, kind, about, allWords, meaning, unit, isListed, sentAs);
   }
 }

@@ -1,8 +1,5 @@
 package dev.usagetelemetry.collector.schema;
 
-import com.networknt.schema.InputFormat;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import java.util.ArrayList;
@@ -11,41 +8,29 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads a JSON Schema that {@code dictionary --format json-schema} has written. */
 final class SchemaReader {
 
-  private static final String TITLE = "Usage telemetry of ";
   private static final String SAMPLE_ID = "32c1096e-b162-84ee-a15f-275211e0446f";
   private static final String SAMPLE_TIME_SPAN = "1.02:30:00.1234567";
-  private static final SchemaRegistry REGISTRY =
-      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
   private SchemaReader() {}
 
   /**
-   * Reads it.
+   * Reads the schema of one release.
    *
    * @throws IllegalArgumentException if it is not a schema of messages; says why
    */
-  static Product read(String id, String text) {
-    var document = JsonMapper.shared().readTree(text);
+  static ReleaseSchema read(JsonNode document) {
     if (!document.path("properties").isObject()) {
       throw new IllegalArgumentException("it has no \"properties\"");
     }
     var fields = new ArrayList<SchemaField>();
     collect(document, List.of(), fields);
     requireDistinctColumns(fields);
-    var title = document.path("title").asString(id);
-    var name = title.startsWith(TITLE) ? title.substring(TITLE.length()) : title;
-    return new Product(
-        id,
-        name,
-        document,
-        REGISTRY.getSchema(text, InputFormat.JSON),
-        List.copyOf(fields),
-        DeprecationReader.read(document, fields));
+    return new ReleaseSchema(
+        document, List.copyOf(fields), DeprecationReader.read(document, fields));
   }
 
   /** DuckDB ignores the case of a name, and could not pack the day. */
@@ -74,8 +59,7 @@ final class SchemaReader {
   }
 
   private static SchemaField field(List<String> path, JsonNode schema, JsonNode parent) {
-    // The keys of a section begin in lower case, and tokens in upper case.
-    var isListed = path.size() == 2 && path.get(1).matches("[A-Z].*");
+    var isListed = SchemaField.isListed(path);
     var annotations = isListed ? Annotations.of(parent, schema) : Annotations.of(schema);
     var about =
         schema
@@ -90,7 +74,8 @@ final class SchemaReader {
         words(schema),
         isNumber ? meaning(schema, annotations) : Meaning.VALUE,
         isNumber ? unit(String.join(".", path), annotations) : Unit.NONE,
-        isListed);
+        isListed,
+        path);
   }
 
   private static Meaning meaning(JsonNode schema, Annotations annotations) {

@@ -35,10 +35,12 @@ public final class Collector implements AutoCloseable {
 
   private final Vertx engine;
   private final HttpServer server;
+  private final Intake intake;
 
-  private Collector(Vertx engine, HttpServer server) {
+  private Collector(Vertx engine, HttpServer server, Intake intake) {
     this.engine = engine;
     this.server = server;
+    this.intake = intake;
   }
 
   /**
@@ -72,7 +74,8 @@ public final class Collector implements AutoCloseable {
               store,
               metrics,
               documents.notices());
-      return new Collector(engine, listen(engine, listening, new Routes(documents, intake)));
+      return new Collector(
+          engine, listen(engine, listening, new Routes(documents, intake)), intake);
     } catch (IOException | RuntimeException unusable) {
       await(engine.close());
       throw unusable;
@@ -126,6 +129,7 @@ public final class Collector implements AutoCloseable {
   @Override
   public void close() {
     await(server.shutdown(LAST_ANSWERS));
+    intake.finish();
     await(engine.close());
   }
 }

@@ -62,6 +62,9 @@ final class Routes implements Handler<HttpServerRequest> {
         && (intake.knows(product) || (product.isEmpty() && endpoint.group(2) != null))) {
       return Future.succeededFuture(Reply.notAllowed("POST"));
     }
+    if (request.method().equals(HttpMethod.POST)) {
+      intake.countMisdirected(Post.of("", false, request.headers()));
+    }
     return Future.succeededFuture(Reply.text(404, "there is nothing here"));
   }
 }

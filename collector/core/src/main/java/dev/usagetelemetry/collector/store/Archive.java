@@ -32,7 +32,7 @@ public final class Archive {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
   private final DataFolder data;
-  private final Products products;
+  private final DamagedFiles damaged;
 
   /** Products with messages but without a schema, each told once. */
   private final Set<String> unknown = new HashSet<>();
@@ -42,7 +42,7 @@ public final class Archive {
 
   public Archive(DataFolder data, Products products) {
     this.data = data;
-    this.products = products;
+    this.damaged = new DamagedFiles(data.scratch());
     this.writer = new ParquetWriter(data, products);
     this.expiry = new Expiry(data, Clock.systemUTC());
   }
@@ -80,7 +80,8 @@ public final class Archive {
   }
 
   /**
-   * Reads the files, with a temporary copy of each day that is not packed yet.
+   * Reads the files, with a temporary copy of each day that is not packed yet. A damaged day is
+   * left out, and {@link DataFolder#gaps} names it.
    *
    * @param today may be missing, if another process writes it
    * @param store null if this process has none
@@ -91,7 +92,7 @@ public final class Archive {
     var files = files(today, store);
     files.keySet().forEach(this::tellIfUnknown);
     try {
-      return reading.of(files);
+      return readIntact(files, reading);
     } finally {
       for (var file : files.values().stream().flatMap(List::stream).toList()) {
         if (file.startsWith(data.scratch())) {
@@ -101,8 +102,20 @@ public final class Archive {
     }
   }
 
+  private <T> T readIntact(Map<String, List<Path>> files, Reading<T> reading) throws SQLException {
+    var intact = damaged.without(files);
+    try {
+      return reading.of(intact);
+    } catch (SQLException | RuntimeException failure) {
+      if (DamagedFiles.mayExplain(failure) && damaged.find(intact)) {
+        return reading.of(damaged.without(files));
+      }
+      throw failure;
+    }
+  }
+
   private void tellIfUnknown(String product) {
-    if (products.find(product).isEmpty() && unknown.add(product)) {
+    if (writer.find(product).isEmpty() && unknown.add(product)) {
       LOG.warn("{} is left out: name its schema with --schema {}.json", product, product);
     }
   }
@@ -110,15 +123,18 @@ public final class Archive {
   private Map<String, List<Path>> files(LocalDate today, @Nullable MessageStore store)
       throws IOException, InterruptedException {
     var copies = new TreeMap<String, List<Path>>();
+    var skipped = new ArrayList<LocalDate>();
     for (var day : data.openDays()) {
       try (var connection = connect(day, today, store)) {
         if (connection != null) {
           copy(connection, day, copies);
         }
       } catch (SQLException failure) {
+        skipped.add(day);
         LOG.warn("{} was skipped: {}", day, firstLine(failure));
       }
     }
+    data.skipped(skipped);
     return withPacked(copies);
   }
 

@@ -1,18 +1,14 @@
 package dev.usagetelemetry.collector.store;
 
-import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.TreeSet;
 
-/**
- * Turns a message into a row, with one flat column for each field of the schema. So files of
- * several versions of a schema can be read together.
- */
+/** Turns a message into a row, with one flat column for each name and type that the day has. */
 final class Columns {
 
   /** Whole seconds: the fraction differs in each message and means nothing. */
@@ -23,54 +19,133 @@ final class Columns {
           + " + TRY_CAST(regexp_extract(%1$s, ':(\\d\\d):\\d\\d', 1) AS BIGINT) * 60"
           + " + TRY_CAST(regexp_extract(%1$s, ':\\d\\d:(\\d\\d)', 1) AS BIGINT) END";
 
-  private Columns() {}
+  private static final String JSON = "JSON";
 
-  /** The shape of a message, as {@code json_transform} takes it. */
-  static String structure(Product product) {
-    Map<String, Object> structure = new LinkedHashMap<>();
-    for (var field : product.fields()) {
-      var at = structure;
-      for (var key : field.path().subList(0, field.path().size() - 1)) {
-        at = below(at, key);
-      }
-      at.put(field.path().get(field.path().size() - 1), type(field));
+  private final Transforms transforms = new Transforms();
+  private final Map<StoredColumn, String> values = new LinkedHashMap<>();
+
+  /** For each tally or list, whether a missing token means "none". All its tokens share that. */
+  private final Map<String, String> conditions = new LinkedHashMap<>();
+
+  private final String unknown;
+
+  Columns(Shape message) {
+    unknown =
+        message.hasUnknown()
+            ? transforms.value(List.of(SchemaField.UNKNOWN), "VARCHAR[]")
+            : "NULL::VARCHAR[]";
+    add(message);
+    if (message.hasUnknown()) {
+      values.put(new StoredColumn(SchemaField.UNKNOWN, "VARCHAR[]"), unknown);
     }
-    return JsonMapper.shared().writeValueAsString(structure);
   }
 
-  @SuppressWarnings("unchecked")
-  private static Map<String, Object> below(Map<String, Object> map, String key) {
-    return (Map<String, Object>) map.computeIfAbsent(key, none -> new LinkedHashMap<>());
+  int count() {
+    return values.size();
   }
 
-  private static String type(SchemaField field) {
-    return field.path().equals(List.of("gossip")) ? "MAP(UUID, VARCHAR)" : field.kind().type();
+  /**
+   * The query that {@link #select} reads, from one with the columns {@code node} and {@code body}.
+   */
+  String parsed(String messages) {
+    var shared = new StringBuilder();
+    conditions.forEach((sql, name) -> shared.append(", ").append(sql).append(" AS ").append(name));
+    return "SELECT *%s FROM (SELECT node, %s FROM (%s))"
+        .formatted(shared, transforms.select(), messages);
   }
 
-  /** The columns of a message that {@code json_transform} has turned into a struct {@code m}. */
-  static String select(Product product) {
+  /**
+   * The columns of a row.
+   *
+   * @param named by a file whose rows are added to these
+   */
+  String select(Map<StoredColumn, String> named) {
+    var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    taken.addAll(List.of("day", "node"));
+    taken.addAll(named.values());
     var columns = new ArrayList<String>();
-    for (var field : product.fields()) {
-      if (field.isNode()) {
-        continue; // it names the row
-      }
-      columns.add(value(field) + " AS " + DuckDb.quoteIdentifier(field.column()));
-    }
+    values.forEach(
+        (column, value) -> {
+          var name = named.get(column);
+          columns.add(
+              value
+                  + " AS "
+                  + DuckDb.quoteIdentifier(name == null ? column.takeName(taken) : name));
+        });
     return String.join(", ", columns);
   }
 
-  private static String value(SchemaField field) {
-    var value = new StringBuilder("m");
-    field.path().forEach(key -> value.append('[').append(DuckDb.quoteLiteral(key)).append(']'));
-    if (field.isListed()) {
-      // An empty tally or list says "none of these", which a missing one does not.
-      var none =
-          field.kind() == Kind.SIZE
-              ? "0"
-              : field.kind() == Kind.WORD ? DuckDb.quoteLiteral(SchemaField.NONE) : "NULL";
-      return "CASE WHEN m[%s] IS NOT NULL THEN coalesce(%s, %s) END"
-          .formatted(DuckDb.quoteLiteral(field.path().get(0)), value, none);
+  private void add(Shape parent) {
+    for (var place : parent.places()) {
+      for (var kind : place.kinds()) {
+        // The id of the node names the row.
+        if (kind != Kind.ID || !place.path().equals(List.of("cluster", "nodeId"))) {
+          values.merge(
+              StoredColumn.of(place.path(), kind),
+              value(place, kind),
+              "coalesce(%s, %s)"::formatted);
+        }
+      }
+      add(place);
     }
-    return field.kind() == Kind.TIME_SPAN ? SECONDS.formatted(value) : value.toString();
+  }
+
+  private String value(Shape place, Kind kind) {
+    var path = place.path();
+    var type = StoredColumn.typeInAMessage(path, kind);
+    var value =
+        place.isMixed()
+            ? "CASE WHEN %s THEN json_transform(%s, '\"%s\"') END"
+                .formatted(
+                    begins(path, beginning(kind))
+                        + (kind == Kind.WORD ? " AND NOT " + begins(path, beginning(Kind.ID)) : ""),
+                    transforms.value(path, JSON),
+                    type)
+            : transforms.value(path, type);
+    if (SchemaField.isListed(path) && (kind == Kind.SIZE || kind == Kind.WORD)) {
+      return "coalesce(%s, CASE WHEN %s THEN %s END)"
+          .formatted(value, isWhole(path.get(0), kind), none(kind));
+    }
+    return kind == Kind.TIME_SPAN ? SECONDS.formatted(value) : value;
+  }
+
+  /** What is stored for a token that is missing from its tally or list. */
+  static String none(Kind kind) {
+    return kind == Kind.SIZE ? "0" : DuckDb.quoteLiteral(SchemaField.NONE);
+  }
+
+  /**
+   * An empty tally or list says "none of these", unlike a missing one or one that has lost a token.
+   */
+  private String isWhole(String key, Kind kind) {
+    var sql =
+        "%s AND list_contains(%s, %s) IS NOT TRUE"
+            .formatted(
+                begins(List.of(key), object("[A-Z][^\"]*", beginning(kind))),
+                unknown,
+                DuckDb.quoteLiteral(key));
+    return conditions.computeIfAbsent(sql, first -> "\"whole " + conditions.size() + "\"");
+  }
+
+  private String begins(List<String> path, String pattern) {
+    return "regexp_matches(%s, %s)"
+        .formatted(transforms.value(path, JSON), DuckDb.quoteLiteral("^" + pattern));
+  }
+
+  /** How the JSON of a value begins. */
+  private static String beginning(Kind kind) {
+    return switch (kind) {
+      case SIZE -> "[-0-9]";
+      case FLAG -> "[tf]";
+      case WORD -> "\"[^:\"]*\"";
+      case ID -> "\"" + Shape.ID;
+      case TIME_SPAN -> "\"[0-9.]+:";
+      case MAP -> object(Shape.ID, "\"");
+      case VERSION_TALLY -> object(Shape.VERSION, "[0-9]");
+    };
+  }
+
+  private static String object(String key, String value) {
+    return "\\{(?:\\}|\"%s\":%s)".formatted(key, value);
   }
 }

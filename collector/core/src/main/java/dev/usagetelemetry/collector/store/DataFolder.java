@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +23,8 @@ public final class DataFolder {
   private static final Pattern OPEN_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb");
   private static final Pattern DAMAGED_DAY =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb(\\.wal)?" + Pattern.quote(DAMAGED) + ".*");
+  private static final Pattern LOST_DAY =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb" + Pattern.quote(DAMAGED) + ".*");
   private static final Pattern PACKED_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.parquet");
 
   /** A volume may have other folders, such as lost+found, which only root may read. */
@@ -29,6 +32,7 @@ public final class DataFolder {
 
   private final Path root;
   private final Scratch temporary;
+  private volatile List<LocalDate> skipped = List.of();
 
   private DataFolder(Path root, Scratch temporary) {
     this.root = root;
@@ -61,6 +65,30 @@ public final class DataFolder {
 
   Path packedDay(String product, LocalDate day) {
     return root.resolve(product).resolve(day + ".parquet");
+  }
+
+  Path schemas(String product) {
+    return root.resolve(product).resolve("schemas");
+  }
+
+  /** Notes the days that are not packed, and that the current reading could not open. */
+  void skipped(List<LocalDate> days) {
+    skipped = List.copyOf(days);
+  }
+
+  /**
+   * The days of which messages are stored, but cannot be read, in order.
+   *
+   * @param read the files of the product that {@link Archive#read} gives
+   */
+  public List<LocalDate> gaps(String product, List<Path> read) throws IOException {
+    var gaps = new TreeSet<>(packedDays(product));
+    if (!gaps.isEmpty() || !read.isEmpty()) {
+      gaps.addAll(skipped);
+      read.forEach(file -> day(file, PACKED_DAY).ifPresent(gaps::remove));
+      gaps.addAll(days(root, LOST_DAY));
+    }
+    return List.copyOf(gaps);
   }
 
   /** Removes the file of a day that is packed. */
@@ -98,7 +126,7 @@ public final class DataFolder {
     return days(root.resolve(product), PACKED_DAY);
   }
 
-  /** Products that have packed days. */
+  /** Products that have packed days or kept schemas. */
   List<String> products() throws IOException {
     var products = new ArrayList<String>();
     for (var path : list(root)) {
@@ -123,7 +151,7 @@ public final class DataFolder {
     return matcher.matches() ? Optional.of(LocalDate.parse(matcher.group(1))) : Optional.empty();
   }
 
-  private static List<Path> list(Path folder) throws IOException {
+  static List<Path> list(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

@@ -24,7 +24,11 @@ public final class DayFile {
       Pattern.compile("WAL file: entry (?:size exceeded .*)?at byte position (\\d+)");
 
   private static final Pattern DAMAGED_FILE =
-      Pattern.compile("not a valid DuckDB database file|Corrupt database file");
+      Pattern.compile(
+          "not a valid DuckDB database file|Corrupt database file|replaying WAL.*does not exist");
+
+  /** The file already has what its log begins with: the log is left from an earlier copy. */
+  private static final Pattern STALE_LOG = Pattern.compile("replaying WAL.*already exists");
 
   /** The first is Unix's. Windows says the second if it knows the other process. */
   private static final Pattern IN_USE =
@@ -65,6 +69,9 @@ public final class DayFile {
   }
 
   private static boolean isRepaired(Path file, SQLException failure) {
+    if (STALE_LOG.matcher(String.valueOf(failure.getMessage())).find()) {
+      return isLogSetAside(file, failure);
+    }
     var entry = DAMAGED_ENTRY.matcher(String.valueOf(failure.getMessage()));
     if (!entry.find()) {
       return false;
@@ -82,6 +89,18 @@ public final class DayFile {
       return true;
     } catch (IOException unreadable) {
       failure.addSuppressed(unreadable);
+      return false;
+    }
+  }
+
+  private static boolean isLogSetAside(Path file, SQLException failure) {
+    try {
+      var log = Path.of(file + ".wal");
+      var aside = Files.move(log, unused(aside(log)));
+      LOG.warn("{} was older than its file, as after a second copy, and is now {}", log, aside);
+      return true;
+    } catch (IOException stays) {
+      failure.addSuppressed(stays);
       return false;
     }
   }

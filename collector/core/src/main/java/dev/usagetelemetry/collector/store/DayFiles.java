@@ -36,7 +36,7 @@ public final class DayFiles implements DayStore {
   @Override
   public void store(LocalDate day, List<StoredMessage> messages) throws NotStored, SQLException {
     var current = open;
-    if (current == null || !current.day().equals(day)) {
+    if (current == null || !current.day().equals(day) || !current.isInPlace()) {
       close();
       current = open(day);
       open = current;

@@ -3,6 +3,9 @@ package dev.usagetelemetry.collector.store;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -11,11 +14,16 @@ import java.util.stream.Collectors;
  */
 final class LastMessages {
 
-  /** An aggregate over the bodies would hold them all in memory. */
+  /**
+   * An aggregate over the bodies would hold them all in memory. A repeated message keeps its first
+   * place, since a stale log in a copy repeats old messages after newer ones.
+   */
   private static final String LAST =
       """
       SELECT node, body FROM messages
-      WHERE rowid IN (SELECT max(rowid) FROM messages WHERE product = %s GROUP BY node)
+      WHERE rowid IN (SELECT max(place) FROM (
+        SELECT node, min(rowid) AS place FROM messages WHERE product = %s GROUP BY node, hash(body)
+      ) GROUP BY node)
       """;
 
   /**
@@ -25,18 +33,19 @@ final class LastMessages {
   private static final String ADDED =
       """
       WITH repeated AS (
-        SELECT DISTINCT node, body, body ->> 'countedFor' AS span FROM messages
+        SELECT DISTINCT node, body, body ->> 'countedFor' AS span, %5$s AS era FROM messages
         WHERE product = %2$s AND node IN
           (SELECT node FROM messages WHERE product = %2$s GROUP BY node HAVING count(*) > 1)
+        %6$s
       ), frequent AS (
         FROM repeated WHERE regexp_matches(span, ':\\d\\d\\.') AND node IN (
           SELECT node FROM repeated WHERE regexp_matches(span, '^[01]\\d:.*\\.') GROUP BY node
           HAVING count(*) > 1 AND bool_or(span <> (body ->> 'uptime')))
       ), counts AS (
         SELECT node, path, key, least(9223372036854775807,
-          CASE WHEN fullkey IN %4$s THEN max(atom::BIGINT) ELSE sum(atom::BIGINT) END)::BIGINT AS n
+          CASE WHEN bool_or(%4$s) THEN max(atom::BIGINT) ELSE sum(atom::BIGINT) END)::BIGINT AS n
         FROM frequent, json_tree(body)
-        WHERE atom IS NOT NULL AND (fullkey IN %3$s OR path IN %3$s OR fullkey IN %4$s)
+        WHERE type IN ('BIGINT', 'UBIGINT') AND (%3$s OR %4$s)
         GROUP BY node, path, key, fullkey
       ), spans AS (
         SELECT node, round(sum(epoch(
@@ -56,6 +65,13 @@ final class LastMessages {
       FROM (%1$s) LEFT JOIN patches USING (node)
       """;
 
+  /**
+   * After an upgrade that changes a type, the earlier counts of the day do not fit the last
+   * message.
+   */
+  private static final String SAME_VERSION =
+      "QUALIFY (body ->> 'version') IS NOT DISTINCT FROM first_value(body ->> 'version') OVER (PARTITION BY node ORDER BY rowid DESC)";
+
   private LastMessages() {}
 
   /** A query with the columns {@code node} and {@code body}. */
@@ -64,16 +80,47 @@ final class LastMessages {
     var last = LAST.formatted(id);
     return product.field(SchemaField.COUNTED_FOR).isEmpty()
         ? last
-        : ADDED.formatted(last, id, paths(product, Meaning.USES), paths(product, Meaning.PEAK));
+        : ADDED.formatted(
+            last,
+            id,
+            hasMeaning(product, Meaning.USES),
+            hasMeaning(product, Meaning.PEAK),
+            Eras.number(product, "(body ->> 'version')"),
+            product.fields().stream()
+                    .anyMatch(field -> isCounter(field) && product.history().isRetyped(field))
+                ? SAME_VERSION
+                : "");
   }
 
-  /** As a list in SQL, which is never empty. A tally stands for its tokens. */
-  private static String paths(Product product, Meaning meaning) {
-    return product.fields().stream()
-        .filter(field -> field.meaning() == meaning)
-        .map(field -> field.isToken() ? field.path().get(0) : field.column())
-        .distinct()
-        .map(path -> ", " + DuckDb.quoteLiteral("$." + path))
-        .collect(Collectors.joining("", "(''", ")"));
+  private static boolean isCounter(SchemaField field) {
+    return field.meaning() == Meaning.USES || field.meaning() == Meaning.PEAK;
+  }
+
+  /**
+   * A condition for the rows of {@code json_tree}. A tally stands for its tokens, unless its type
+   * has changed.
+   */
+  private static String hasMeaning(Product product, Meaning meaning) {
+    var history = product.history();
+    var paths = new TreeMap<String, Set<String>>();
+    for (var field : product.fields()) {
+      if (field.meaning() == meaning) {
+        var isWhole =
+            field.kind() == SchemaField.Kind.VERSION_TALLY
+                || (field.isToken() && !history.isRetyped(field));
+        var test =
+            Eras.among(product, "era", era -> history.owns(era, field))
+                + (isWhole ? " AND path" : " AND fullkey");
+        paths
+            .computeIfAbsent(test, none -> new TreeSet<>())
+            .add(
+                DuckDb.quoteLiteral(
+                    "$." + (isWhole ? field.sentKey() : String.join(".", field.sentAs()))));
+      }
+    }
+    return paths.entrySet().stream()
+        .map(
+            each -> " OR (%s IN (%s))".formatted(each.getKey(), String.join(", ", each.getValue())))
+        .collect(Collectors.joining("", "(false", ")"));
   }
 }

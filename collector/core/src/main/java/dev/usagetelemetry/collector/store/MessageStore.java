@@ -166,7 +166,11 @@ public final class MessageStore implements Destination, AutoCloseable {
     var current = open;
     var today = today();
     if (current != null && current.day().equals(today)) {
-      return current;
+      if (current.isInPlace()) {
+        return current;
+      }
+      LOG.warn(
+          "The file for {} was removed or replaced, with its messages. It is opened anew", today);
     }
     closeDay();
     var opened = OpenDay.open(data, today);

@@ -1,8 +1,15 @@
 package dev.usagetelemetry.collector.store;
 
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.duckdb.DuckDBConnection;
 
 /** The messages of a day that is not packed yet: one table in the day's own DuckDB file. */
@@ -23,7 +30,12 @@ final class OpenDay implements AutoCloseable {
   private final LocalDate day;
   private final DuckDBConnection connection;
 
-  private OpenDay(LocalDate day, DuckDBConnection connection) {
+  private final Path file;
+  private final Optional<Object> identity;
+
+  private OpenDay(LocalDate day, DuckDBConnection connection, Path file) {
+    this.file = file;
+    this.identity = identity(file);
     this.day = day;
     this.connection = connection;
   }
@@ -33,7 +45,7 @@ final class OpenDay implements AutoCloseable {
     try (var statement = connection.createStatement()) {
       statement.execute(TABLE);
       statement.execute(FORMAT);
-      return new OpenDay(day, connection);
+      return new OpenDay(day, connection, data.openDay(day));
     } catch (SQLException unusable) {
       connection.close();
       throw unusable;
@@ -58,6 +70,31 @@ final class OpenDay implements AutoCloseable {
         appender.endRow();
       }
       appender.flush();
+    }
+    if (!Files.exists(Path.of(file + ".wal"))) {
+      // Either DuckDB has just emptied its log, or it writes to one that somebody has removed.
+      try (var statement = connection.createStatement()) {
+        statement.execute("CHECKPOINT");
+      }
+    }
+    if (!isInPlace()) {
+      throw new SQLException(file + " was removed or replaced");
+    }
+  }
+
+  /** Whether its file still has its name. Unix lets a process write on to a removed file. */
+  boolean isInPlace() {
+    return identity.isPresent() && identity.equals(identity(file));
+  }
+
+  /** Empty if there is no such file. Windows has no key, and lets nobody replace an open file. */
+  private static Optional<Object> identity(Path file) {
+    try {
+      return Optional.of(
+          requireNonNullElse(
+              Files.readAttributes(file, BasicFileAttributes.class).fileKey(), file));
+    } catch (IOException gone) {
+      return Optional.empty();
     }
   }
 

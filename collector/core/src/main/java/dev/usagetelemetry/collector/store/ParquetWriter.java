@@ -1,21 +1,18 @@
 package dev.usagetelemetry.collector.store;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.schema.SchemaField;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Writes the messages of a day as Parquet: one row per node, with {@link LastMessages}. */
@@ -27,7 +24,7 @@ final class ParquetWriter {
   private static final String ROWS =
       """
       COPY (
-        WITH newest AS (SELECT node, json_transform(body, %s) AS m FROM (FROM (%s) %s)),
+        WITH newest AS (%s),
         rows AS (SELECT DATE %s AS day, node, %s FROM newest)
         FROM (SELECT * FROM rows %s) %s
       ) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE %d,
@@ -62,7 +59,7 @@ final class ParquetWriter {
     var unknown = new ArrayList<String>();
     try (var connection = DayFile.read(data.openDay(day), data.scratch())) {
       for (var id : products(connection)) {
-        var product = products.find(id);
+        var product = find(id);
         if (product.isPresent()) {
           var packed = data.packedDay(id, day);
           write(connection, product.get(), day, packed);
@@ -82,7 +79,7 @@ final class ParquetWriter {
       throws SQLException, IOException {
     var files = new TreeMap<String, Path>();
     for (var id : products(connection)) {
-      var product = products.find(id);
+      var product = find(id);
       if (product.isPresent()) {
         var file = to.resolve(id).resolve(day + ".parquet");
         write(connection, product.get(), day, file);
@@ -104,44 +101,45 @@ final class ParquetWriter {
     return ids;
   }
 
-  /** Makes a new name in a folder last. Windows cannot open a folder, and has no such call. */
-  private static void sync(Path folder) throws IOException {
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      try (var entry = FileChannel.open(folder)) {
-        entry.force(true);
-      }
-    }
+  Optional<Product> find(String id) {
+    return id.equals(RefusedCounts.ID) ? Optional.of(RefusedCounts.PRODUCT) : products.find(id);
   }
 
   private void write(Connection connection, Product product, LocalDate day, Path file)
       throws SQLException, IOException {
-    var folder = Files.createDirectories(requireNonNull(file.getParent()));
+
     Files.createDirectories(data.scratch());
     var incomplete = Files.createTempFile(data.scratch(), product.id(), ".parquet");
     try {
       var existing = data.packedDay(product.id(), day);
-      var older = Files.exists(existing) ? OLDER.formatted(DuckDb.quoteLiteral(existing)) : "";
+      // A damaged file beside the day's messages is what an interrupted copy leaves.
+      var hasOlder = Files.exists(existing) && DamagedFiles.isIntact(connection, existing);
+      var older = hasOlder ? OLDER.formatted(DuckDb.quoteLiteral(existing)) : "";
+      var columns = new Columns(Shape.of(connection, product));
       // Rows with many columns are too large to sort, so their messages are sorted instead.
-      var isWide = product.fields().size() > DuckDb.MANY_COLUMNS;
-      var order = product.field("gossip").isPresent() ? BY_CLUSTER : "node";
+      var isWide = columns.count() > DuckDb.MANY_COLUMNS;
+      var order =
+          !hasOlder
+                  && product
+                      .field("gossip")
+                      .filter(field -> field.kind() == SchemaField.Kind.MAP)
+                      .isPresent()
+              ? BY_CLUSTER
+              : "node";
       try (var statement = connection.createStatement()) {
         statement.execute(
             ROWS.formatted(
-                DuckDb.quoteLiteral(Columns.structure(product)),
-                LastMessages.of(product),
-                isWide ? "ORDER BY node" : "",
+                columns.parsed(
+                    "FROM (%s) %s"
+                        .formatted(LastMessages.of(product), isWide ? "ORDER BY node" : "")),
                 DuckDb.quoteLiteral(day),
-                Columns.select(product),
+                columns.select(hasOlder ? StoredColumn.in(connection, existing) : Map.of()),
                 older,
                 isWide ? "" : "ORDER BY " + order,
                 DuckDb.quoteLiteral(incomplete),
-                isWide ? CELLS_IN_A_WIDE_GROUP / product.fields().size() : ROWS_IN_A_GROUP));
+                isWide ? CELLS_IN_A_WIDE_GROUP / columns.count() : ROWS_IN_A_GROUP));
       }
-      try (var written = FileChannel.open(incomplete, StandardOpenOption.WRITE)) {
-        written.force(true);
-      }
-      Files.move(incomplete, file, StandardCopyOption.ATOMIC_MOVE);
-      sync(folder);
+      DurableFile.move(incomplete, file);
     } finally {
       Files.deleteIfExists(incomplete);
     }

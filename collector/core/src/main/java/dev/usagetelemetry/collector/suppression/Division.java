@@ -13,6 +13,9 @@ public record Division(String id, String title, String about, List<Group> groups
   /** The label of the nodes that do not have the field. */
   public static final String ABSENT = "absent";
 
+  /** The label of the nodes whose value was dropped, since no schema lists it. */
+  public static final String UNKNOWN = "unknown";
+
   /** The values of a flag. Like all values, they are part of figures.json. */
   public static final String YES = "yes";
 
@@ -35,11 +38,13 @@ public record Division(String id, String title, String about, List<Group> groups
     }
   }
 
-  /** Whether it shows a group for a value, and not only "absent" and "other". */
+  /** Whether it shows a group for a value, and not only "absent", "unknown" and "other". */
   public boolean isInformative() {
     return groups.stream()
         .map(Group::value)
-        .anyMatch(label -> !label.equals(ABSENT) && !label.equals(Grouping.OTHER));
+        .anyMatch(
+            label ->
+                !label.equals(ABSENT) && !label.equals(UNKNOWN) && !label.equals(Grouping.OTHER));
   }
 
   /** The columns that its conditions need. */

@@ -10,11 +10,15 @@ import dev.usagetelemetry.collector.suppression.Division.Group;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Divides the nodes of a day by one field at a time, and shows no small group. */
 public final class Divisions {
@@ -34,7 +38,15 @@ public final class Divisions {
   private final int minGroup;
   private final Headings headings;
 
-  public Divisions(Relation nodes, Threshold threshold, Headings headings) {
+  /** The fields and sections in which a node has lost a value. */
+  private final Set<String> dropped = new HashSet<>();
+
+  public Divisions(Relation nodes, Threshold threshold, Headings headings) throws SQLException {
+    if (nodes.columns().contains(SchemaField.UNKNOWN)) {
+      nodes
+          .select("DISTINCT unnest(" + SchemaField.UNKNOWN + ")", "")
+          .forEach(row -> dropped.add(String.valueOf(row.get(0))));
+    }
     this.headings = headings;
     this.nodes = nodes;
     this.minGroup = threshold.minGroup();
@@ -51,7 +63,29 @@ public final class Divisions {
   /** Divides by a flag or a word, which may be shown as another. */
   public Division words(SchemaField field, UnaryOperator<String> naming) throws SQLException {
     var value = "CAST(" + DuckDb.quoteIdentifier(field.column()) + " AS VARCHAR)";
-    return new Division(field.column(), headings.of(field), field.about(), words(value, naming));
+    var shown =
+        isDropped(field)
+            .map(
+                sql ->
+                    "coalesce(%s, CASE WHEN %s THEN '%s' END)"
+                        .formatted(value, sql, Division.UNKNOWN))
+            .orElse(value);
+    return new Division(
+        field.column(),
+        headings.of(field),
+        field.about(),
+        words(shown, word -> word.equals(Division.UNKNOWN) ? word : naming.apply(word)));
+  }
+
+  /** A condition for the nodes that have lost the value of a field; empty if none has. */
+  private Optional<String> isDropped(SchemaField field) {
+    return Stream.of(field.sentKey(), field.sentAs().get(0))
+        .distinct()
+        .filter(dropped::contains)
+        .map(DuckDb::quoteLiteral)
+        .reduce((one, other) -> one + ", " + other)
+        .map(
+            keys -> "coalesce(list_has_any(%s, [%s]), false)".formatted(SchemaField.UNKNOWN, keys));
   }
 
   /** Divides by a release, which means something only with the name in another column. */
@@ -117,7 +151,7 @@ public final class Divisions {
     return divisions;
   }
 
-  private Division steps(Size size, Map<Long, Long> counts, long total) {
+  private Division steps(Size size, Map<Long, Long> counts, long total) throws SQLException {
     var field = size.field();
     var value = size.value();
     var suffix =
@@ -137,9 +171,23 @@ public final class Divisions {
       shown.clear();
       shown.add(group(new Cell(Grouping.OTHER, absent + inSteps), ""));
     } else if (absent > 0) {
-      shown.add(group(new Cell(Division.ABSENT, absent), "(" + value + ") IS NULL"));
+      shown.addAll(withoutValue(field, "(" + value + ") IS NULL", absent));
     }
     return new Division(field.column(), headings.of(field), field.about(), List.copyOf(shown));
+  }
+
+  /** Tells unknown from absent, unless one of the two is a small group. */
+  private List<Group> withoutValue(SchemaField field, String condition, long all)
+      throws SQLException {
+    var isDropped = isDropped(field).orElse(null);
+    var unknown = isDropped == null ? 0 : nodes.where(condition + " AND " + isDropped).count();
+    if (unknown < minGroup || all - unknown < minGroup) {
+      return List.of(
+          group(new Cell(unknown == 0 ? Division.ABSENT : Division.UNKNOWN, all), condition));
+    }
+    return List.of(
+        group(new Cell(Division.UNKNOWN, unknown), condition + " AND " + isDropped),
+        group(new Cell(Division.ABSENT, all - unknown), condition + " AND NOT " + isDropped));
   }
 
   /** Compares each component with all nodes that lack it, since a node may have several. */

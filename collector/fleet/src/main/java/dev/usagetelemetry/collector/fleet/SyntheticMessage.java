@@ -35,7 +35,7 @@ final class SyntheticMessage {
     this.report = report;
     this.installation = report.node().of();
     this.ids = new SyntheticIds(report);
-    for (var each : installation.product().deprecations()) {
+    for (var each : installation.product().history().newest().deprecations()) {
       if (!each.isToken()) {
         deprecated.put(each.feature(), new SyntheticDeprecation(report.node(), each, report.day()));
       }
@@ -44,7 +44,7 @@ final class SyntheticMessage {
 
   String text() {
     Map<String, Object> message = new LinkedHashMap<>();
-    for (var field : installation.product().fields()) {
+    for (var field : installation.product().history().newest().fields()) {
       if (field.isListed()) {
         // An empty tally or list is sent too.
         message.putIfAbsent(field.path().get(0), new LinkedHashMap<>());

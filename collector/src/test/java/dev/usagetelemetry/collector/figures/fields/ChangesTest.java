@@ -93,7 +93,8 @@ class ChangesTest {
       var identity = NodeIdentity.of(kafka, messages);
       assertThat(
               VanishedNodes.words(
-                  new StoredDays(messages, days, List.of()),
+                  new StoredDays(
+                      Products.read("any", "{\"properties\": {}}"), messages, days, List.of()),
                   kafka,
                   identity,
                   new PublicationPolicy(new Threshold(20), null)))

@@ -73,7 +73,13 @@ class NodesInUseTest {
       var versions = new VersionCounts(messages, products.named("kafka"), policy);
       var inUse =
           new NodesInUse(
-              new StoredDays(messages, DaySpan.until(DAY, days), List.of()), everybody, policy);
+              new StoredDays(
+                  Products.read("any", "{\"properties\": {}}"),
+                  messages,
+                  DaySpan.until(DAY, days),
+                  List.of()),
+              everybody,
+              policy);
 
       var charted = inUse.forCharts(versions);
 

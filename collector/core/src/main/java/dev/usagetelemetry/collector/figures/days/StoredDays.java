@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.identity.MessageView;
+import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
@@ -21,16 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param span the days that count: those that are over, or today if there is no other
  * @param files one for each day
  */
-public record StoredDays(Relation messages, DaySpan span, List<Path> files) {
+public record StoredDays(Product product, Relation messages, DaySpan span, List<Path> files) {
 
-  public static StoredDays of(Connection connection, List<Path> files, LocalDate today)
+  public static StoredDays of(
+      Connection connection, Product product, List<Path> files, LocalDate today)
       throws SQLException {
-    var messages = MessageView.of(connection, files);
+    var messages = MessageView.of(connection, product, files);
     var row =
         messages.aggregate(
             "min(day), coalesce(max(day) FILTER (day < DATE %s), max(day))"
                 .formatted(DuckDb.quoteLiteral(today)));
-    return new StoredDays(messages, new DaySpan(date(row.get(0)), date(row.get(1))), files);
+    return new StoredDays(
+        product, messages, new DaySpan(date(row.get(0)), date(row.get(1))), files);
   }
 
   /** All nodes of the last day that counts. */
@@ -45,7 +48,7 @@ public record StoredDays(Relation messages, DaySpan span, List<Path> files) {
 
   /** With only the columns of that day's file. */
   private NodesOfDay nodes(LocalDate day) throws SQLException {
-    return new NodesOfDay(day, MessageView.of(messages.connection(), files(day)));
+    return new NodesOfDay(day, MessageView.of(messages.connection(), product, files(day)));
   }
 
   private List<Path> files(LocalDate day) {

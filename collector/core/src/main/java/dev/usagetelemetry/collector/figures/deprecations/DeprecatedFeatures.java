@@ -9,8 +9,8 @@ import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Headings;
+import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
@@ -28,19 +28,20 @@ public final class DeprecatedFeatures {
   /** The most used first. Reads no message if nothing is deprecated. */
   public static List<DeprecatedFeature> of(
       Relation messages,
-      List<Deprecation> deprecations,
+      Product product,
       Headings headings,
       NodeIdentity identity,
       InstallationCounts counts,
       PublicationPolicy policy)
       throws SQLException {
+    var deprecations = product.deprecations();
     if (deprecations.isEmpty()) {
       return List.of();
     }
     var weeks = weeks(counts);
     var span = new DaySpan(weeks.get(weeks.size() - 1).from(), counts.data().to());
     var recent = RecentMessages.of(messages, counts.lately(UseCharts.DAYS), policy);
-    var users = new DeprecatedUsers(recent.during(span), deprecations, identity, counts);
+    var users = new DeprecatedUsers(recent.during(span), product, identity, counts);
     var features = new ArrayList<DeprecatedFeature>();
     for (var each : deprecations) {
       var figures = new ArrayList<Week>();

@@ -7,8 +7,10 @@ import dev.usagetelemetry.collector.figures.use.DailySums;
 import dev.usagetelemetry.collector.figures.use.FeatureUsers;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Deprecation;
+import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Eras;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
@@ -81,15 +83,16 @@ final class DeprecatedUsers {
   private final boolean areInstallations;
 
   DeprecatedUsers(
-      Relation messages,
-      List<Deprecation> deprecations,
-      NodeIdentity identity,
-      InstallationCounts counts)
+      Relation messages, Product product, NodeIdentity identity, InstallationCounts counts)
       throws SQLException {
     this.counts = counts;
     this.areInstallations = !counts.onLastDay().isRange() && counts.onLastDay().atMost() > 0;
     var stored = messages.columns();
-    var values = deprecations.stream().map(each -> isUsed(each, stored)).toList();
+    var deprecations = product.deprecations();
+    var values =
+        deprecations.stream()
+            .map(each -> Eras.ifReportable(product, each, isUsed(each, stored)))
+            .toList();
     var last = counts.data().to();
     var kept =
         KEPT.formatted(

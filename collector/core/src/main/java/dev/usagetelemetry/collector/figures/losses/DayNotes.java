@@ -1,0 +1,86 @@
+package dev.usagetelemetry.collector.figures.losses;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.figures.losses.Note.Cause;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.RefusedCounts;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.store.Rows;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The days of a product that lack messages. */
+public final class DayNotes {
+  /** Fewer refusals for each stored node cannot move a share by half a point. */
+  private static final double NOTICEABLE = 0.005;
+
+  private static final int MOST_NAMED = 10;
+
+  private DayNotes() {}
+
+  /**
+   * Names the days that cannot be read.
+   *
+   * @param read its files that can
+   */
+  public static Optional<Note> damaged(Product product, DataFolder data, List<Path> read) {
+    try {
+      return note(
+          product,
+          Cause.DAMAGED_DAYS,
+          data.gaps(product.id(), read),
+          "The figures of %s have a gap: stored messages of %s cannot be read.");
+    } catch (IOException unlisted) {
+      throw new UncheckedIOException(unlisted);
+    }
+  }
+
+  /**
+   * Names the days on which the collector has refused enough to move a figure.
+   *
+   * @param until the last day that is shown, or would be if it had messages
+   */
+  public static Optional<Note> refused(
+      Product product, Relation messages, Map<String, List<Path>> files, LocalDate until)
+      throws SQLException {
+    var refused =
+        new TreeMap<>(RefusedCounts.of(messages.connection(), product.id(), files))
+            .headMap(until, true);
+    if (!refused.isEmpty()) {
+      for (var row : messages.select("day, count(*)", "GROUP BY day")) {
+        var day = LocalDate.parse(String.valueOf(row.get(0)));
+        if (refused.getOrDefault(day, 0L) < NOTICEABLE * Rows.real(row.get(1))) {
+          refused.remove(day);
+        }
+      }
+    }
+    return note(
+        product,
+        Cause.REFUSED_MESSAGES,
+        List.copyOf(refused.keySet()),
+        "The collector refused messages of %s on %s. Unless they were sent again, the counts of those days are too low, and their shares may be off.");
+  }
+
+  private static Optional<Note> note(
+      Product product, Cause cause, List<LocalDate> days, String words) {
+    var named =
+        days.stream()
+            .sorted(Comparator.reverseOrder())
+            .limit(MOST_NAMED)
+            .map(LocalDate::toString)
+            .collect(joining(", ", "", days.size() > MOST_NAMED ? " and earlier days" : ""));
+    return days.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Note(product.id(), "", cause, words.formatted(product.name(), named)));
+  }
+}

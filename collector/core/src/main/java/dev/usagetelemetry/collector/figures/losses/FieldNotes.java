@@ -1,0 +1,139 @@
+package dev.usagetelemetry.collector.figures.losses;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.usagetelemetry.collector.figures.losses.Note.Cause;
+import dev.usagetelemetry.collector.schema.Era;
+import dev.usagetelemetry.collector.schema.History;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Eras;
+import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.store.Rows;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The fields whose figures lack values, or depend on which releases have reported. */
+public final class FieldNotes {
+  /** As far as the users of a feature are counted. */
+  private static final int DAYS = 90;
+
+  private final Product product;
+  private final History history;
+  private final Set<Note> notes = new LinkedHashSet<>();
+  private final List<Era> eras = new ArrayList<>();
+  private final Map<String, String> lastDropped = new HashMap<>();
+
+  private FieldNotes(Product product) {
+    this.product = product;
+    this.history = product.history();
+  }
+
+  /** For the days up to the last one that is shown. */
+  public static List<Note> of(Product product, Relation messages, LocalDate last)
+      throws SQLException {
+    var made = new FieldNotes(product);
+    made.read(
+        messages.where(
+            "day BETWEEN DATE %s AND DATE %s"
+                .formatted(
+                    DuckDb.quoteLiteral(last.minusDays(DAYS - 1)), DuckDb.quoteLiteral(last))));
+    product.fields().forEach(made::add);
+    var byKey =
+        product.fields().stream()
+            .collect(groupingBy(FieldNotes::key, LinkedHashMap::new, Collectors.toList()));
+    for (var fields : byKey.values()) {
+      if (product.history().hasGrown(fields)) {
+        made.add(
+            fields.get(0),
+            Cause.EARLIER_OPT_IN,
+            "This list has grown. A node whose operator has agreed only to an earlier list withholds the newer tokens, so they may have more users.");
+      }
+    }
+    return List.copyOf(made.notes);
+  }
+
+  private void read(Relation recent) throws SQLException {
+    var distinct =
+        recent
+            .derive(
+                "SELECT version, %s AS lost, max(day) AS day FROM %s GROUP BY ALL"
+                    .formatted(SchemaField.UNKNOWN, recent))
+            .materialized();
+    for (var row : distinct.select("DISTINCT " + Eras.number(product, "version"), "")) {
+      eras.add(history.eras().get((int) Rows.number(row.get(0))));
+    }
+    for (var row :
+        distinct
+            .derive("SELECT day, unnest(lost) AS field FROM " + distinct)
+            .select("field, max(day)", "GROUP BY 1")) {
+      lastDropped.put(String.valueOf(row.get(0)), String.valueOf(row.get(1)));
+    }
+  }
+
+  private void add(SchemaField field) {
+    var day = lastDropped.getOrDefault(field.sentKey(), lastDropped.get(field.sentAs().get(0)));
+    if (day != null) {
+      add(
+          field,
+          Cause.DROPPED_VALUES,
+          "Values that no schema lists were dropped, last on %s. They are unknown, so a count may be too low."
+              .formatted(day));
+    }
+    var words = field.words().isEmpty() ? List.of("") : field.words();
+    if (eras.stream()
+        .anyMatch(era -> words.stream().anyMatch(word -> !history.mayReport(era, field, word)))) {
+      add(
+          field,
+          Cause.RELEASES_DIFFER,
+          field.isToken()
+              ? "Each token is counted among those whose release can report it."
+              : "Not every release can report "
+                  + (field.words().isEmpty() ? "this." : "each of these values."));
+    }
+    if (dependsOnItsList(field)
+        && eras.stream()
+            .anyMatch(
+                era -> words.stream().anyMatch(word -> !history.isCertain(era, field, word)))) {
+      add(
+          field,
+          Cause.UNKNOWN_RELEASE,
+          "No schema names the release of some nodes, so it is not known which tokens they can report. One that cannot may look like a non-user.");
+    }
+    if (field.kind() != SchemaField.Kind.WORD
+        && eras.stream()
+            .anyMatch(era -> history.mayReport(era, field, "") && !history.owns(era, field))) {
+      add(
+          field,
+          Cause.UNKNOWN_UNIT,
+          "The unit or the meaning of %s has changed. Nodes whose release no schema names are left out of its figures."
+              .formatted(field.sentKey()));
+    }
+  }
+
+  /** Whether a figure counts those who have not reported a token. */
+  private boolean dependsOnItsList(SchemaField field) {
+    return field.isListed()
+        || (!field.words().isEmpty()
+            && (!history.isStable(field)
+                || product.deprecations().stream()
+                    .anyMatch(each -> each.fields().contains(field))));
+  }
+
+  private void add(SchemaField field, Cause cause, String words) {
+    notes.add(new Note(product.id(), key(field), cause, words));
+  }
+
+  private static String key(SchemaField field) {
+    return field.isListed() ? field.path().get(0) : field.column();
+  }
+}

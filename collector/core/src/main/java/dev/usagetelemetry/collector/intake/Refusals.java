@@ -1,0 +1,98 @@
+package dev.usagetelemetry.collector.intake;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.store.Destination;
+import dev.usagetelemetry.collector.store.NotStored;
+import dev.usagetelemetry.collector.store.RefusedCounts;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Makes refused messages visible: in {@code /metrics}, in the log, and as stored counts for the
+ * page.
+ */
+final class Refusals {
+  /** In place of a product that the request does not name, or that has no schema. */
+  private static final String NO_PRODUCT = "unknown";
+
+  private enum Reason {
+    INVALID(
+        400, "it is no message. If this goes on, look at what a proxy or a relay does to the body"),
+    UNKNOWN_PRODUCT(
+        404, "its URL or its product is unknown. Check the endpoint, --schema and --products"),
+    TOO_SLOW(408, "it took too long to arrive. If this goes on, check the network and the proxy"),
+    TOO_LARGE(413, "it is past a limit. Let a relay send smaller batches"),
+    UNSUPPORTED(
+        415,
+        "its encoding is unknown. Let a relay send JSON or OTLP, with gzip, deflate or no compression"),
+    OTHER_PRODUCT(422, "it is another product's. Give those servers the collector's root URL"),
+    RATE_LIMITED(
+        429,
+        "its address sends too many. Name your proxy with --trusted-proxies, or raise --per-address"),
+    UNAVAILABLE(503, "it cannot be stored now. Check the disk or Kafka, and the load");
+
+    private final int status;
+    private final String advice;
+
+    Reason(int status, String advice) {
+      this.status = status;
+      this.advice = advice;
+    }
+
+    static Reason of(int status) {
+      return Stream.of(values())
+          .filter(reason -> reason.status == status)
+          .findFirst()
+          .orElse(INVALID);
+    }
+  }
+
+  private final LossLog losses;
+  private final MessageReader reader;
+  private final Destination store;
+  private final Map<String, Long> unstored = new ConcurrentHashMap<>();
+
+  Refusals(MeterRegistry metrics, MessageReader reader, Destination store) {
+    this.losses = new LossLog(metrics, "telemetry.messages.refused");
+    this.reader = reader;
+    this.store = store;
+  }
+
+  /** Counts a message, or a request that was not read. */
+  void count(Post post, RefusedRequest refused) {
+    var reason = Reason.of(refused.status());
+    var product =
+        refused
+            .product()
+            .or(() -> Optional.of(post.product()).filter(reader::knows))
+            .or(() -> reader.productOf("", post.named()));
+    losses.count(
+        product.orElse(NO_PRODUCT),
+        reason,
+        () ->
+            "A message%s was refused with %d: %s"
+                .formatted(
+                    product.map(id -> " for " + id).orElse(""), refused.status(), reason.advice));
+    if (reason != Reason.OTHER_PRODUCT) {
+      product.ifPresent(id -> unstored.merge(id, 1L, Long::sum));
+    }
+  }
+
+  /** Stores the counts since the last call. Those that cannot be stored wait for the next one. */
+  synchronized void store() {
+    for (var product : List.copyOf(unstored.keySet())) {
+      var count = requireNonNull(unstored.remove(product));
+      try {
+        store.store(RefusedCounts.message(product, count)).toCompletableFuture().join();
+      } catch (NotStored | CompletionException later) {
+        unstored.merge(product, count, Long::sum);
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.usagetelemetry.collector.page;
+
+import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
+import dev.usagetelemetry.collector.figures.losses.Note;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Finds the place of each note on the page. */
+record PageNotes(List<Note> notes) {
+  static PageNotes of(Figures figures, Figures.ProductFigures product) {
+    return new PageNotes(
+        figures.notes().stream().filter(note -> note.product().equals(product.id())).toList());
+  }
+
+  /** For the top of the page, since a product whose only day is damaged has no section. */
+  static List<String> gaps(Figures figures) {
+    return new PageNotes(figures.notes()).words(note -> note.cause() == Note.Cause.DAMAGED_DAYS);
+  }
+
+  /**
+   * For the top of a product: what concerns all its figures, and losses of fields that have no
+   * chart.
+   */
+  List<String> atTheTop(Figures.ProductFigures product) {
+    var top = new ArrayList<String>();
+    for (var note : notes) {
+      if (note.field().isEmpty()) {
+        top.add(note.words());
+      } else if (product.charts().stream().noneMatch(chart -> note.isAbout(chart.id()))) {
+        if (note.cause() == Note.Cause.DROPPED_VALUES) {
+          top.add(note.field() + ": " + note.words());
+        } else if (note.cause() == Note.Cause.UNKNOWN_UNIT) {
+          top.add(note.words());
+        }
+      }
+    }
+    return top.stream().distinct().toList();
+  }
+
+  List<String> beside(Chart chart) {
+    return words(note -> note.isAbout(chart.id()));
+  }
+
+  /** Its entry already counts those who cannot report it. */
+  List<String> beside(DeprecatedFeature feature) {
+    return words(
+        note -> note.isAbout(feature.feature()) && note.cause() != Note.Cause.RELEASES_DIFFER);
+  }
+
+  private List<String> words(Predicate<Note> isWanted) {
+    return notes.stream().filter(isWanted).map(Note::words).distinct().toList();
+  }
+}

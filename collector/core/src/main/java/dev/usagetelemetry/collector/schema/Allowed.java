@@ -1,0 +1,105 @@
+package dev.usagetelemetry.collector.schema;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.OutputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What any release of a product may send at one place in a message. Releases that agree share a
+ * rule, so their number costs a message nothing.
+ */
+public final class Allowed {
+  private static final SchemaRegistry REGISTRY =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
+  private static final List<String> ANNOTATIONS =
+      List.of("description", "deprecated", "$comment", "$defs");
+
+  private final Map<String, Allowed> below = new LinkedHashMap<>();
+  private final Map<JsonNode, Schema> rules = new LinkedHashMap<>();
+  private final Set<String> words = new HashSet<>();
+  private boolean hasKeys;
+
+  private Allowed() {}
+
+  /** For the top of a message. */
+  static Allowed by(List<ReleaseSchema> releases) {
+    var top = new Allowed();
+    var compiled = new HashMap<JsonNode, Schema>();
+    releases.forEach(release -> top.add(release.document(), release.document(), compiled));
+    return top;
+  }
+
+  private void add(JsonNode schema, JsonNode document, Map<JsonNode, Schema> compiled) {
+    if (schema.has("properties")) {
+      hasKeys = true;
+      schema
+          .path("properties")
+          .forEachEntry(
+              (key, inner) ->
+                  below.computeIfAbsent(key, none -> new Allowed()).add(inner, document, compiled));
+    } else if (schema.has("enum")) {
+      schema.path("enum").forEach(word -> words.add(word.stringValue()));
+    } else {
+      var rule = alone(schema, document);
+      rules.put(
+          rule,
+          compiled.computeIfAbsent(
+              rule, first -> REGISTRY.getSchema(first.toString(), InputFormat.JSON)));
+    }
+  }
+
+  /** A schema that a person has written may refer to definitions at its top. */
+  private static JsonNode alone(JsonNode schema, JsonNode document) {
+    var rule = schema.deepCopy();
+    if (rule instanceof ObjectNode object) {
+      object.remove(ANNOTATIONS);
+      if (object.findValue("$ref") != null) {
+        Stream.of("$defs", "definitions")
+            .filter(document::has)
+            .forEach(key -> object.set(key, document.get(key)));
+      }
+    }
+    return rule;
+  }
+
+  /** Whether a release has a section, a tally or a list here. */
+  public boolean hasKeys() {
+    return hasKeys;
+  }
+
+  /** Their keys, of all releases. */
+  public Set<String> keys() {
+    return Collections.unmodifiableSet(below.keySet());
+  }
+
+  /** Null if no release has this key. */
+  public @Nullable Allowed below(String key) {
+    return below.get(key);
+  }
+
+  /** Whether a release has a field here that can have this value. */
+  public boolean accepts(JsonNode value) {
+    if (value.isString() && words.contains(value.stringValue())) {
+      return true;
+    }
+    for (var rule : rules.values()) {
+      if (rule.validate(value, OutputFormat.BOOLEAN)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

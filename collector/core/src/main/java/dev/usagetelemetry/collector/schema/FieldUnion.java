@@ -1,0 +1,121 @@
+package dev.usagetelemetry.collector.schema;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The fields of several releases, each once. Two types or units under one name are two fields: the
+ * newer one keeps the name.
+ */
+final class FieldUnion {
+  /** What makes a field, or a whole tally or list, the same in two releases. */
+  private record Identity(String sentKey, String type) {}
+
+  private record Member(Identity owner, List<String> sentAs, String type) {}
+
+  private final Map<Identity, String> endings = new HashMap<>();
+  private final Map<Member, SchemaField> fields = new LinkedHashMap<>();
+
+  /** DuckDB ignores the case of a name. */
+  private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+  private final List<Map<String, SchemaField>> byRelease = new ArrayList<>();
+
+  /**
+   * Unites them.
+   *
+   * @param releases the oldest first
+   */
+  FieldUnion(List<ReleaseSchema> releases) {
+    taken.addAll(List.of("day", "node"));
+    for (var at = releases.size() - 1; at >= 0; at--) {
+      var owners = new HashMap<String, Identity>();
+      var own = new HashMap<String, SchemaField>();
+      for (var field : releases.get(at).fields()) {
+        var owner = owners.computeIfAbsent(field.sentKey(), key -> new Identity(key, type(field)));
+        own.put(add(owner, field).column(), field);
+      }
+      byRelease.add(own);
+    }
+    Collections.reverse(byRelease);
+  }
+
+  /** Those of the newest release first. */
+  List<SchemaField> fields() {
+    return List.copyOf(fields.values());
+  }
+
+  /** The fields of a release as its schema has them, by their column in the union. */
+  Map<String, SchemaField> of(int release) {
+    return byRelease.get(release);
+  }
+
+  private SchemaField add(Identity owner, SchemaField field) {
+    return fields.compute(
+        new Member(owner, field.sentAs(), type(field)),
+        (member, known) ->
+            known == null
+                ? field.at(path(owner, field), field.words())
+                : known.at(
+                    known.path(),
+                    Stream.concat(known.words().stream(), field.words().stream())
+                        .distinct()
+                        .toList()));
+  }
+
+  private List<String> path(Identity owner, SchemaField field) {
+    var path = new ArrayList<>(field.sentAs());
+    var named = field.isListed() ? 0 : path.size() - 1;
+    path.set(
+        named,
+        path.get(named)
+            + endings.computeIfAbsent(owner, first -> ending(first.sentKey(), first.type())));
+    if (field.isListed()) {
+      path.set(1, path.get(1) + ending(String.join(".", path), "earlier"));
+    }
+    return List.copyOf(path);
+  }
+
+  /** Takes a name, with an ending if another field has it. */
+  private String ending(String name, String type) {
+    var ending = "";
+    for (var number = 1; !taken.add(name + ending); number++) {
+      ending = "_" + type + (number == 1 ? "" : number);
+    }
+    return ending;
+  }
+
+  private static String type(SchemaField field) {
+    return switch (field.kind()) {
+      case SIZE -> number(field, field.isListed() ? "tally" : "");
+      case VERSION_TALLY -> number(field, "versions");
+      case FLAG -> "flag";
+      case WORD -> field.isListed() ? "list" : field.words().isEmpty() ? "version" : "token";
+      case ID -> "id";
+      case TIME_SPAN -> "span";
+      case MAP -> "members";
+    };
+  }
+
+  private static String number(SchemaField field, String form) {
+    var meaning =
+        switch (field.meaning()) {
+          case VALUE, COUNT -> "";
+          case USES -> "uses";
+          case PEAK -> "peak";
+        };
+    var unit = field.unit() == Unit.NONE ? "" : field.unit().name().toLowerCase(Locale.ROOT);
+    var type = Stream.of(form, meaning, unit).filter(word -> !word.isEmpty()).collect(joining("_"));
+    return type.isEmpty() ? "number" : type;
+  }
+}

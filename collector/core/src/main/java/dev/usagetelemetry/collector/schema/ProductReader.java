@@ -1,0 +1,66 @@
+package dev.usagetelemetry.collector.schema;
+
+import com.networknt.schema.SchemaException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/** Adds up the schemas of one product. */
+final class ProductReader {
+  private static final Logger LOG = LoggerFactory.getLogger(ProductReader.class);
+
+  private final String id;
+  private final Map<JsonNode, ReleaseSchema> releases = new LinkedHashMap<>();
+  private boolean hasFiles;
+
+  ProductReader(String id) {
+    this.id = id;
+  }
+
+  /** Adds the releases in a schema that it does not have yet. */
+  ProductReader add(String text) {
+    SchemaFile.releases(text)
+        .forEach(document -> releases.computeIfAbsent(document, SchemaReader::read));
+    return this;
+  }
+
+  /**
+   * The same for a file.
+   *
+   * @throws IllegalArgumentException if it is not a schema; names the file
+   */
+  void add(Path file) throws IOException {
+    hasFiles = true;
+    try {
+      add(TextFile.read(file));
+    } catch (RuntimeException unusable) {
+      throw new IllegalArgumentException(
+          file + " is not a message schema: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  /** Adds a file that the collector has kept. A damaged one must not keep it from starting. */
+  void addKept(Path file) {
+    try {
+      add(file);
+    } catch (IOException | IllegalArgumentException damaged) {
+      LOG.warn(
+          "The kept schema {} cannot be read. Remove it, and give that release's schema with --schema",
+          file);
+    }
+  }
+
+  Product product() {
+    try {
+      return Product.of(id, new History(List.copyOf(releases.values()), !hasFiles));
+    } catch (SchemaException unusable) {
+      throw new IllegalArgumentException(
+          "a schema of %s is not a JSON Schema: %s".formatted(id, unusable.getMessage()), unusable);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.usagetelemetry.collector.schema;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Finds the releases in a schema. Its constant {@code earlier} leads from each release to the one
+ * before, as JSON Merge Patches (RFC 7396).
+ */
+final class SchemaFile {
+  private static final String EARLIER = "earlier";
+  private static final int MOST_RELEASES = 2_000;
+
+  private SchemaFile() {}
+
+  /** A schema for each release, the oldest first. They share the parts that are the same. */
+  static List<JsonNode> releases(String text) {
+    var document = JsonMapper.shared().readTree(text);
+    var patches = document.path("$defs").path(EARLIER).path("const");
+    if (patches.size() > MOST_RELEASES) {
+      throw new IllegalArgumentException(
+          "it has more than %,d earlier releases".formatted(MOST_RELEASES));
+    }
+    if (patches.isArray()) {
+      document.withObjectProperty("$defs").remove(EARLIER);
+    }
+    var releases = new ArrayList<JsonNode>(List.of(document));
+    for (var patch : patches) {
+      document = patched(document, patch);
+      releases.add(document);
+    }
+    Collections.reverse(releases);
+    return releases;
+  }
+
+  private static JsonNode patched(JsonNode target, JsonNode patch) {
+    if (!patch.isObject()) {
+      return patch;
+    }
+    var result = JsonNodeFactory.instance.objectNode();
+    target.forEachEntry(result::set);
+    patch.forEachEntry(
+        (key, change) -> {
+          if (change.isNull()) {
+            result.remove(key);
+          } else {
+            result.set(key, patched(target.path(key), change));
+          }
+        });
+    return result;
+  }
+}

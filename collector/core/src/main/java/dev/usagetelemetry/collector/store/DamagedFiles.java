@@ -1,0 +1,95 @@
+package dev.usagetelemetry.collector.store;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The packed days that cannot be read. Nobody looks for them until a reading has failed, and a file
+ * that is restored counts again.
+ */
+final class DamagedFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
+
+  /** Failures of a query or of the machine, which say nothing about a file. */
+  private static final Pattern NO_DAMAGE =
+      Pattern.compile(
+          "(Parser|Binder|Catalog|Permission|Out of Memory|INTERRUPT) Error|Too many open files");
+
+  private final Path spill;
+
+  /** Those that were named in the log, and have been damaged ever since. */
+  private final Set<Path> known = new HashSet<>();
+
+  DamagedFiles(Path spill) {
+    this.spill = spill;
+  }
+
+  /** Whether a damaged file may have caused a failure. */
+  static boolean mayExplain(Throwable failure) {
+    var cause = failure.getCause();
+    return failure instanceof SQLException
+        ? !NO_DAMAGE.matcher(String.valueOf(failure.getMessage())).find()
+        : cause != null && mayExplain(cause);
+  }
+
+  /** Reads all values of a file. */
+  static boolean isIntact(Connection connection, Path file) throws SQLException {
+    try {
+      Rows.of(connection, "SELECT max(hash(*COLUMNS(*))) FROM " + DuckDb.messages(List.of(file)));
+      return true;
+    } catch (SQLException failure) {
+      if (mayExplain(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /** Looks for damage, and says whether it has found any. */
+  boolean find(Map<String, List<Path>> files) throws SQLException {
+    var before = known.size();
+    try (var connection = DuckDb.inMemory(spill)) {
+      for (var file : files.values().stream().flatMap(List::stream).toList()) {
+        if (!isIntact(connection, file) && known.add(file)) {
+          LOG.warn(
+              "{} cannot be read, so its day is a gap in the figures. Restore it from a backup, or remove it",
+              file);
+        }
+      }
+    }
+    return known.size() > before;
+  }
+
+  /**
+   * The files that are not known to be damaged. A product may have none left, and is then left out.
+   */
+  Map<String, List<Path>> without(Map<String, List<Path>> files) throws SQLException {
+    for (var file : List.copyOf(known)) {
+      try (var connection = DuckDb.inMemory(spill)) {
+        if (!Files.exists(file) || isIntact(connection, file)) {
+          known.remove(file);
+        }
+      }
+    }
+    var intact = new TreeMap<String, List<Path>>();
+    files.forEach(
+        (product, days) ->
+            intact.put(
+                product,
+                days.stream()
+                    .filter(file -> !known.contains(file) && Files.exists(file))
+                    .toList()));
+    intact.values().removeIf(List::isEmpty);
+    return intact;
+  }
+}

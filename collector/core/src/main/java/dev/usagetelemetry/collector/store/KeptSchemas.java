@@ -1,0 +1,59 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usagetelemetry.collector.schema.NamedSchema;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.schema.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The schemas that a folder has been used with, as {@code my-server/schemas/000001.json}. */
+public final class KeptSchemas {
+  private static final Pattern NAME = Pattern.compile("\\d{6}\\.json");
+
+  private KeptSchemas() {}
+
+  /** The products of some schemas, with the releases that the folder has seen. */
+  public static Products read(DataFolder data, List<NamedSchema> given) throws IOException {
+    var kept = new ArrayList<NamedSchema>();
+    for (var id : data.products()) {
+      files(data, id).forEach(file -> kept.add(new NamedSchema(id, file)));
+    }
+    return Products.withNamed(given, kept);
+  }
+
+  /** The same for a process that stores messages: it first keeps the schemas that are new. */
+  public static Products keep(DataFolder data, List<NamedSchema> given) throws IOException {
+    var products = read(data, given);
+    for (var schema : given) {
+      keep(data, schema.id(), TextFile.read(schema.file()).getBytes(UTF_8));
+    }
+    return products;
+  }
+
+  private static void keep(DataFolder data, String id, byte[] schema) throws IOException {
+    var last = 0;
+    for (var file : files(data, id)) {
+      if (Files.size(file) == schema.length && Arrays.equals(Files.readAllBytes(file), schema)) {
+        return;
+      }
+      last = Integer.parseInt(String.valueOf(file.getFileName()).replace(".json", ""));
+    }
+    var incomplete = Files.write(data.scratch().resolve("schema.json"), schema);
+    DurableFile.move(
+        incomplete, data.schemas(id).resolve(String.format(Locale.ROOT, "%06d.json", last + 1)));
+  }
+
+  private static List<Path> files(DataFolder data, String id) throws IOException {
+    return DataFolder.list(data.schemas(id)).stream()
+        .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
+        .toList();
+  }
+}

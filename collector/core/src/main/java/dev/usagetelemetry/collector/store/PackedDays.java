@@ -1,0 +1,157 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.schema.Era;
+import dev.usagetelemetry.collector.schema.History;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.schema.SchemaField.Kind;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Reads packed days as the fields of their product. A file has values as they were sent. What they
+ * mean depends on the release of each row, so a schema that comes late also mends earlier days.
+ */
+public final class PackedDays {
+  /** Ends the name of a column with numbers of which no schema tells the unit or the meaning. */
+  public static final String UNASSIGNED = "_unassigned";
+
+  private static final String ERA = "\"era of the row\"";
+
+  private static final String LAYOUTS =
+      """
+      SELECT file_name, md5(string_agg(concat(name, ' ', type, converted_type), ','))
+      FROM parquet_schema([%s]) GROUP BY 1 ORDER BY 1
+      """;
+
+  private final Product product;
+  private final History history;
+
+  /** The names in the union of all files. */
+  private final Map<StoredColumn, String> stored = new LinkedHashMap<>();
+
+  private PackedDays(Product product) {
+    this.product = product;
+    this.history = product.history();
+  }
+
+  /**
+   * The rows of some files, as it stands in a FROM clause. A field that no file has is no column.
+   */
+  public static String of(Connection connection, Product product, List<Path> files)
+      throws SQLException {
+    var days = new PackedDays(product);
+    var union = days.union(connection, files);
+    var version = days.stored.getOrDefault(new StoredColumn("version", "VARCHAR"), "NULL::VARCHAR");
+    return "(SELECT %s FROM (SELECT *, %s AS %s FROM (%s)))"
+        .formatted(days.columns(), Eras.number(product, version), ERA, union);
+  }
+
+  /** DuckDB's own union of files would convert two types under one name, or fail. */
+  private String union(Connection connection, List<Path> files) throws SQLException {
+    var byLayout = new LinkedHashMap<String, List<Path>>();
+    for (var row : Rows.of(connection, LAYOUTS.formatted(literals(files)))) {
+      byLayout
+          .computeIfAbsent(String.valueOf(row.get(1)), none -> new ArrayList<>())
+          .add(Path.of(String.valueOf(row.get(0))));
+    }
+    var selects = new ArrayList<String>();
+    for (var alike : byLayout.values()) {
+      var columns = new ArrayList<String>();
+      StoredColumn.in(connection, alike.get(0))
+          .forEach(
+              (column, name) ->
+                  columns.add(
+                      DuckDb.quoteIdentifier(name)
+                          + " AS "
+                          + stored.computeIfAbsent(
+                              column, first -> "\"stored " + stored.size() + "\"")));
+      selects.add(
+          "SELECT %s FROM read_parquet([%s])"
+              .formatted(String.join(", ", columns), literals(alike)));
+    }
+    return String.join(" UNION ALL BY NAME ", selects);
+  }
+
+  private static String literals(List<Path> files) {
+    return files.stream().map(DuckDb::quoteLiteral).collect(joining(", "));
+  }
+
+  private String columns() {
+    var byColumn =
+        product.fields().stream()
+            .collect(groupingBy(field -> StoredColumn.of(field.sentAs(), field.kind())));
+    var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    product.fields().forEach(field -> taken.add(field.column()));
+    var columns = new LinkedHashMap<String, String>();
+    stored.forEach(
+        (column, value) -> {
+          var fields = byColumn.getOrDefault(column, List.of());
+          fields.forEach(field -> columns.put(field.column(), value(field, value)));
+          if (fields.isEmpty()) {
+            columns.put(column.takeName(taken), value);
+          } else if (fields.size() > 1 && fields.get(0).kind() != Kind.WORD) {
+            columns.put(
+                fields.get(0).column() + UNASSIGNED,
+                only(
+                    era -> fields.stream().noneMatch(field -> history.owns(era, field)),
+                    reported(fields, value),
+                    "NULL"));
+          }
+        });
+    return columns.entrySet().stream()
+        .map(each -> each.getValue() + " AS " + DuckDb.quoteIdentifier(each.getKey()))
+        .collect(joining(", "));
+  }
+
+  private String value(SchemaField field, String stored) {
+    var alike = history.lookalikes(field);
+    if (field.kind() == Kind.WORD && !field.isListed() && alike.size() > 1) {
+      // A token and a version, which their values tell apart.
+      var tokens =
+          alike.stream()
+              .flatMap(each -> each.words().stream())
+              .map(DuckDb::quoteLiteral)
+              .collect(joining(", "));
+      return "CASE WHEN %1$s %2$s (%3$s) THEN %1$s END"
+          .formatted(stored, field.words().isEmpty() ? "NOT IN" : "IN", tokens);
+    }
+    return only(era -> history.owns(era, field), reported(List.of(field), stored), "NULL");
+  }
+
+  /** A release that cannot report a token has not said "none". */
+  private String reported(List<SchemaField> fields, String value) {
+    var first = fields.get(0);
+    var unlessNone =
+        switch (first.kind()) {
+          case SIZE, WORD ->
+              first.isListed()
+                  ? "nullif(%s, %s)".formatted(value, Columns.none(first.kind()))
+                  : value;
+          case MAP, VERSION_TALLY ->
+              "CASE WHEN cardinality(%1$s) > 0 THEN %1$s END".formatted(value);
+          case FLAG, ID, TIME_SPAN -> value;
+        };
+    return only(
+        era -> fields.stream().anyMatch(field -> history.mayReport(era, field, "")),
+        value,
+        unlessNone);
+  }
+
+  private String only(Predicate<Era> isWanted, String value, String otherwise) {
+    return value.equals(otherwise) || history.eras().stream().allMatch(isWanted)
+        ? value
+        : "CASE WHEN %s THEN %s ELSE %s END"
+            .formatted(Eras.among(product, ERA, isWanted), value, otherwise);
+  }
+}
