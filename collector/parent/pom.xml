@@ -21,6 +21,7 @@
     <cvss-calculator.version>1.5.1</cvss-calculator.version>
     <maven-artifact.version>3.9.16</maven-artifact.version>
     <jmustache.version>1.16</jmustache.version>
+    <axe-core.version>4.10.1</axe-core.version>
     <echarts.version>6.0.0</echarts.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <common-protos.version>2.64.1</common-protos.version>

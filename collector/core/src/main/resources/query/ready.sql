@@ -20,7 +20,10 @@ FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
 
 -- deprecations: Can we remove it? Who has used each deprecated feature in the last week?
 SELECT * EXCLUDE (since, until) FROM deprecations
-WHERE (product, until) IN (SELECT (product, day) FROM products)
+WHERE (product, until) IN (SELECT (product, max(until)) FROM deprecations GROUP BY product)
+
+-- removals: Who has used each deprecated feature in 7, 30 and 90 days, and how much of the time was counted?
+SELECT * FROM deprecation_periods
 
 -- exposure: How many installations run a version with a known vulnerability? It needs --advisories.
 SELECT * FROM exposure
@@ -65,6 +68,7 @@ SELECT * FROM totals ORDER BY ALL
 SELECT now.product, now.since AS day, before.number::BIGINT AS week_before, now.number::BIGINT AS nodes
 FROM trends now JOIN trends before
   ON now.product = before.product AND now.chart = before.chart AND now.since = before.since + 7
+JOIN products ON products.product = now.product AND now.since <= products.day
 WHERE now.chart = 'nodes' AND now.number < 0.9 * before.number ORDER BY ALL
 
 -- spread: How does each version spread, week by week since it was first seen?

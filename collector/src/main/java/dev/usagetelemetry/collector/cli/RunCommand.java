@@ -59,11 +59,13 @@ final class RunCommand implements Callable<Integer> {
     try (var stopping = new GracefulShutdown(() -> {});
         var store = MessageStore.open(data, clock)) {
       ArchiveMaintenance.start(archive, store, keep);
+      var pages = Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "page"));
       var page =
           new CurrentPage(
               () -> archive.read(store.today(), store, files -> maker.make(files, store.today())),
-              Executors.newSingleThreadExecutor(work -> new Thread(work, "page")),
+              pages,
               clock);
+      page.renewOn(pages);
       var reader = new MessageReader(products, new UnknownFields(metrics));
       var documents = new Documents(store, metrics).with(page, products).with(notices);
       try (var collector = Collector.start(listen.listening(), metrics, reader, store, documents)) {

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.estimate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
+import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
@@ -85,7 +86,8 @@ class InstallationsTest {
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());
       var identity = NodeIdentity.of(product, messages);
-      var installations = new Installations(messages, identity, DAYS, SPANS);
+      var installations =
+          new Installations(DaysInMemory.of(messages, DAYS).source(), identity, DAYS, SPANS);
       var truth = new Truth(fleet, product);
       var counted = new ArrayList<Counted>();
       for (var span : Stream.concat(DAYS.eachDay().stream(), SPANS.stream()).toList()) {

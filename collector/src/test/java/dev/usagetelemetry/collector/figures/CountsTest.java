@@ -60,7 +60,8 @@ class CountsTest {
         .containsExactly(List.of("2026-11-25", 9_600L), List.of("2026-11-26", 9_600L));
     assertThat(chart(figures, "deliveries").rows())
         .map(Row::values)
-        .containsExactly(List.of("200 to 499", 40L, 100.0));
+        .as("100% would not hold for all who reported")
+        .containsExactly(List.of("200 to 499", 40L, 44.4), List.of("20k to 50k", 50L, 55.6));
   }
 
   @Test
@@ -87,7 +88,7 @@ class CountsTest {
 
     assertThat(figures.uses())
         .map(CountsTest::values)
-        .containsExactly(Arrays.asList("deliveries", "installations", 30L, 100.0, 6_000L, 15_000L));
+        .containsExactly(Arrays.asList("deliveries", "installations", 30L, 100L, 6_000L, 15_000L));
     assertThat(figures.totals())
         .map(CountsTest::values)
         .containsExactly(Arrays.asList("queues.count", "", 150L, 270L, null));
@@ -117,7 +118,7 @@ class CountsTest {
     assertThat(figures.products().get(0).uses())
         .map(CountsTest::values)
         .containsExactly(
-            Arrays.asList("deliveries", "installations", 40L, 40.0, 58_000L, null),
+            Arrays.asList("deliveries", "installations", 40L, 40L, 58_000L, null),
             Arrays.asList("backups", "installations", null, null, null, null));
     assertThat(figures.products().get(0).totals())
         .map(CountsTest::values)
@@ -130,7 +131,9 @@ class CountsTest {
             "feature_users_percent{product=\"job-mq\",field=\"deliveries\",among=\"installations\"} 40\n")
         .contains(
             "summed{product=\"job-mq\",field=\"clients\",version=\"2.0\",over=\"nodes\",bound=\"lower\"} 100\n")
-        .doesNotContainPattern("feature_\\w+\\{.*backups");
+        .contains(
+            "feature_users_fewer_than{product=\"job-mq\",field=\"backups\",among=\"installations\"} 20\n")
+        .doesNotContainPattern("feature_\\w+(?<!fewer_than)\\{.*backups");
     assertThat(
             product
                 .ask(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Truth;
@@ -60,10 +61,12 @@ class DeprecatedFeaturesTest {
             page.indexOf("</figure>", page.indexOf("Can we remove it?")));
     assertThat(part.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "))
         .containsSubsequence(
-            "Debian In use: 40 of 200 installations (20.0%) Note: No schema names the release",
-            "like a non-user. No trend yet.",
+            "Debian In use: 40 of 200 installations (20%) Last used on 2026-11-26.",
+            "Note: No schema names the release",
+            "7 days: 40 of 200 14 days: 40 of 200 No trend yet.",
             "TLS To be removed in 9.0. Use &lt;b&gt;TLS. In use: fewer than 20 of 140 installations"
-                + " Not counted: 60 whose messages lack it. A week earlier: 200 of 200.",
+                + " Last used in the week until 2026-11-26. Not counted: 60 whose messages lack it."
+                + " 7 days: fewer than 20 of 140 14 days: 200 of 200 A week earlier: 200 of 200.",
             "Logins: Stomp In use: fewer than 20 of 200 installations",
             "Jobs No use seen: none of 200 installations",
             "Backups Unknown: too few installations report it Not counted: 200",
@@ -86,7 +89,8 @@ class DeprecatedFeaturesTest {
                 20L,
                 140L,
                 null,
-                60L));
+                60L,
+                "2026-11-26"));
   }
 
   @Test
@@ -130,20 +134,25 @@ class DeprecatedFeaturesTest {
             feature -> {
               assertThat(feature.among()).isEqualTo("installations");
               var week = feature.lately();
-              // Without ids, nothing links two days, so the page has the busiest one.
+              // Of the days that no id links, the page has the busiest.
+              var days = new DaySpan(week.since(), week.until());
               var known =
-                  hasIds
-                      ? truth.deprecated(feature.feature(), week.since(), week.until())
-                      : week.since()
-                          .datesUntil(today)
-                          .map(day -> truth.deprecated(feature.feature(), day, day))
+                  (hasIds ? days.byIds() : days.eachDay())
+                      .stream()
+                          .map(part -> truth.deprecated(feature.feature(), part.from(), part.to()))
                           .max(Comparator.comparingLong(Truth.Using::users))
                           .orElseThrow();
+              // Without ids it counts starts, and some servers have restarted.
+              var starts = hasIds ? 1 : (double) number(week.reporting()) / known.reporting();
+              assertThat(starts).isBetween(1.0, 1.1);
               System.out.printf("%s: %s; the truth is %s%n", feature.feature(), week, known);
               assertThat(known.all() - known.reporting()).isGreaterThan(known.all() / 40);
-              assertThat(number(week.users())).isCloseTo(known.users(), withinPercentage(2));
-              assertThat(number(week.reporting()))
-                  .isCloseTo(known.reporting(), withinPercentage(2));
+              assertThat(number(week.users()))
+                  .isCloseTo(Math.round(starts * known.users()), withinPercentage(2));
+              if (hasIds) {
+                assertThat(number(week.reporting()))
+                    .isCloseTo(known.reporting(), withinPercentage(2));
+              }
             });
   }
 

@@ -133,7 +133,7 @@ class InventoryTest {
             "reported 14 null null",
             "unrecognized 1 null null",
             "insecure 6 3 5",
-            "unsupported 4 0 10",
+            "unsupported 4 null 10",
             "unsupported_component 1 1 1",
             "unsupported_java 8 3 3");
   }

@@ -81,10 +81,9 @@ public final class Truth {
     return versions;
   }
 
-  /** How many installations in use reported on a day, and ran one of some versions on any node. */
+  /** How many installations reported on a day, and ran one of some versions on any node. */
   public long installationsRunning(Predicate<String> versions, LocalDate day) {
     return nodes(day)
-        .filter(node -> !node.of().isTest())
         .filter(
             node ->
                 versions.test(
@@ -95,7 +94,7 @@ public final class Truth {
   }
 
   /**
-   * Installations, tests apart, and a deprecated feature.
+   * Installations and a deprecated feature.
    *
    * @param reporting those with a version that reports it
    * @param users those of them that use it, even if no message has counted a use
@@ -115,10 +114,10 @@ public final class Truth {
                             node ->
                                 new SyntheticDeprecation(
                                     node, deprecation.orElseThrow(), day.toEpochDay())))
-            .filter(each -> !each.node().of().isTest() && each.isReported())
+            .filter(SyntheticDeprecation::isReported)
             .toList();
     return new Using(
-        inUse(from, to).installations(),
+        seen(from, to).installations(),
         installations(reporting.stream()),
         installations(reporting.stream().filter(SyntheticDeprecation::isUsed)));
   }

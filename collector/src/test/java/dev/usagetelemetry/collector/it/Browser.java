@@ -2,12 +2,14 @@ package dev.usagetelemetry.collector.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -91,8 +93,30 @@ final class Browser {
     assertThat(to).isNotEmptyFile();
   }
 
-  private void chromium(Path out, Path err, String... options)
-      throws IOException, InterruptedException {
+  /** Starts a browser that stays open, for keys to be pressed in. */
+  Tab open() throws Exception {
+    var log = Files.createTempFile(folder, "chromium", ".log");
+    var process =
+        start(
+            log,
+            log,
+            "--remote-debugging-port=0",
+            "--host-resolver-rules=MAP * ~NOTFOUND",
+            "about:blank");
+    try {
+      var file = folder.resolve("chromium").resolve("DevToolsActivePort");
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> Files.exists(file) && Files.readAllLines(file).size() == 2);
+      return new Tab(
+          process, URI.create("ws://127.0.0.1:" + String.join("", Files.readAllLines(file))));
+    } catch (Exception failure) {
+      process.destroy();
+      throw failure;
+    }
+  }
+
+  private Process start(Path out, Path err, String... options) throws IOException {
     var command =
         new ArrayList<>(
             List.of(
@@ -106,11 +130,15 @@ final class Browser {
                 "--disable-sync",
                 "--user-data-dir=" + folder.resolve("chromium")));
     command.addAll(List.of(options));
-    var process =
-        new ProcessBuilder(command)
-            .redirectOutput(out.toFile())
-            .redirectError(err.toFile())
-            .start();
+    return new ProcessBuilder(command)
+        .redirectOutput(out.toFile())
+        .redirectError(err.toFile())
+        .start();
+  }
+
+  private void chromium(Path out, Path err, String... options)
+      throws IOException, InterruptedException {
+    var process = start(out, err, options);
     if (!process.waitFor(5, TimeUnit.MINUTES)) {
       process.destroyForcibly();
       throw new IOException("chromium did not end: " + Files.readString(err));

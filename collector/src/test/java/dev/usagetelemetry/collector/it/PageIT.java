@@ -11,6 +11,7 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -182,7 +183,10 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             Map.of(),
             List.of(),
             List.of(),
-            null);
+            null,
+            Counted.SERVERS,
+            null,
+            List.of());
 
     assertThat(dom(product, COLORS))
         .contains("<title>bars #0072B2,#E69F00; lines 2.0=20,1.0=30 #0072B2,#E69F00</title>");
@@ -215,7 +219,10 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         Map.of(),
         List.of(),
         List.of(),
-        null);
+        null,
+        Counted.SERVERS,
+        null,
+        List.of());
   }
 
   /** The page of one product, after a script at its end has run. */

@@ -51,6 +51,7 @@ class ReleasedDaysIT {
     RunningCollector.command(words.toArray(String[]::new));
     var figures = JsonMapper.shared().readTree(page.resolve("figures.json").toFile());
     var expected = JsonMapper.shared().readTree(release.resolve("figures.json").toFile());
+    var corrected = corrections(release);
     for (var product : expected.path("products")) {
       var now = sameId(figures.path("products"), product);
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
@@ -58,12 +59,12 @@ class ReleasedDaysIT {
       for (var headline : unchanged(product, "headlines")) {
         assertThat(sameId(now.path("headlines"), headline).path("number"))
             .as("%s", headline)
-            .isEqualTo(headline.path("number"));
+            .isEqualTo(corrected.optional(name(product, headline)).orElse(headline.path("number")));
       }
       for (var chart : unchanged(product, "charts")) {
         assertThat(sameId(now.path("charts"), chart).path("rows"))
             .as("%s", chart.path("title"))
-            .isEqualTo(chart.path("rows"));
+            .isEqualTo(corrected.optional(name(product, chart)).orElse(chart.path("rows")));
       }
     }
   }
@@ -88,13 +89,26 @@ class ReleasedDaysIT {
     }
   }
 
+  /**
+   * Up to 1.0.0, the users of a feature lacked some nodes without an id. And the charts dropped a
+   * version that only short-lived nodes ran, as two of rc.2's Tomcats do.
+   */
+  private static JsonNode corrections(Path release) {
+    var file = release.resolve("corrected.json");
+    return Files.exists(file)
+        ? JsonMapper.shared().readTree(file)
+        : JsonMapper.shared().createObjectNode();
+  }
+
+  private static String name(JsonNode product, JsonNode figure) {
+    return product.path("id").asString() + " " + figure.path("id").asString();
+  }
+
   private static List<JsonNode> unchanged(JsonNode product, String figures) {
     return product
         .path(figures)
         .valueStream()
-        .filter(
-            each ->
-                !WRONG.contains(product.path("id").asString() + " " + each.path("id").asString()))
+        .filter(each -> !WRONG.contains(name(product, each)))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,15 +39,46 @@ class ScaleBenchmark {
     assertThat(size(data)).isLessThanOrEqualTo(80L * nodes);
 
     repeatTheDay(data, 3);
-    var seconds = publish("3 days", data);
+    var seconds = publish("3 days", data).seconds();
     assertThat(seconds).isLessThanOrEqualTo(30);
-    assertThat(publish("3 days with ten crosses", data, TEN_CROSSES)).isLessThan(2 * seconds);
+    assertThat(publish("3 days with ten crosses", data, TEN_CROSSES).seconds())
+        .isLessThan(2 * seconds);
     repeatTheDay(data, 30);
-    assertThat(publish("30 days", data)).isLessThan(10 * seconds);
+    assertThat(publish("30 days", data).seconds()).isLessThan(10 * seconds);
   }
 
-  /** Makes the page, and returns the seconds that it took. */
-  private double publish(String what, Path data, String... options) throws Exception {
+  @Test
+  void the_daily_page_of_a_year_costs_little_more_than_that_of_a_month() throws Exception {
+    var month = daily(35);
+    var year = daily(350);
+
+    assertThat(year.processorSeconds()).isLessThanOrEqualTo(1.5 * month.processorSeconds());
+    assertThat(year.kilobytes()).isLessThanOrEqualTo(512_000);
+  }
+
+  /** Since the page before, one day has come and one has expired. */
+  private Cost daily(int days) throws Exception {
+    var data = temporary.resolve("days-" + days);
+    var products = List.of("kafka", "tomcat", "cassandra");
+    RunningCollector.command(
+        "fleet", "--nodes=2000", "--products=" + String.join(",", products), "--to=" + data);
+    repeatTheDay(data, days + 1);
+    var newest = last(data.resolve("kafka")).getFileName().toString();
+    for (var product : products) {
+      Files.move(data.resolve(product).resolve(newest), temporary.resolve(product));
+    }
+    var unused = publish(days + " days, for the first time", data);
+    var oldest = LocalDate.parse(newest.replace(".parquet", "")).minusDays(days) + ".parquet";
+    for (var product : products) {
+      Files.move(temporary.resolve(product), data.resolve(product).resolve(newest));
+      Files.delete(data.resolve(product).resolve(oldest));
+    }
+    return publish(days + " days, a day later", data);
+  }
+
+  private record Cost(double seconds, double processorSeconds, long kilobytes) {}
+
+  private Cost publish(String what, Path data, String... options) throws Exception {
     var log = temporary.resolve("publish.log");
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var command = new ArrayList<>(List.of(java, "-Xmx256m", "-jar", RunningCollector.JAR));
@@ -68,7 +100,7 @@ class ScaleBenchmark {
         what, seconds, processor.toMillis() / 1000.0, memory / 1000);
 
     assertThat(memory).isLessThanOrEqualTo(1_000_000);
-    return seconds;
+    return new Cost(seconds, processor.toMillis() / 1000.0, memory);
   }
 
   /** Adds days before the last one, with the same messages. */
@@ -94,7 +126,7 @@ class ScaleBenchmark {
 
   private static Path last(Path folder) throws IOException {
     try (var files = Files.list(folder)) {
-      return files.max(Path::compareTo).orElseThrow();
+      return files.filter(Files::isRegularFile).max(Path::compareTo).orElseThrow();
     }
   }
 

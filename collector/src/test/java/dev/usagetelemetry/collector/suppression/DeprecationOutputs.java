@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -20,7 +21,7 @@ final class DeprecationOutputs {
 
   /** Dates, the version of the removal, the size of a bar, the number of weeks. */
   private static final String NO_COUNTS =
-      "\\d{4}-\\d\\d-\\d\\d|in 9\\.0\\.|height: \\d+%|\\d weeks";
+      "\\d{4}-\\d\\d-\\d\\d|in 9\\.0\\.|height: \\d+%|\\d+ (weeks|days?)";
 
   private static final Map<String, String> KEYS =
       Map.of(
@@ -41,7 +42,7 @@ final class DeprecationOutputs {
     assertThat(features).hasSize(product.isObject() ? 5 : 0);
     for (var feature : features) {
       var name = feature.path("feature").asString();
-      for (var week : feature.path("weeks")) {
+      for (var week : spans(feature)) {
         var since = LocalDate.parse(week.path("since").asString());
         var until = LocalDate.parse(week.path("until").asString());
         Predicate<Report> reports = report -> isUsed(name, report) != null;
@@ -51,19 +52,27 @@ final class DeprecationOutputs {
                 report -> Boolean.TRUE.equals(isUsed(name, report)),
                 "reporting",
                 reports,
+                "shortLived",
+                report -> report.isTest() && Boolean.TRUE.equals(isUsed(name, report)),
                 "notReporting",
                 reports.negate());
         members.forEach(
             (key, who) ->
-                judge.rounded(name + " " + key, week.path(key).asLong(0), who, since, until));
+                judge.rounded(
+                    name + " " + key,
+                    week.path(key).asLong(0),
+                    week.path("reporting").asLong(0) - minGroup / 2,
+                    who,
+                    since,
+                    until));
         var users = week.path("users");
         var isHidden = users.isNull() && week.path("reporting").isNumber();
         assertThat(week.path("fewerThan").asInt(0)).isEqualTo(isHidden ? minGroup : 0);
-        assertThat(week.path("percent").asDouble(0))
-            .as("tells no more than the two counts")
-            .isEqualTo(
-                Math.round(1000 * users.asDouble(0) / Math.max(1, week.path("reporting").asLong(0)))
-                    / 10.0);
+        if (week.path("percent").isNumber()) {
+          assertThat(week.path("percent").asLong())
+              .as("tells no more than the two counts")
+              .isEqualTo(Judge.wholePercent(users.asLong(), week.path("reporting").asLong()));
+        }
       }
     }
   }
@@ -102,7 +111,7 @@ final class DeprecationOutputs {
     assertThat(items).hasSameSizeAs(features);
     for (var item : items) {
       var known = new ArrayList<>(List.of(String.valueOf(minGroup)));
-      for (var week : weeks(item.group(1))) {
+      for (var week : spans(feature(item.group(1)))) {
         week.valueStream().filter(JsonNode::isNumber).map(JsonNode::asString).forEach(known::add);
       }
       var text = item.group(2).replaceAll(NO_COUNTS + "|,", "");
@@ -113,12 +122,28 @@ final class DeprecationOutputs {
     }
   }
 
+  void period(String key, JsonNode labels, long value) {
+    assertThat(feature(labels.path("feature").asString()).path("periods"))
+        .anyMatch(
+            each ->
+                each.path("days").asInt() == labels.path("days").asInt()
+                    && each.path(key).asLong(-1) == value);
+  }
+
+  private static List<JsonNode> spans(JsonNode feature) {
+    return Stream.concat(feature.path("weeks").valueStream(), feature.path("periods").valueStream())
+        .toList();
+  }
+
   private JsonNode weeks(String name) {
+    return feature(name).path("weeks");
+  }
+
+  private JsonNode feature(String name) {
     return features
         .valueStream()
         .filter(each -> each.path("feature").asString().equals(name))
         .findFirst()
-        .orElseThrow()
-        .path("weeks");
+        .orElseThrow();
   }
 }

@@ -31,6 +31,7 @@ final class ExposureOutputs {
           "CVE-2026-2 low", List.of("71.1.1", "72.2.2", "73.3.3"),
           "CVE-2026-3 unknown", List.of("75.5.5"));
 
+  private static final String SHORT_LIVED = " short-lived";
   private static final Pattern PART = Pattern.compile("(?s)class=\"exposure\">.*?</figure>");
   private static final Pattern COUNT = Pattern.compile("<td>([\\d,]+)</td>");
 
@@ -45,7 +46,16 @@ final class ExposureOutputs {
           judge.exposed(
               VERSIONS.getOrDefault(name(row), List.of()),
               row.path("count").asLong(),
-              row.path("percent").asDouble() == 100);
+              isAllOrMost(product, row));
+          var shortLived = row.path("shortLived").asLong(0);
+          judge.rounded(
+              "short-lived " + name(row),
+              shortLived,
+              row.path("count").asLong(),
+              RandomFleet.Report::isTest,
+              RandomFleet.LAST,
+              RandomFleet.LAST);
+          counts.put(name(row) + SHORT_LIVED, shortLived);
         }
         assertThat(row.path("percent").isNumber()).isEqualTo(row.path("count").isNumber());
         assertThat(row.has("id") && row.path("count").asLong(0) == 0).as("an empty row").isFalse();
@@ -57,6 +67,24 @@ final class ExposureOutputs {
   void repeated(JsonNode row, JsonNode count) {
     assertThat(count.isNumber() ? Long.valueOf(count.asLong()) : null)
         .isEqualTo(counts.get(name(row)));
+  }
+
+  void shortLived(JsonNode labels, long count) {
+    assertThat(counts).containsEntry(name(labels) + SHORT_LIVED, count);
+  }
+
+  /** No other state has enough to be shown. */
+  private static boolean isAllOrMost(JsonNode product, JsonNode row) {
+    return product
+        .at("/exposure/groups")
+        .valueStream()
+        .filter(
+            each ->
+                each.path("severity").isNull()
+                    && !each.path("state")
+                        .asString()
+                        .equals(row.path("state").stringValue("affected")))
+        .allMatch(each -> each.path("count").asLong(0) == 0);
   }
 
   void page(String html) {

@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.suppression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,12 +104,14 @@ final class InventoryOutputs {
     }
   }
 
+  /** The versions are those of all nodes. Those that the other charts leave out are unknown. */
   private Map<String, Long> bars(String field) {
-    var bars = new HashMap<String, Long>();
-    for (var chart : product.path("charts")) {
-      if (chart.path("id").asString().equals(field)) {
-        chart.path("rows").forEach(row -> bars.put(row.get(0).asString(), row.get(1).asLong()));
-      }
+    if (field.equals(VERSION)) {
+      return judge.versionsOn(RandomFleet.LAST);
+    }
+    var bars = judge.bars(field);
+    if (!bars.isEmpty() && product.path("tests").asLong() > 0) {
+      bars.merge("absent", product.path("tests").asLong(), Long::sum);
     }
     return bars;
   }

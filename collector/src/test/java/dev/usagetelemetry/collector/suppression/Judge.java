@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.usagetelemetry.collector.suppression.RandomFleet.Report;
 import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Counts the nodes of a {@link RandomFleet} that a published figure stands for, and fails if they
@@ -26,12 +29,13 @@ final class Judge {
   private static final Pattern SHARE =
       Pattern.compile(".*: (\\d+)% of the nodes, \\w+ from (\\d+)%");
   private static final Pattern AVERAGE =
-      Pattern.compile("(\\d+) installations on an average day, \\w+ from (\\d+)");
+      Pattern.compile("(\\d+) installations on a typical day, \\w+ from (\\d+)");
 
   private final RandomFleet fleet;
   private final int minGroup;
+  private final JsonNode product;
 
-  /** Who counts in headlines, uses and changes. */
+  /** Who counts in the sums of uses, and in changes. */
   private final Predicate<Report> isInUse;
 
   /** Who may count in the charts of the last day, which keep some tests. */
@@ -40,9 +44,11 @@ final class Judge {
   /**
    * A judge of the figures of one run.
    *
-   * @param testsLeftOut as the figures state it
+   * @param product as figures.json has it
    */
-  Judge(RandomFleet fleet, int minGroup, boolean withTests, long testsLeftOut) {
+  Judge(RandomFleet fleet, int minGroup, boolean withTests, JsonNode product) {
+    this.product = product;
+    var testsLeftOut = product.path("tests").asLong(0);
     this.fleet = fleet;
     this.minGroup = minGroup;
     var tests = count(on(LAST).and(Report::isTest));
@@ -65,7 +71,13 @@ final class Judge {
         enough(id, number == 1 && id.equals("installations") ? minGroup : number);
       }
       case "tests" -> enough(id, Math.min(number, count(Report::isTest)));
-      case "versions.latest", "versions.unsupported" -> percent(id, number, LAST);
+      case "versions.latest", "versions.unsupported", "versions.ending" ->
+          ofVersions(id, number, LAST);
+      case "versions.latest.fewer_than",
+          "versions.unsupported.fewer_than",
+          "versions.ending.fewer_than",
+          "versions.affected.fewer_than" ->
+          assertThat(number).isEqualTo(minGroup);
       case "versions.affected" ->
           enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
       case "versions.age" -> enough(id, count(on(LAST).and(isInUse)));
@@ -90,26 +102,30 @@ final class Judge {
       case "daily:deliveries", "daily:backups", "sum:queues.count" ->
           sum(chart.substring(chart.indexOf(':') + 1), number, on(day).and(isInUse));
       case "daily:logins" -> sum("logins." + series, number, on(day).and(isInUse));
-      case "advisories.spread" -> percent(what, number, on(day));
+      case "advisories.spread" -> ofVersions(what, number, day);
       default -> fail("unknown chart " + chart);
     }
   }
 
-  /** Those with one of some versions. Only nobody and everybody are exact. */
-  void exposed(List<String> versions, long number, boolean isEverybody) {
+  /**
+   * Those with one of some versions. Only nobody, everybody and "all but a few" are no multiples.
+   */
+  void exposed(List<String> versions, long number, boolean isAllOrMost) {
     if (number > 0) {
       enough("those that run " + versions, Math.min(number, count(running(versions))));
-      assertThat(isEverybody || number % minGroup == 0).as("%d is rounded", number).isTrue();
+      assertThat(isAllOrMost || number % minGroup == 0).as("%d is rounded", number).isTrue();
     }
   }
 
   /**
-   * Some of the nodes of some days, as a multiple of the smallest group. Zero stands for nobody.
+   * Some of the nodes of some days, as a multiple of the smallest group. Zero stands for nobody,
+   * and {@code most} for all but a few.
    */
-  void rounded(String what, long number, Predicate<Report> who, LocalDate first, LocalDate last) {
+  void rounded(
+      String what, long number, long most, Predicate<Report> who, LocalDate first, LocalDate last) {
     if (number > 0) {
-      enough(what, Math.min(number, count(during(first, last.plusDays(1)).and(isInUse).and(who))));
-      assertThat(number % minGroup).as("%s is rounded", what).isZero();
+      enough(what, Math.min(number, count(during(first, last.plusDays(1)).and(who))));
+      assertThat(number % minGroup == 0 || number == most).as("%s is rounded", what).isTrue();
     }
   }
 
@@ -118,9 +134,11 @@ final class Judge {
   }
 
   private Predicate<Report> running(List<String> versions) {
-    return isCharted.and(
-        report ->
-            versions.contains(String.valueOf(report.values().getOrDefault("version", "absent"))));
+    return on(LAST)
+        .and(
+            report ->
+                versions.contains(
+                    String.valueOf(report.values().getOrDefault("version", "absent"))));
   }
 
   /** A point on the curve of a release. */
@@ -160,7 +178,7 @@ final class Judge {
   }
 
   void users(String field, long users) {
-    var lately = since(LAST.minusDays(6)).and(isInUse);
+    var lately = since(LAST.minusDays(6));
     enough("those that count " + field, count(lately));
     if (users > 0) {
       enough(
@@ -203,7 +221,7 @@ final class Judge {
         noneOrEnough("the nodes behind: " + words, gone(runsIt.negate()));
       }
     } else if (share.matches()) {
-      percent(words, Long.parseLong(share.group(1)), LAST);
+      assertThat(percentsOfBars()).as(words).contains(Long.parseLong(share.group(1)));
       percent(words, Long.parseLong(share.group(2)), LAST.minusDays(30));
     } else if (average.matches()) {
       enough(words, Math.min(Long.parseLong(average.group(1)), Long.parseLong(average.group(2))));
@@ -222,7 +240,7 @@ final class Judge {
     var what = "the inventory's " + field + " " + bars.keySet();
     assertThat(nodes).as(what).isEqualTo(bars.values().stream().mapToLong(Long::longValue).sum());
     noneOrEnough(what, nodes);
-    bars.forEach((value, count) -> group(field, value, count));
+    bars.forEach((value, count) -> enough(what, count));
   }
 
   /** The mere name of a value tells that somebody has it. */
@@ -243,18 +261,98 @@ final class Judge {
     return count(servers) - count(servers.and(since(LAST.minusDays(6))));
   }
 
-  /** It must be the percentage of a multiple of the smallest group, whatever the true count is. */
+  /** It must be the percentage of a rounded count, whatever the true one is. */
   private void percent(String what, long percent, LocalDate day) {
-    percent(what, percent, on(day).and(isInUse));
+    var all = count(on(day).and(isInUse));
+    enough(what, all);
+    assertThat(roundedParts(all).map(part -> wholePercent(part, all))).as(what).contains(percent);
   }
 
-  private void percent(String what, long percent, Predicate<Report> among) {
-    var all = count(among);
-    enough(what, all);
-    var possible =
-        LongStream.rangeClosed(0, all)
-            .map(groups -> Math.min(100, Math.round(100.0 * groups * minGroup / all)));
+  /** It must follow from whole groups of a chart of versions, and a rounded part of "other". */
+  private void ofVersions(String what, long percent, LocalDate day) {
+    var possible = new HashSet<Long>();
+    for (var groups :
+        day.equals(LAST) ? List.of(versionsOn(day), bars("version")) : List.of(versionsOn(day))) {
+      var all = groups.values().stream().mapToLong(Long::longValue).sum();
+      enough(what, all);
+      var sums = new HashSet<>(roundedParts(groups.getOrDefault("other", 0L)).boxed().toList());
+      sums.add(minGroup / 2L);
+      groups.remove("other");
+      groups.values().forEach(nodes -> sums.addAll(sums.stream().map(sum -> sum + nodes).toList()));
+      sums.stream()
+          .filter(sum -> sum == 0 || sum >= minGroup)
+          .forEach(sum -> possible.add(wholePercent(sum, all)));
+    }
     assertThat(possible).as(what).contains(percent);
+  }
+
+  private LongStream roundedParts(long all) {
+    return LongStream.concat(
+        LongStream.of(all, Math.max(0, all - minGroup / 2)),
+        LongStream.rangeClosed(0, all / minGroup).map(groups -> groups * minGroup));
+  }
+
+  static long wholePercent(long part, long all) {
+    return part == 0
+        ? 0
+        : part >= all ? 100 : Math.max(1, Math.min(99, Math.round(100.0 * part / all)));
+  }
+
+  private List<Long> percentsOfBars() {
+    var all = product.path("nodes").asLong() - product.path("tests").asLong();
+    return product
+        .path("charts")
+        .valueStream()
+        .filter(chart -> chart.path("kind").asString().equals("BARS"))
+        .flatMap(chart -> chart.path("rows").valueStream())
+        .map(row -> wholePercent(row.get(1).asLong(), all))
+        .toList();
+  }
+
+  /** The nodes of each value in a chart of the last day. */
+  Map<String, Long> bars(String field) {
+    var bars = new HashMap<String, Long>();
+    chart(field).path("rows").forEach(row -> bars.put(row.get(0).asString(), row.get(1).asLong()));
+    return bars;
+  }
+
+  /** A day in the chart of versions over time. */
+  Map<String, Long> versionsOn(LocalDate day) {
+    var chart = chart("versions");
+    var groups = new HashMap<String, Long>();
+    for (var row : chart.path("rows")) {
+      for (var at = 1; at < row.size(); at++) {
+        if (row.get(0).asString().equals(day.toString()) && row.get(at).isNumber()) {
+          groups.put(chart.path("columns").get(at).asString(), row.get(at).asLong());
+        }
+      }
+    }
+    return groups;
+  }
+
+  private JsonNode chart(String id) {
+    return product
+        .path("charts")
+        .valueStream()
+        .filter(chart -> chart.path("id").asString().equals(id))
+        .findAny()
+        .orElse(product.path("no such chart"));
+  }
+
+  /** A point in the trend of a field. */
+  void fieldTrend(String field, String series, LocalDate day, long nodes) {
+    Predicate<Report> who =
+        List.of("jobs", "logins").contains(field)
+            ? report -> report.number(field + "." + series) > 0
+            : having(field, series);
+    var all = count(on(day));
+    rounded(
+        field + " " + series + " on " + day,
+        nodes,
+        count(on(day).and(who)) == all ? all : all - minGroup / 2,
+        who,
+        day,
+        day);
   }
 
   private void sum(String field, long sum, Predicate<Report> among) {

@@ -87,6 +87,7 @@ final class Outputs {
       total(total, total.path("overNodes"), total.path("atMost"), total.path("overInstallations"));
     }
     product.path("crosses").forEach(this::cross);
+    product.path("trends").forEach(this::fieldTrend);
     for (var chart : product.path("charts")) {
       var id = text(chart, "id");
       for (var at = 0; at < chart.path("rows").size(); at++) {
@@ -129,6 +130,16 @@ final class Outputs {
           var day = day(row);
           ifShown(row.get(column), number -> judge.trend(id, series, day, number));
         }
+      }
+    }
+  }
+
+  private void fieldTrend(JsonNode chart) {
+    var field = text(chart, "id").replace("trend:", "");
+    for (var row : chart.path("rows")) {
+      for (var column = 1; column < row.size(); column++) {
+        var series = chart.path("columns").get(column).asString();
+        ifShown(row.get(column), nodes -> judge.fieldTrend(field, series, day(row), nodes));
       }
     }
   }
@@ -247,6 +258,13 @@ final class Outputs {
           "deprecated_users_percent" ->
           deprecations.metric(name, labels, value);
       case "exposure", "advisory_affected" -> exposure.repeated(labels, LongNode.valueOf(number));
+      case "exposure_short_lived" -> exposure.shortLived(labels, number);
+      case "exposure_fewer_than",
+          "feature_users_fewer_than",
+          "deprecated_period_users_fewer_than" ->
+          assertThat(number).isEqualTo(judge.minGroup());
+      case "deprecated_period_users" -> deprecations.period("users", labels, number);
+      case "deprecated_time_counted_percent" -> deprecations.period("timeCounted", labels, number);
       case "fleet_nodes" ->
           inventory.answer(text(labels, "question"), text(labels, "answer"), number);
       case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
@@ -294,7 +312,7 @@ final class Outputs {
   }
 
   private void headline(String id, JsonNode number, JsonNode atMost) {
-    judge.headline(id, number.asLong());
+    ifShown(number, shown -> judge.headline(id, shown));
     ifShown(atMost, upper -> judge.headline(id + ".at_most", upper));
   }
 

@@ -80,7 +80,7 @@ class SmallGroupsTest {
     var page = Files.readString(folder.resolve("index.html"));
     var metrics = Files.readString(folder.resolve("figures.txt"));
     var shown = JsonMapper.shared().readTree(json).at("/products/0");
-    var judge = new Judge(fleet, minGroup, policy.withTests(), shown.path("tests").asLong(0));
+    var judge = new Judge(fleet, minGroup, policy.withTests(), shown);
     var inventory = new InventoryOutputs(judge, shown, policy.versions() != null);
     var outputs = new Outputs(judge, shown, inventory);
 

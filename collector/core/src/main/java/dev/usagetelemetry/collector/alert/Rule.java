@@ -94,8 +94,17 @@ public record Rule(Kind kind, int percent) {
                 .map(Point::figure)
                 .findFirst()
                 .orElse(null);
-        // A number that is hidden now may be as large as that.
-        var atMost = now == null ? threshold.minGroup() - 1 : now.number().doubleValue();
+        // A number that is hidden now may be all of "other", or just below the threshold.
+        var other =
+            points.stream()
+                .filter(
+                    point ->
+                        point.since().equals(product.day())
+                            && point.series().equals(Grouping.OTHER))
+                .mapToDouble(point -> point.figure().number().doubleValue())
+                .sum();
+        var atMost =
+            now == null ? Math.max(threshold.minGroup() - 1, other) : now.number().doubleValue();
         if (hasFallen(then.figure().number().doubleValue(), atMost)) {
           to.add(line(product, then, now));
         }

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 public record DaySpan(LocalDate from, LocalDate to) {
 
   /** How long ids last. All agents change them together, at midnight UTC. */
-  static final int DAYS_OF_IDS = 90;
+  public static final int DAYS_OF_IDS = 90;
 
   public static DaySpan day(LocalDate day) {
     return new DaySpan(day, day);
@@ -73,10 +73,28 @@ public record DaySpan(LocalDate from, LocalDate to) {
   }
 
   /** A bit for each day, counted from a day that is not later than the first. */
-  BigInteger bits(LocalDate first) {
+  public BigInteger bits(LocalDate first) {
     return BigInteger.ONE
         .shiftLeft(days())
         .subtract(BigInteger.ONE)
         .shiftLeft((int) ChronoUnit.DAYS.between(first, from));
+  }
+
+  public boolean contains(LocalDate day) {
+    return contains(day(day));
+  }
+
+  public List<LocalDate> dates() {
+    return from.datesUntil(to.plusDays(1)).toList();
+  }
+
+  /** Its last days, or all if there are fewer. */
+  public DaySpan last(int days) {
+    return days() < days ? this : until(to, days);
+  }
+
+  /** For a sentence: "on 2026-11-27", or "from 2026-11-21 to 2026-11-27". */
+  public String words() {
+    return days() == 1 ? "on " + to : "from %s to %s".formatted(from, to);
   }
 }

@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.estimate;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,10 +28,10 @@ public final class Installations {
    * @param data the days that count
    * @param spans to count, besides each day
    */
-  public Installations(Relation messages, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
+  public Installations(Days days, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
       throws SQLException {
     this.data = data;
-    var nameless = NamelessNodes.read(messages, identity, data);
+    var nameless = NamelessNodes.read(days, identity, data);
     this.fewest = nameless.fewest();
     this.most = nameless.most();
     for (var population : Population.values()) {
@@ -41,12 +40,12 @@ public final class Installations {
     for (var ids : data.byIds()) {
       var parts = new ArrayList<>(ids.eachDay());
       for (var span : spans) {
-        span.and(ids).filter(part -> !parts.contains(part)).ifPresent(parts::add);
+        span.and(ids).ifPresent(parts::add);
       }
-      var presence = new Presence(messages, identity, ids);
+      var presence = new Presence(days, identity, ids, parts);
       for (var joined : named.entrySet()) {
         var population = joined.getKey();
-        joined.getValue().add(presence.in(parts, population), presence.starts(population));
+        joined.getValue().add(presence.seen(population), presence.starts(population));
       }
     }
     var withIds = sum(data, day -> named(day, Population.IN_USE));
@@ -69,13 +68,15 @@ public final class Installations {
     if (areNamed) {
       return Estimate.of(byIds(span, population, fewest), byIds(span, population, most));
     }
+    if (span.days() == 1) {
+      return Estimate.of(on(span, population, fewest), on(span, population, most));
+    }
     var busiest =
-        span.eachDay().stream().mapToDouble(day -> on(day, population, fewest)).max().orElse(0);
-    return Estimate.of(
-        busiest,
-        span.days() == 1
-            ? on(span, population, most)
-            : named(span, Population.EVERYBODY) + most.atMostIn(span));
+        span.eachDay().stream()
+            .mapToDouble(day -> named(day, population) + fewest.atLeastOn(day.from()))
+            .max()
+            .orElse(0);
+    return Estimate.of(busiest, named(span, Population.EVERYBODY) + most.atMostIn(span));
   }
 
   private double on(DaySpan day, Population population, NamelessNodes nameless) {

@@ -1,15 +1,12 @@
 package dev.usagetelemetry.collector.estimate;
 
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * Counts the nodes that no id tells apart after a restart, as parts of installations. Only how long
@@ -24,7 +21,7 @@ final class NamelessNodes {
       sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
       sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0))
     FROM (SELECT day, %s AS low, %s AS high, uptime // 86400 AS age
-      FROM %s WHERE NOT %s AND day BETWEEN DATE %s AND DATE %s)
+      FROM messages WHERE NOT %s)
     GROUP BY 1
     """;
 
@@ -48,6 +45,8 @@ final class NamelessNodes {
     }
   }
 
+  private record AgesOfDay(LocalDate day, Ages least, Ages most) implements Days.Daily {}
+
   private final Map<LocalDate, Ages> days = new HashMap<>();
   private final Ages total;
 
@@ -55,27 +54,15 @@ final class NamelessNodes {
   record Bounds(NamelessNodes fewest, NamelessNodes most) {}
 
   /** Reads the messages once for both. */
-  static Bounds read(Relation messages, NodeIdentity identity, DaySpan data) throws SQLException {
-    var rows =
-        Rows.of(
-            messages.connection(),
-            DAYS.formatted(
-                identity.share().least(),
-                identity.share().most(),
-                messages,
-                identity.isNamed(),
-                DuckDb.quoteLiteral(data.from()),
-                DuckDb.quoteLiteral(data.to())));
-    return new Bounds(new NamelessNodes(rows, 1), new NamelessNodes(rows, 5));
+  static Bounds read(Days days, NodeIdentity identity, DaySpan data) throws SQLException {
+    var sql = DAYS.formatted(identity.share().least(), identity.share().most(), identity.isNamed());
+    var rows = days.daily(AgesOfDay.class, data, sql);
+    return new Bounds(
+        new NamelessNodes(rows, AgesOfDay::least), new NamelessNodes(rows, AgesOfDay::most));
   }
 
-  private NamelessNodes(List<List<@Nullable Object>> rows, int firstColumn) {
-    for (var row : rows) {
-      var sums = row.stream().skip(firstColumn).mapToDouble(Rows::real).toArray();
-      days.put(
-          LocalDate.parse(String.valueOf(row.get(0))),
-          new Ages(sums[0], sums[1], sums[2], sums[3]));
-    }
+  private NamelessNodes(List<AgesOfDay> rows, Function<AgesOfDay, Ages> bound) {
+    rows.forEach(row -> days.put(row.day(), bound.apply(row)));
     this.total = days.values().stream().reduce(Ages.NOBODY, Ages::plus);
   }
 
@@ -137,14 +124,24 @@ final class NamelessNodes {
     return all == 0 ? 0 : Math.min(1, part / all);
   }
 
-  /** The most that there can be: each start that does not last is a new installation. */
+  /** Those that had been up for a day. Any number of younger processes may have been one server. */
+  double atLeastOn(LocalDate day) {
+    var ages = days.getOrDefault(day, Ages.NOBODY);
+    return ages.all() - ages.first();
+  }
+
+  /**
+   * The most that there can be: each start is a new installation, and so is each process that a day
+   * has more than the day before explains, as after an outage.
+   */
   double atMostIn(DaySpan span) {
-    var passing = 1 - share(total.second(), total.first());
     var all = 0.0;
-    for (var day : span.eachDay()) {
-      var ages = days.get(day.from());
+    var before = 0.0;
+    for (var day : span.dates()) {
+      var ages = days.get(day);
       if (ages != null) {
-        all = Math.max(all + ages.first() * passing, on(day.from()));
+        all += ages.first() + Math.max(0, atLeastOn(day) - before);
+        before = ages.all();
       }
     }
     return all;

@@ -3,13 +3,12 @@ package dev.usagetelemetry.collector.estimate;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.identity.TestRuns;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The days on which each installation was seen while its ids stayed the same: one row each, with a
@@ -19,32 +18,29 @@ final class Presence {
 
   /**
    * {@code young} has a bit for each day on which all nodes that reported had been up for less than
-   * a day. {@code older} is true if a node was up before the ids changed.
+   * a day. {@code older} is true if a node was up before the ids changed. {@code test} is the rule
+   * of {@link TestRuns} for a whole installation.
    */
-  private static final String TABLE =
+  private static final String SQL =
       """
-      SELECT days, days & ~old AS young, coalesce(older, false) AS older FROM (
+      WITH installations AS (
         SELECT bit_or(1::HUGEINT << nth) AS days,
-          bit_or(CASE WHEN %5$s THEN 0::HUGEINT ELSE 1::HUGEINT << nth END) AS old,
-          bool_or(uptime // 86400 > nth) AS older
-        FROM (SELECT *, (day - DATE %1$s)::INTEGER AS nth FROM %7$s
-          WHERE day BETWEEN DATE %1$s AND DATE %2$s AND %3$s)
-        GROUP BY %4$s HAVING %6$s)
+          bit_or(CASE WHEN %2$s THEN 0::HUGEINT ELSE 1::HUGEINT << nth END) AS old,
+          coalesce(bool_or(uptime // 86400 > nth), false) AS older
+        FROM (SELECT *, (day - DATE %1$s)::INTEGER AS nth FROM messages WHERE %3$s)
+        GROUP BY %4$s HAVING %5$s),
+      alike AS (
+        SELECT days, older, count(*) AS n, days & ~old AS young, young & ~1::HUGEINT AS late,
+          young = days AND bit_count(days) = 1 AS test, (days & 1) <> 0 AS at_once,
+          ((late & days & -days) <> 0)::INTEGER AS first_starts, bit_count(late) AS starts,
+          test OR (days & %6$s::HUGEINT) = 0 AS gone
+        FROM installations GROUP BY days, old, older)
+      SELECT span, test, sum(n), sum(n) FILTER (is_first AND NOT older AND NOT at_once),
+        sum(n) FILTER (is_first AND NOT older AND at_once), sum(n) FILTER (is_last AND gone),
+        sum(n * first_starts), sum(n * (starts - first_starts))
+      FROM alike, (VALUES %7$s) spans(span, bits, is_first, is_last)
+      WHERE (days & bits) <> 0 GROUP BY 1, 2
       """;
-
-  private static final String STARTS =
-      """
-      SELECT count(*) FILTER (is_first), sum(bit_count(late)) - count(*) FILTER (is_first)
-      FROM (SELECT late, (late & days & -days) <> 0 AS is_first
-        FROM (SELECT days, young & ~%s::HUGEINT AS late FROM %s))
-      """;
-
-  private static final String SEEN = "(days & %s::HUGEINT) <> 0";
-
-  /** The rule of {@link TestRuns}, for a whole installation. */
-  private static final String TEST = "(young = days AND bit_count(days) = 1)";
-
-  private static final String COUNT = "count(*) FILTER (%s)";
 
   /** How many days an installation may be silent before it counts as gone. */
   private static final int PATIENCE = 2;
@@ -61,6 +57,14 @@ final class Presence {
   record Seen(double seen, double started, double startedAtOnce, double gone) {
 
     static final Seen NOTHING = new Seen(0, 0, 0, 0);
+
+    Seen plus(Seen other) {
+      return new Seen(
+          seen + other.seen,
+          started + other.started,
+          startedAtOnce + other.startedAtOnce,
+          gone + other.gone);
+    }
   }
 
   /**
@@ -76,70 +80,52 @@ final class Presence {
     }
   }
 
-  private final Relation presence;
-  private final DaySpan ids;
+  private record SeenInSpan(int span, boolean areTests, Seen seen, Starts starts) {}
 
-  /** Reads the messages of a span in which ids stay the same. */
-  Presence(Relation messages, NodeIdentity identity, DaySpan ids) throws SQLException {
-    this.ids = ids;
-    this.presence =
-        messages
-            .derive(
-                TABLE.formatted(
-                    DuckDb.quoteLiteral(ids.from()),
-                    DuckDb.quoteLiteral(ids.to()),
-                    identity.isNamed(),
-                    identity.installation(),
-                    TestRuns.IS_YOUNG,
-                    identity.isInstallation(),
-                    messages))
-            .materialized();
-  }
+  /** The whole period first. */
+  private final List<DaySpan> spans;
 
-  /** Counts in spans that are within this one. */
-  Map<DaySpan, Seen> in(List<DaySpan> spans, Population population) throws SQLException {
-    var counts = new ArrayList<String>();
-    var atOnce = SEEN.formatted(DaySpan.day(ids.from()).bits(ids.from()));
-    var left = "(NOT " + SEEN.formatted(lastDays().bits(ids.from())) + " OR " + TEST + ")";
+  private final List<SeenInSpan> rows;
+
+  /** Counts in a period in which ids stay the same, and in some parts of it. */
+  Presence(Days days, NodeIdentity identity, DaySpan ids, List<DaySpan> parts) throws SQLException {
+    this.spans = Stream.concat(Stream.of(ids), parts.stream()).distinct().toList();
+    var values = new ArrayList<String>();
     for (var span : spans) {
-      var seen = SEEN.formatted(span.bits(ids.from()));
-      var isFirst = span.from().equals(ids.from());
-      var isLast = span.to().equals(ids.to());
-      counts.add(COUNT.formatted(seen));
-      counts.add(isFirst ? COUNT.formatted(seen + " AND NOT older AND NOT " + atOnce) : "0");
-      counts.add(isFirst ? COUNT.formatted(atOnce + " AND NOT older") : "0");
-      counts.add(isLast ? COUNT.formatted(seen + " AND " + left) : "0");
+      values.add(
+          "(%s, %s::HUGEINT, %s, %s)"
+              .formatted(
+                  values.size(),
+                  span.bits(ids.from()),
+                  span.from().equals(ids.from()),
+                  span.to().equals(ids.to())));
     }
-    var counted = new LinkedHashMap<DaySpan, Seen>();
-    if (!spans.isEmpty()) {
-      var row = presence.where(condition(population)).aggregate(String.join(", ", counts));
-      var numbers = row.stream().mapToDouble(Rows::real).toArray();
-      var at = 0;
-      for (var span : spans) {
-        counted.put(span, new Seen(numbers[at++], numbers[at++], numbers[at++], numbers[at++]));
-      }
-    }
-    return counted;
+    var sql =
+        SQL.formatted(
+            DuckDb.quoteLiteral(ids.from()),
+            TestRuns.IS_YOUNG,
+            identity.isNamed(),
+            identity.installation(),
+            identity.isInstallation(),
+            ids.last(PATIENCE).bits(ids.from()),
+            String.join(", ", values));
+    this.rows = days.summary(SeenInSpan.class, ids, sql);
   }
 
-  private static String condition(Population population) {
-    return switch (population) {
-      case EVERYBODY -> "true";
-      case IN_USE -> "NOT " + TEST;
-    };
+  /** A span in which nobody was seen is missing. */
+  Map<DaySpan, Seen> seen(Population population) {
+    return of(population)
+        .collect(Collectors.toMap(row -> spans.get(row.span()), SeenInSpan::seen, Seen::plus));
   }
 
-  private DaySpan lastDays() {
-    return ids.days() <= PATIENCE ? ids : DaySpan.until(ids.to(), PATIENCE);
+  Starts starts(Population population) {
+    return of(population)
+        .filter(row -> row.span() == 0)
+        .map(SeenInSpan::starts)
+        .reduce(new Starts(0, 0), Starts::plus);
   }
 
-  Starts starts(Population population) throws SQLException {
-    var firstDay = DaySpan.day(ids.from()).bits(ids.from());
-    var row =
-        Rows.of(
-                presence.connection(),
-                STARTS.formatted(firstDay, presence.where(condition(population))))
-            .get(0);
-    return new Starts(Rows.real(row.get(0)), Rows.real(row.get(1)));
+  private Stream<SeenInSpan> of(Population population) {
+    return rows.stream().filter(row -> population == Population.EVERYBODY || !row.areTests());
   }
 }

@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.fields.Total;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.figures.use.Tally;
@@ -49,7 +50,8 @@ public record Figures(
   /**
    * The figures of a product.
    *
-   * @param day of the shares: the last one that is over, or today if there is no other
+   * @param day of the shares: the last one that is over; for the owner of the fleet, today if there
+   *     is no other
    * @param nodes that reported on that day
    * @param tests of these, the ones left out of the shares, since they were seen for some hours
    * @param headlines what matters most
@@ -62,6 +64,9 @@ public record Figures(
    * @param tallies of tokens
    * @param deprecations the most used first
    * @param exposure null without advisories for the product
+   * @param counted whether its nodes are servers or starts
+   * @param today the unfinished day, if exposure, support and use include it
+   * @param trends of Java, flags and tokens
    */
   public record ProductFigures(
       String id,
@@ -79,7 +84,10 @@ public record Figures(
       Map<String, String> sections,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tally> tallies,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeprecatedFeature> deprecations,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure,
+      Counted counted,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LocalDate today,
+      List<Chart> trends) {
 
     /** The one with this id. */
     public Optional<Chart> chart(String chartId) {
@@ -104,7 +112,10 @@ public record Figures(
           sections,
           tallies,
           deprecations,
-          exposure);
+          exposure,
+          counted,
+          today,
+          trends);
     }
   }
 }

@@ -1,11 +1,12 @@
 package dev.usagetelemetry.collector.figures;
 
-import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.chart.Row;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.inventory.Answers;
-import dev.usagetelemetry.collector.figures.inventory.Census;
 import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
@@ -38,12 +39,11 @@ public final class FiguresMaker {
    * Computes the figures.
    *
    * @param files Parquet files of each product
-   * @param today shown only if there is no earlier day
+   * @param today shown only to the owner of the fleet: two pages of an unfinished day may differ by
+   *     one node
    */
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
-    var shown = new ArrayList<ProductFigures>();
-    var fleet = new ArrayList<Row>();
-    var censuses = new ArrayList<Census>();
+    var made = new ArrayList<ProductMaker.Made>();
     var notes = new ArrayList<Note>();
     for (var product : products.all()) {
       DayNotes.damaged(product, data, files.getOrDefault(product.id(), List.of()))
@@ -53,34 +53,44 @@ public final class FiguresMaker {
     try (var database = DuckDb.inMemory(data.scratch())) {
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
-        if (product.isPresent()) {
+        var all = ArchivedDays.byDay(entry.getValue());
+        var days = policy.threshold().isOwnFleet() ? all : all.headMap(today, false);
+        if (product.isPresent() && !days.isEmpty()) {
           // A product's temporary tables end with its connection.
-          try (var connection = database.duplicate()) {
+          try (var connection = database.duplicate();
+              var archived = new ArchivedDays(connection, data, product.get(), days)) {
             DuckDb.expectColumns(connection, product.get().fields().size());
-            var days = StoredDays.of(connection, product.get(), entry.getValue(), today);
-            var made = new ProductMaker(product.get(), days, policy).make().orElse(null);
-            if (made != null) {
-              shown.add(made.figures());
-              censuses.add(made.census());
-              var last = made.figures().day();
-              DayNotes.refused(
+            var last = requireNonNullElse(days.lowerKey(today), days.lastKey());
+            var stored =
+                StoredDays.of(
+                    archived,
+                    new DaySpan(days.firstKey(), last),
+                    new DaySpan(days.firstKey(), days.lastKey()));
+            var shown = ProductMaker.make(product.get(), stored, policy, answers);
+            if (shown.isPresent()) {
+              made.add(shown.get());
+              var until = days.lastKey().isBefore(today) ? today.minusDays(1) : days.lastKey();
+              DayNotes.refused(product.get(), stored, files, until).ifPresent(notes::add);
+              notes.addAll(
+                  FieldNotes.of(
                       product.get(),
-                      days.messages(),
-                      files,
-                      last.isBefore(today) ? today.minusDays(1) : last)
-                  .ifPresent(notes::add);
-              notes.addAll(FieldNotes.of(product.get(), days.messages(), last));
-              if (policy.threshold().isOwnFleet()) {
-                fleet.add(FleetRow.of(made.census(), days, answers, policy.threshold()));
-              }
+                      archived.during(stored.lately(StoredDays.RECENT)),
+                      days.lastKey()));
             }
           }
         }
       }
     }
-    var chart = fleet.isEmpty() ? null : FleetRow.chart(fleet);
-    var inventory = new InventoryMaker(products, policy).make(censuses, today);
+    var fleet = made.stream().flatMap(each -> each.row().stream()).toList();
+    var inventory =
+        new InventoryMaker(products, policy)
+            .make(made.stream().map(ProductMaker.Made::census).toList(), today);
     return new Figures(
-        today, policy.threshold(), chart, List.copyOf(shown), inventory, List.copyOf(notes));
+        today,
+        policy.threshold(),
+        fleet.isEmpty() ? null : FleetRow.chart(fleet),
+        made.stream().map(ProductMaker.Made::figures).toList(),
+        inventory,
+        List.copyOf(notes));
   }
 }

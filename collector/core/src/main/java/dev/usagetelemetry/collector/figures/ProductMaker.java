@@ -1,8 +1,14 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.RunningNodes;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeatures;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
@@ -10,27 +16,28 @@ import dev.usagetelemetry.collector.figures.exposure.ExposureMaker;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
 import dev.usagetelemetry.collector.figures.fields.Changes;
 import dev.usagetelemetry.collector.figures.fields.Crosses;
-import dev.usagetelemetry.collector.figures.fields.DayCharts;
-import dev.usagetelemetry.collector.figures.fields.DayFields;
-import dev.usagetelemetry.collector.figures.fields.Totals;
+import dev.usagetelemetry.collector.figures.fields.FieldTrends;
 import dev.usagetelemetry.collector.figures.fields.VersionTallies;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.installations.InstallationCharts;
-import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.InstallationHeadlines;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.figures.inventory.Answers;
 import dev.usagetelemetry.collector.figures.inventory.Census;
+import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.figures.versions.NodesInUse;
+import dev.usagetelemetry.collector.figures.versions.SupportHeadline;
 import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
 import dev.usagetelemetry.collector.figures.versions.VersionCharts;
 import dev.usagetelemetry.collector.figures.versions.VersionCounts;
 import dev.usagetelemetry.collector.figures.versions.VersionHeadlines;
 import dev.usagetelemetry.collector.figures.versions.VersionsInUse;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,117 +46,178 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Computes the figures of a product. Each step takes the results of earlier ones. */
+/** Asks each question about a product, and puts the answers together. */
 final class ProductMaker {
 
-  private static final int MONTH = 30;
+  /**
+   * The figures of the product, its part of the inventory, and for the owner of the fleet its row
+   * there.
+   */
+  record Made(ProductFigures figures, Census census, Optional<Row> row) {}
 
+  private final Reporters reporters;
   private final Product product;
   private final StoredDays days;
   private final PublicationPolicy policy;
   private final Threshold threshold;
+  private final Headings headings;
+  private final NodesOfDay everybody;
+  private final NodesOfDay running;
 
-  ProductMaker(Product product, StoredDays days, PublicationPolicy policy) {
+  /** The fraction of an installation that a node is, as SQL. */
+  private final String weight;
+
+  private final VersionCounts versions;
+  private final NodesInUse inUse;
+  private final ChartedDay day;
+  private final List<Headline> headlines = new ArrayList<>();
+  private final List<Chart> charts = new ArrayList<>();
+  private final List<String> changes = new ArrayList<>();
+
+  private ProductMaker(Product product, StoredDays days, PublicationPolicy policy)
+      throws SQLException {
+    this.reporters = Reporters.of(product, days, policy);
     this.product = product;
     this.days = days;
     this.policy = policy;
     this.threshold = policy.threshold();
+    this.headings = new Headings(product);
+    this.everybody = days.lastDay();
+    this.running = RunningNodes.of(days, product, reporters.identity());
+    this.weight =
+        reporters.identity().weight(everybody.messages(), reporters.counts().onLastDay().atMost());
+    this.versions = new VersionCounts(days, product, policy);
+    this.inUse = new NodesInUse(days, everybody, policy);
+    this.day = ChartedDay.of(reporters, inUse.forCharts(versions), versions, weight, headings);
   }
 
-  /** The figures of the product, and its part of the inventory. */
-  record Made(ProductFigures figures, Census census) {}
-
   /** Empty if too few nodes have reported. */
-  Optional<Made> make() throws SQLException {
-    var everybody = days.lastDay();
-    var nodes = threshold.count(everybody.messages().count());
+  static Optional<Made> make(
+      Product product, StoredDays days, PublicationPolicy policy, Answers answers)
+      throws SQLException {
+    var nodes = policy.threshold().nonZeroCount(days.lastDay().messages().count());
     if (nodes == null) {
       return Optional.empty();
     }
-    var identity = NodeIdentity.of(product, days.messages());
-    var installations = new InstallationCounts(days, identity, policy);
-    var weight = identity.weight(everybody.messages(), installations.onLastDay().atMost());
-    var lately = new InstallationHeadlines(installations, threshold);
-    var headlines = new ArrayList<>(lately.headlines());
-    var charts = new ArrayList<Chart>();
-    charts.add(InstallationCharts.nodes(days.messages(), product, threshold));
-    var versions = new VersionCounts(days.messages(), product, policy);
-    var inUse = new NodesInUse(days, everybody, policy);
-    var charted = inUse.forCharts(versions);
-    var versionsInUse = VersionsInUse.of(charted.nodes(), versions, weight);
-    var changes = new ArrayList<String>();
-    if (product.field("version").isPresent()) {
-      changes.addAll(VanishedNodes.words(days, product, identity, policy));
-      charts.add(VersionCharts.overTime(versions));
-      charts.addAll(new VersionCharts(versions, versionsInUse, threshold).charts());
-      // The versions of servers without a profile are of different products.
-      if (!Inventory.UNRECOGNIZED.contains(product.id())) {
-        var withoutTests = VersionsInUse.of(inUse.forHeadlines(), versions, weight);
-        headlines.addAll(new VersionHeadlines(versions, withoutTests, policy).headlines());
-      }
-    }
-    Exposure exposure = null;
-    var advisories = policy.advisories().of(product.id()).orElse(null);
-    if (advisories != null) {
-      var known = Optional.of(weight).filter(sql -> !installations.onLastDay().isRange());
-      exposure = new ExposureMaker(charted.nodes(), known, advisories, threshold).exposure();
-      ExposureMaker.headline(exposure).ifPresent(headlines::add);
-      new FixSpread(days.messages(), threshold).chart(advisories).ifPresent(charts::add);
-    }
-    charts.addAll(new InstallationCharts(installations, threshold).charts());
-    var headings = new Headings(product);
-    var fields = new DayFields(charted.nodes(), product, policy, headings);
-    var uses =
-        new UseCharts(days.messages(), fields.all(), headings, identity, installations, policy);
-    charts.addAll(uses.charts());
-    var totals = new Totals(charted.nodes(), fields.all(), identity, threshold);
-    var ofDay =
-        new DayCharts(
-            charted.nodes(),
-            fields,
-            versions.division(versionsInUse.groups()),
-            weight,
-            totals,
-            threshold);
-    charts.addAll(ofDay.charts());
-    var tallies =
-        new VersionTallies(charted.nodes(), fields.all(), headings, identity.rounding(), threshold);
-    charts.addAll(tallies.charts());
-    var tokens = new TallyCharts(charted.nodes(), fields.all(), headings, uses, totals, threshold);
-    charts.addAll(tokens.charts());
-    lately.change().ifPresent(changes::add);
-    changes.addAll(changes(ofDay.divisions(), inUse, weight));
-    var figures =
-        new ProductFigures(
-            product.id(),
-            product.name(),
-            everybody.day(),
-            nodes,
-            threshold.countOrZero(charted.tests()),
-            List.copyOf(headlines),
-            List.copyOf(changes),
-            installations.onLastDay().isRange()
-                ? charts.stream().map(Chart::withoutInstallations).toList()
-                : List.copyOf(charts),
-            new Crosses(policy, ofDay.divisions(), ofDay.overlaps()).charts(),
-            uses.uses(),
-            Stream.concat(totals.of(charts, tokens.shown()).stream(), tallies.totals().stream())
-                .toList(),
-            versions.inOrder(),
-            sections(headings),
-            tokens.tallies(),
-            DeprecatedFeatures.of(
-                days.messages(), product, headings, identity, installations, policy),
-            exposure);
-    var census =
-        threshold.isOwnFleet()
-            ? Census.ofMessages(product, everybody, policy)
-            : Census.ofCharts(product, everybody.day(), ofDay.divisions());
-    return Optional.of(new Made(figures, census));
+    var maker = new ProductMaker(product, days, policy);
+    return Optional.of(maker.withCensus(maker.figures(nodes), answers));
   }
 
-  private Map<String, String> sections(Headings headings) {
+  private ProductFigures figures(Figure nodes) throws SQLException {
+    var counts = reporters.counts();
+    var lately = new InstallationHeadlines(counts, threshold);
+    var installations = new InstallationCharts(counts, threshold);
+    headlines.addAll(lately.headlines());
+    charts.add(installations.nodes(days));
+    if (product.field("version").isPresent()) {
+      addVersions();
+    }
+    var exposure = addExposure();
+    var uses = new UseCharts(reporters, day.fields(), headings, inUse.countsEverybody());
+    var tallies =
+        new VersionTallies(
+            day.nodes(),
+            everybody,
+            day.fields(),
+            headings,
+            reporters.identity().rounding(),
+            threshold);
+    var tokens =
+        new TallyCharts(
+            day.nodes(), everybody, day.fields(), headings, uses, day.totals(), threshold);
+    Stream.of(
+            installations.charts(),
+            uses.charts(),
+            day.charts().charts(),
+            tallies.charts(),
+            tokens.charts())
+        .forEach(charts::addAll);
+    lately.change().ifPresent(changes::add);
+    var isCharted = day.leftOut() == 0 ? "true" : "NOT " + days.isShortLived();
+    changes.addAll(Changes.lately(days, day.charts(), isCharted, weight, threshold));
+    return new ProductFigures(
+        product.id(),
+        product.name(),
+        everybody.day(),
+        nodes,
+        threshold.countOrZero(day.leftOut()),
+        List.copyOf(headlines),
+        List.copyOf(changes),
+        counts.onLastDay().isRange()
+            ? charts.stream().map(Chart::withoutInstallations).toList()
+            : List.copyOf(charts),
+        new Crosses(policy, day.charts().divisions(), day.charts().overlaps()).charts(),
+        uses.uses(),
+        Stream.concat(day.totals().of(charts, tokens.shown()).stream(), tallies.totals().stream())
+            .toList(),
+        versions.inOrder(),
+        sections(),
+        tokens.tallies(),
+        DeprecatedFeatures.of(reporters, headings),
+        exposure,
+        counts.nodes(),
+        days.today().orElse(null),
+        FieldTrends.of(days, day.fields(), headings, threshold));
+  }
+
+  private void addVersions() throws SQLException {
+    changes.addAll(VanishedNodes.words(days, versions, reporters.identity(), threshold));
+    charts.add(VersionCharts.overTime(versions));
+    charts.addAll(new VersionCharts(versions, day.versions(), threshold).charts());
+    // The versions of servers without a profile are of different products.
+    if (!Inventory.UNRECOGNIZED.contains(product.id())) {
+      headlines.addAll(
+          new VersionHeadlines(versions, day.versions(), policy).headlines(versionsOf(everybody)));
+      SupportHeadline.of(
+              versions,
+              versionsOf(running),
+              versionsOf(running.where(days.isShortLived())),
+              threshold)
+          .ifPresent(headlines::add);
+    }
+  }
+
+  private VersionsInUse versionsOf(NodesOfDay nodes) throws SQLException {
+    return VersionsInUse.of(nodes, versions, "0");
+  }
+
+  private @Nullable Exposure addExposure() throws SQLException {
+    var advisories = policy.advisories().of(product.id()).orElse(null);
+    if (advisories == null) {
+      return null;
+    }
+    var counts = reporters.counts();
+    // How many starts were restarts is known only of all versions together.
+    var share = counts.nodes() == Counted.STARTS ? reporters.identity().share().most() : weight;
+    var known = Optional.of(share).filter(sql -> !counts.onLastDay().isRange());
+    var exposure =
+        new ExposureMaker(running, days.isShortLived(), known, advisories, threshold).exposure();
+    ExposureMaker.headline(exposure).ifPresent(headlines::add);
+    new FixSpread(versions).chart(advisories).ifPresent(charts::add);
+    return exposure;
+  }
+
+  private Made withCensus(ProductFigures figures, Answers answers) throws SQLException {
+    if (threshold.isOwnFleet()) {
+      var census = Census.ofMessages(product, running, policy);
+      return new Made(
+          figures, census, Optional.of(FleetRow.of(census, running, days, answers, threshold)));
+    }
+    var byVersion = versions.division(versions.on(everybody.day()));
+    return new Made(
+        figures,
+        Census.ofCharts(
+            product,
+            everybody.day(),
+            byVersion,
+            day.charts().divisions(),
+            requireNonNull(figures.tests())),
+        Optional.empty());
+  }
+
+  private Map<String, String> sections() {
     var sections = new TreeMap<String, String>();
     for (var field : product.fields()) {
       if (field.path().size() > 1) {
@@ -157,16 +225,5 @@ final class ProductMaker {
       }
     }
     return sections;
-  }
-
-  private List<String> changes(List<Division> divisions, NodesInUse now, String weight)
-      throws SQLException {
-    var earlier = days.on(days.span().to().minusDays(MONTH));
-    if (earlier.isEmpty()) {
-      return List.of();
-    }
-    var before = new NodesInUse(days, earlier.get(), policy);
-    return Changes.between(
-        before.forComparison(), now.forComparison(), divisions, weight, threshold);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Answer;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
@@ -128,5 +129,9 @@ record AllProducts(Figures figures, Inventory inventory) {
   @Nullable ChartView byProduct() {
     var fleet = figures.fleet();
     return fleet == null ? null : ChartView.of(fleet);
+  }
+
+  boolean countsStarts() {
+    return figures.products().stream().anyMatch(each -> each.counted() == Counted.STARTS);
   }
 }

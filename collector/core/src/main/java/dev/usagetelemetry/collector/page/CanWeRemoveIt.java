@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
+import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * What {@code deprecations.html} shows. It says what was seen and who was not, and gives no
@@ -15,6 +18,32 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
 
   /** A week in the trend of a feature; its height is in percent of the highest. */
   record Bar(Week week, String share, long height) {}
+
+  /** The users in 7, 30 or 90 days. */
+  record Line(Window window) {
+
+    long days() {
+      return ChronoUnit.DAYS.between(window.use().since(), window.use().until()) + 1;
+    }
+
+    String length() {
+      var days = Math.min(days(), window.days().days());
+      return days == 1 ? "1 day" : days + " days";
+    }
+
+    boolean isLowerBound() {
+      return window.bound() == DeprecatedFeature.Bound.LOWER;
+    }
+
+    String users() {
+      return share(window.use());
+    }
+
+    boolean hasShortLived() {
+      var some = window.shortLived();
+      return some == null ? window.use().users() != null : !some.isZero();
+    }
+  }
 
   /** One feature. */
   record Entry(DeprecatedFeature feature, List<String> notes) {
@@ -33,6 +62,28 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
       return share(lately())
           + " "
           + (isOne ? feature.among().replaceFirst("s$", "") : feature.among());
+    }
+
+    boolean isLowerBound() {
+      return lines().get(0).isLowerBound();
+    }
+
+    /** Only those that differ, while few days are stored. */
+    List<Line> lines() {
+      var lines = new TreeMap<Long, Line>();
+      feature.periods().stream()
+          .map(Line::new)
+          .forEach(line -> lines.putIfAbsent(line.days(), line));
+      return List.copyOf(lines.values());
+    }
+
+    /** Empty if no stored message shows a use. */
+    String lastUse() {
+      var last = feature.lastUse();
+      if (last == null) {
+        return "";
+      }
+      return (last.since().equals(last.until()) ? "on " : "in the week until ") + last.until();
     }
 
     boolean isReportedByAll() {
@@ -84,5 +135,9 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
   private static double percent(Week week) {
     var percent = week.percent();
     return percent == null ? 0 : percent.number().doubleValue();
+  }
+
+  boolean hasLowerBounds() {
+    return entries().stream().flatMap(each -> each.lines().stream()).anyMatch(Line::isLowerBound);
   }
 }

@@ -12,20 +12,25 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Makes the current page on request, and reuses it for twenty times as long as a page takes to
- * make. So readers cannot keep the machine busy. Only the reader who asks for a new one waits for
- * it: all others get the last one meanwhile.
+ * make. So readers cannot keep the machine busy. Once there is a page, only the reader who asks for
+ * a new one waits, for a moment at most, and only if pages are usually made that fast.
  */
 public final class CurrentPage {
 
   private static final Logger LOG = LoggerFactory.getLogger(CurrentPage.class);
   private static final int RATIO = 20;
   private static final Duration SHORTEST = Duration.ofSeconds(2);
+
+  private static final Duration MOMENT = Duration.ofSeconds(2);
+  private static final Duration BETWEEN_RENEWALS = Duration.ofHours(1);
 
   private record Made(String html, String json, String metrics, Instant until) {}
 
@@ -35,6 +40,7 @@ public final class CurrentPage {
   private @Nullable Made last;
   private @Nullable CompletableFuture<Made> next;
   private Duration tookBefore = Duration.ZERO;
+  private Duration usual = Duration.ZERO;
 
   /**
    * Makes nothing yet.
@@ -45,6 +51,19 @@ public final class CurrentPage {
     this.maker = maker;
     this.executor = executor;
     this.clock = clock;
+  }
+
+  /** Renews the page every hour, so that a reader who does not wait never gets an old one. */
+  public void renewOn(ScheduledExecutorService timer) {
+    var minutes = BETWEEN_RENEWALS.toMinutes();
+    var unused = timer.scheduleWithFixedDelay(this::renew, minutes, minutes, TimeUnit.MINUTES);
+  }
+
+  /** Makes none for a collector whose page nobody reads. */
+  synchronized void renew() {
+    if (last != null) {
+      var unused = current();
+    }
   }
 
   /** The page for people. */
@@ -77,8 +96,14 @@ public final class CurrentPage {
     }
     var made = new CompletableFuture<Made>();
     next = made;
+    var before = last;
     executor.execute(() -> make(made));
-    return made;
+    if (before == null) {
+      return made;
+    }
+    return usual.compareTo(MOMENT) > 0
+        ? CompletableFuture.completedFuture(before)
+        : made.copy().completeOnTimeout(before, MOMENT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void make(CompletableFuture<Made> to) {
@@ -92,7 +117,7 @@ public final class CurrentPage {
       var made = new Made(html, json, metrics, now.plus(reuse(Duration.between(before, now))));
       finish(made);
       to.complete(made);
-    } catch (Exception | OutOfMemoryError failure) {
+    } catch (Exception | Error failure) {
       LOG.warn("The page cannot be made: {}", failure.toString());
       finish(null);
       to.completeExceptionally(failure);
@@ -104,7 +129,7 @@ public final class CurrentPage {
    * classes, and would hide the servers of a trial for minutes.
    */
   private synchronized Duration reuse(Duration took) {
-    var usual = Collections.min(List.of(took, tookBefore));
+    usual = Collections.min(List.of(took, tookBefore));
     tookBefore = took;
     return Collections.max(List.of(usual.multipliedBy(RATIO), SHORTEST));
   }

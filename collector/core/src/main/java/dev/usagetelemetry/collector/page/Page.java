@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Page {
 
-  private static final List<String> SCRIPTS = List.of("echarts.js", "page.js");
+  private static final List<String> SCRIPTS = List.of("echarts.js", "charts.js", "page.js");
 
   /**
    * What {@code index.html} shows.
@@ -30,6 +30,17 @@ public final class Page {
       List<String> scripts) {
     List<String> gaps() {
       return PageNotes.gaps(figures);
+    }
+
+    /** The products that need attention, unless the only one is at the top anyway. */
+    List<Section> urgent() {
+      return allProducts == null
+          ? List.of()
+          : sections.stream().filter(each -> !each.warnings().isEmpty()).toList();
+    }
+
+    boolean hasProducts() {
+      return !sections.isEmpty();
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class PageCharts {
 
-  /** As many as there are colors. */
+  /** More could not be told apart. */
   private static final int MOST_LINES = 8;
 
   private PageCharts() {}

@@ -1,10 +1,16 @@
 package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.exposure.Exposure;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.versions.SupportHeadline;
 import dev.usagetelemetry.collector.suppression.Figure;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code product.html} shows. */
@@ -45,5 +51,26 @@ record Section(Figures.ProductFigures product, PageNotes pageNotes) {
 
   List<String> notes() {
     return pageNotes.atTheTop(product);
+  }
+
+  boolean countsStarts() {
+    return product.counted() == Counted.STARTS;
+  }
+
+  /** The headlines that call for action. */
+  List<Headline> warnings() {
+    return product.headlines().stream()
+        .filter(each -> Set.of(Exposure.HEADLINE, SupportHeadline.ID).contains(each.id()))
+        .filter(each -> each.number() == null || !each.number().isZero())
+        .sorted(Comparator.comparing(Headline::id))
+        .toList();
+  }
+
+  List<Headline> otherHeadlines() {
+    return product.headlines().stream().filter(each -> !warnings().contains(each)).toList();
+  }
+
+  List<ChartView> trends() {
+    return product.trends().stream().map(chart -> ChartView.of(chart, product, pageNotes)).toList();
   }
 }

@@ -7,6 +7,9 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Puts the figures into tables. */
 final class FigureTables {
@@ -15,30 +18,28 @@ final class FigureTables {
 
   static void create(Connection connection, Figures figures) throws SQLException {
     var export = Exports.of(figures);
-    // One transaction, since a page has thousands of rows.
-    connection.setAutoCommit(false);
+
     for (var table : Exports.TABLES) {
       create(connection, table, export.rows(table));
     }
-    connection.commit();
-    connection.setAutoCommit(true);
   }
 
+  /** With one statement, since one for each row takes longer than the figures do. */
   private static void create(Connection connection, Table table, List<Row> rows)
       throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.execute(table.create());
     }
-    var places = "?, ".repeat(table.columns().size() - 1) + "?";
-    try (var statement =
-        connection.prepareStatement("INSERT INTO %s VALUES (%s)".formatted(table.name(), places))) {
-      for (var row : rows) {
-        var values = row.values();
-        for (var at = 0; at < values.size(); at++) {
-          statement.setObject(at + 1, values.get(at));
-        }
-        statement.execute();
-      }
+    var cells =
+        IntStream.rangeClosed(1, table.columns().size())
+            .mapToObj("cells[%d]"::formatted)
+            .collect(Collectors.joining(", "));
+    var sql =
+        "INSERT INTO %s SELECT %s FROM (SELECT unnest(from_json(?::JSON, '[[\"VARCHAR\"]]')) AS cells)"
+            .formatted(table.name(), cells);
+    try (var statement = connection.prepareStatement(sql)) {
+      statement.setString(1, JsonMapper.shared().writeValueAsString(rows));
+      statement.execute();
     }
   }
 }

@@ -4,7 +4,6 @@ import dev.usagetelemetry.collector.page.CurrentPage;
 import io.vertx.core.MultiMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Answers requests for the figures as metrics. A monitor gives up after ten seconds, and the page
@@ -15,9 +14,6 @@ final class Scrapes {
   /** Prometheus and its relatives send it with each scrape. */
   private static final String OF_A_MONITOR = "X-Prometheus-Scrape-Timeout-Seconds";
 
-  /** A script gets the newest figures of a small fleet. */
-  private static final long PATIENCE_SECONDS = 5;
-
   private Scrapes() {}
 
   static CompletionStage<String> metrics(CurrentPage page, MultiMap headers) {
@@ -26,8 +22,6 @@ final class Scrapes {
     if (headers.contains(OF_A_MONITOR) && !next.isDone()) {
       return CompletableFuture.completedFuture(last.orElse(""));
     }
-    return last.isPresent()
-        ? next.completeOnTimeout(last.get(), PATIENCE_SECONDS, TimeUnit.SECONDS)
-        : next;
+    return next;
   }
 }

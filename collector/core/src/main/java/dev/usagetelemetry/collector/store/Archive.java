@@ -56,6 +56,7 @@ public final class Archive {
         pack(day);
       }
     }
+    data.removeOrphanedSummaries();
   }
 
   private void pack(LocalDate day) throws IOException {

@@ -27,6 +27,9 @@ public final class DataFolder {
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb" + Pattern.quote(DAMAGED) + ".*");
   private static final Pattern PACKED_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.parquet");
 
+  private static final String SUMMARIES = ".summaries";
+  private static final Pattern SUMMARY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.json");
+
   /** A volume may have other folders, such as lost+found, which only root may read. */
   private static final Pattern PRODUCT = Pattern.compile("[a-z0-9][a-z0-9-]*");
 
@@ -91,6 +94,23 @@ public final class DataFolder {
     return List.copyOf(gaps);
   }
 
+  /** What was computed from a packed day. It can be computed again. */
+  Path summary(String product, LocalDate day) {
+    return root.resolve(SUMMARIES).resolve(product).resolve(day + ".json");
+  }
+
+  /** Removes the summaries of days that have expired, or that somebody has removed. */
+  void removeOrphanedSummaries() throws IOException {
+    for (var folder : list(root.resolve(SUMMARIES))) {
+      var product = String.valueOf(folder.getFileName());
+      for (var day : days(folder, SUMMARY)) {
+        if (!Files.exists(packedDay(product, day))) {
+          Files.deleteIfExists(summary(product, day));
+        }
+      }
+    }
+  }
+
   /** Removes the file of a day that is packed. */
   void removeOpenDay(LocalDate day) throws IOException {
     // The log first: DuckDB would read a leftover log into an empty file.
@@ -107,6 +127,7 @@ public final class DataFolder {
       }
     }
     for (var product : products()) {
+
       Files.deleteIfExists(packedDay(product, day));
     }
   }

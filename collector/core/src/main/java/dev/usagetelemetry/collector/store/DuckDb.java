@@ -18,7 +18,7 @@ public final class DuckDb {
   private static final String OLDEST_READER = "v1.2.0";
 
   /** More than these come from a large tally. */
-  static final int MANY_COLUMNS = 200;
+  public static final int MANY_COLUMNS = 200;
 
   private DuckDb() {}
 

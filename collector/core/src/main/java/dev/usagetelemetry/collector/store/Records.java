@@ -1,14 +1,16 @@
 package dev.usagetelemetry.collector.store;
 
+import java.sql.Array;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the rows of a query as records: each column into the next component. SQL's NULL is 0 or
- * false in a primitive, as for the sum of no rows.
+ * false in a primitive, as for the sum of no rows. A list is one of whole numbers.
  */
 public final class Records {
 
@@ -45,7 +47,8 @@ public final class Records {
     return of(type, relation, aggregates, "").get(0);
   }
 
-  private static Object construct(Class<?> type, Iterator<@Nullable Object> cells) {
+  private static Object construct(Class<?> type, Iterator<@Nullable Object> cells)
+      throws SQLException {
     var constructor = type.getDeclaredConstructors()[0];
     var values = new ArrayList<@Nullable Object>();
     for (var component : constructor.getParameterTypes()) {
@@ -63,8 +66,11 @@ public final class Records {
     }
   }
 
-  private static @Nullable Object convert(Class<?> type, @Nullable Object cell) {
-    if (type == long.class) {
+  private static @Nullable Object convert(Class<?> type, @Nullable Object cell)
+      throws SQLException {
+    if (cell instanceof Array list) {
+      return Stream.of((Object[]) list.getArray()).map(Rows::number).toList();
+    } else if (type == long.class) {
       return Rows.number(cell);
     } else if (type == int.class) {
       return Math.toIntExact(Rows.number(cell));

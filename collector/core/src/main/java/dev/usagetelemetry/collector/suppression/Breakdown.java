@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -60,5 +61,51 @@ public final class Breakdown {
   /** The nodes of all groups that are shown. */
   public Figure total() {
     return new Figure(cells.stream().mapToLong(Cell::nodes).sum());
+  }
+
+  /**
+   * Some of these nodes, in whole percent. Whole groups count exactly, since they are shown anyway,
+   * so the result agrees with the chart. What is left is rounded.
+   *
+   * @param nodes by their labels before small groups were merged
+   * @return null if all nodes are too few
+   */
+  public @Nullable Proportion share(Map<String, Long> nodes) {
+    if (cells.isEmpty()) {
+      return null;
+    }
+    var labels = labels();
+    var byGroup = new HashMap<String, Long>();
+    nodes.forEach(
+        (label, count) ->
+            byGroup.merge(labels.contains(label) ? label : Grouping.OTHER, count, Long::sum));
+    var whole = 0L;
+    var rest = 0L;
+    var others = 0L;
+    for (var cell : cells) {
+      long some = byGroup.getOrDefault(cell.label(), 0L);
+      if (some == cell.nodes()) {
+        whole += some;
+      } else if (some > 0) {
+        rest += some;
+        others += cell.nodes();
+      }
+    }
+    var rounder = new Rounder(minGroup);
+    if (rounder.isSmall(whole + rest)) {
+      return rounder.hidden();
+    }
+    var count = new Figure(whole + rounder.part(rest, others));
+    return new Proportion(count, count.wholePercentOf(total()), null);
+  }
+
+  /**
+   * A group as a multiple of the smallest one, so that one day cannot be subtracted from the next.
+   */
+  public @Nullable Figure rounded(String label) {
+    var count = count(label);
+    return count == null
+        ? null
+        : new Figure(new Rounder(minGroup).nearestMultiple(count.number().longValue()));
   }
 }

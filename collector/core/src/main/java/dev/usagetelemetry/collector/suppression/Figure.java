@@ -25,8 +25,21 @@ public final class Figure implements Comparable<Figure> {
     return percentOf(total.number.longValue());
   }
 
-  Figure percentOf(long total) {
-    return new Figure(Math.round(1000.0 * number.longValue() / total) / 10.0);
+  private Figure percentOf(long total) {
+    return new Figure(parts(number.longValue(), total, 1000) / 10.0);
+  }
+
+  /** Without a decimal, for a sentence, or for a count that is rounded. */
+  public Figure wholePercentOf(Figure total) {
+    return new Figure(parts(number.longValue(), total.number.longValue(), 100));
+  }
+
+  /** Rounding never makes some into none, or most into all. */
+  static long parts(long count, long total, long whole) {
+    if (count <= 0 || count >= total) {
+      return count <= 0 ? 0 : whole;
+    }
+    return Math.max(1, Math.min(whole - 1, Math.round((double) whole * count / total)));
   }
 
   /** For the outputs: a {@code Long}, or a {@code Double} for a percentage with a decimal. */

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.suppression;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Threshold {
 
   private final int minGroup;
+  private final Rounder rounder;
 
   /**
    * Only the command line makes one, from {@code --min-group}.
@@ -21,6 +23,7 @@ public final class Threshold {
    */
   public Threshold(int minGroup) {
     this.minGroup = minGroup;
+    this.rounder = new Rounder(minGroup);
   }
 
   /** For the outputs, which state it. Code that makes figures must use a rule instead. */
@@ -109,7 +112,7 @@ public final class Threshold {
    * find a small group by comparing it with a chart.
    */
   public @Nullable Figure rounded(long count) {
-    return count < minGroup ? null : new Figure(nearestMultiple(count));
+    return count < minGroup ? null : new Figure(rounder.nearestMultiple(count));
   }
 
   /** The same, but zero is shown. */
@@ -117,20 +120,26 @@ public final class Threshold {
     return count == 0 ? new Figure(0) : rounded(count);
   }
 
-  /** The same as the next lower multiple, and never zero: for the cells of a cross table. */
+  /**
+   * The same for some of a group that is shown: never more than it, and nothing if it is hidden.
+   */
+  public @Nullable Figure roundedPartOf(Proportion group, long count) {
+    var all = group.count();
+    var some = roundedOrZero(count);
+    return all == null || some == null ? null : Collections.min(List.of(all, some));
+  }
+
+  /** A count as the next lower multiple, and never zero: for the cells of a cross table. */
   public @Nullable Figure roundedDown(long count) {
     var step = Math.max(1, minGroup);
     return count < step ? null : new Figure(count / step * step);
   }
 
-  /**
-   * A whole percentage, from a rounded count. A small group looks like nobody, or like the smallest
-   * group that is shown.
-   */
+  /** The percentage of a {@link #proportion} without a decimal; null if the group is small. */
   public @Nullable Figure roundedPercent(long count, long total) {
-    return isTooFew(total)
+    return isTooFew(total) || isSmall(count)
         ? null
-        : new Figure(Math.min(100, Math.round(100.0 * nearestMultiple(count) / total)));
+        : new Figure(Figure.parts(rounder.part(count, total), total, 100));
   }
 
   /**
@@ -148,11 +157,9 @@ public final class Threshold {
     if (isTooFew(total)) {
       return null;
     } else if (isSmall(observed) || isSmall(estimated)) {
-      return new Proportion(null, null);
+      return rounder.hidden();
     }
-    var count =
-        new Figure(estimated >= total ? total : Math.min(total, nearestMultiple(estimated)));
-    return new Proportion(count, count.percentOf(total));
+    return rounder.of(rounder.part(estimated, total), total);
   }
 
   /**
@@ -160,12 +167,33 @@ public final class Threshold {
    * then tell the exact total.
    */
   public @Nullable Proportion proportionOfRounded(long observed, long estimated, long total) {
-    return isTooFew(total) ? null : proportion(observed, estimated, nearestMultiple(total));
+    if (isTooFew(total) || isSmall(observed) || isSmall(estimated)) {
+      return proportion(observed, estimated, total);
+    }
+    var all = rounder.nearestMultiple(total);
+    var count = rounder.nearestMultiple(Math.min(estimated, total));
+    if (count < all || estimated >= total) {
+      return rounder.of(count, all);
+    }
+    // Most are not all, even if both round to the same number.
+    return all > minGroup
+        ? rounder.of(all - minGroup / 2, all)
+        : new Proportion(new Figure(count), null, null);
   }
 
-  /** What a hidden count is less than. */
-  public Figure limit() {
-    return new Figure(minGroup);
+  /**
+   * Groups that have each node or installation once, for a table that no guard compares with the
+   * charts.
+   */
+  public Partition partition(List<Long> counts) {
+    return new Partition(rounder, counts, counts.stream().mapToLong(Long::longValue).sum(), 100);
+  }
+
+  /**
+   * A share of time in whole percent, rounded down. It is a mean over nodes, so they must be many.
+   */
+  public @Nullable Figure percentOfTime(double share, long nodes) {
+    return isTooFew(nodes) ? null : new Figure(Math.max(share > 0 ? 1 : 0, (long) (100 * share)));
   }
 
   /**
@@ -201,15 +229,11 @@ public final class Threshold {
   }
 
   private boolean isSmall(long count) {
-    return count > 0 && count < minGroup;
+    return rounder.isSmall(count);
   }
 
   private boolean isTooFew(long total) {
     return total < Math.max(1, minGroup);
-  }
-
-  private long nearestMultiple(long count) {
-    return isOwnFleet() ? count : Math.round((double) count / minGroup) * minGroup;
   }
 
   /** In place of a hidden count in a sentence: "fewer than 20". */

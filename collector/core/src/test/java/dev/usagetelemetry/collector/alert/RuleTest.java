@@ -82,4 +82,15 @@ class RuleTest {
   private static Figures figures(LocalDate day, Chart chart) {
     return SyntheticFigures.of(MADE, day, 1000, chart);
   }
+
+  @Test
+  void a_version_that_may_be_hidden_in_other_has_not_vanished() {
+    var rows =
+        List.of(
+            Row.named("2026-12-15").with(figure(500)).with(null),
+            Row.named("2026-12-22").with(null).with(figure(503)));
+    var chart = new Chart("versions", "", "", Kind.STACK, List.of("day", "4.3.1", "other"), rows);
+
+    assertThat(Rule.of("version").met(figures(MADE.minusDays(1), chart))).isEmpty();
+  }
 }

@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.LocalDate;
@@ -45,7 +46,10 @@ public final class SyntheticFigures {
             Map.of(),
             List.of(),
             List.of(),
-            null);
+            null,
+            Counted.SERVERS,
+            null,
+            List.of());
     return new Figures(made, new Threshold(20), null, List.of(kafka), null);
   }
 }

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests who waits for the page, and how often it is made. */
@@ -89,5 +90,46 @@ class CurrentPageTest {
     var again = page.json();
     work.remove().run();
     assertThat(now(again)).contains("2026-11-28");
+  }
+
+  @Test
+  void nobodyWaitsForTheNextPageIfPagesAreSlow() {
+    takes = Duration.ofSeconds(10);
+    for (var round = 0; round < 2; round++) {
+      page.json();
+      work.remove().run();
+      clock.turn(Duration.ofHours(1));
+    }
+
+    assertThat(now(page.json())).contains("2026-11-29");
+    work.remove().run();
+    assertThat(now(page.json())).contains("2026-11-30");
+  }
+
+  @Tag("full")
+  @Test
+  void aReaderGetsTheLastPageIfTheNextIsLate() {
+    page.json();
+    work.remove().run();
+    clock.turn(Duration.ofHours(1));
+
+    assertThat(page.json())
+        .succeedsWithin(Duration.ofSeconds(30))
+        .asString()
+        .contains("2026-11-28");
+  }
+
+  @Test
+  void onlyAPageThatWasReadIsRenewed() {
+    page.renew();
+    assertThat(work).isEmpty();
+    page.json();
+    work.remove().run();
+    clock.turn(Duration.ofHours(1));
+
+    page.renew();
+    work.remove().run();
+
+    assertThat(now(page.json())).contains("2026-11-29");
   }
 }

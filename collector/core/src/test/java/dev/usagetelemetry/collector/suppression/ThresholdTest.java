@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.suppression;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,10 +25,12 @@ class ThresholdTest {
 
   @Test
   void a_proportion_hides_a_few_but_not_nobody() {
-    assertThat(threshold.proportion(19, 12_400)).isEqualTo(new Proportion(null, null));
-    assertThat(threshold.proportion(19, 60, 12_400)).isEqualTo(new Proportion(null, null));
+    assertThat(threshold.proportion(19, 12_400))
+        .isEqualTo(new Proportion(null, null, new Figure(20)));
+    assertThat(threshold.proportion(19, 60, 12_400))
+        .isEqualTo(new Proportion(null, null, new Figure(20)));
     assertThat(requireNonNull(threshold.proportion(0, 12_400)).count()).hasToString("0");
-    assertThat(requireNonNull(threshold.proportion(47, 1_000)).percent()).hasToString("4.0");
+    assertThat(requireNonNull(threshold.proportion(47, 1_000)).percent()).hasToString("4");
     assertThat(threshold.proportion(0, 19)).isNull();
   }
 
@@ -57,5 +60,42 @@ class ThresholdTest {
     assertThat(threshold.extrapolated(20, 100, 1_000)).hasToString("200");
     assertThat(threshold.median(List.of(new Threshold.Frequency(7L, 19)), 19)).isNull();
     assertThat(threshold.roundedPercent(19, 19)).isNull();
+  }
+
+  @Test
+  void only_nobody_is_zero_and_only_everybody_is_all() {
+    for (var total : List.of(21, 39, 100, 102, 5_000)) {
+      for (var count = 1; count < total; count++) {
+        for (var share :
+            Arrays.asList(
+                threshold.proportion(count, total),
+                threshold.proportionOfRounded(count, count, total),
+                new Threshold(1).proportion(count, total),
+                threshold.partition(List.of((long) count, (long) total - count)).get(0))) {
+          assertThat(String.valueOf(requireNonNull(share).percent()))
+              .isNotIn("0", "0.0", "100", "100.0");
+        }
+      }
+    }
+  }
+
+  @Test
+  void all_but_a_few_does_not_tell_how_few() {
+    for (var total = 40; total < 140; total++) {
+      for (var few = 2; few < 20; few++) {
+        assertThat(threshold.proportion(total - few, total))
+            .isEqualTo(threshold.proportion(total - 1, total));
+      }
+    }
+  }
+
+  @Test
+  void rounded_groups_add_up_to_100_and_their_parts_to_them() {
+    var groups = threshold.partition(List.of(51L, 51L, 0L));
+    var parts = groups.divide(0, List.of(20L, 31L));
+
+    assertThat(List.of(groups.get(0), groups.get(1), groups.get(2), parts.get(0), parts.get(1)))
+        .map(each -> String.valueOf(each.percent()))
+        .containsExactly("50", "50", "0", "17", "33");
   }
 }

@@ -3,10 +3,12 @@ package dev.usagetelemetry.collector.figures.fields;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
+import dev.usagetelemetry.collector.figures.versions.VersionCounts;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,21 +32,37 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ChangesTest {
 
-  private static final Division FLAG =
-      new Division(
-          "flag",
-          "Flag",
-          "",
-          List.of(
-              new Division.Group("yes", figure(0), "flag"),
-              new Division.Group("no", figure(0), "NOT flag")));
-
   @TempDir Path folder;
 
   @Test
   void a_group_that_has_doubled_is_named_with_both_shares() throws Exception {
     assertThat(changes(200, 400)).containsExactly("Flag yes: 40% of the nodes, up from 20%");
     assertThat(changes(400, 200)).containsExactly("Flag yes: 20% of the nodes, down from 40%");
+  }
+
+  @Test
+  void a_field_that_more_releases_report_has_not_changed() throws Exception {
+    var product = new JobMq(folder, JobMq.SCHEMA);
+    var message = "{'version':'%s','uptime':'9.00:00:00','configuration':{%s}}";
+    for (var ago : List.of(29, 1)) {
+      product.store(
+          JobMq.TODAY.minusDays(ago),
+          IntStream.range(0, 200)
+              .mapToObj(
+                  node ->
+                      node < (ago == 1 ? 160 : 40)
+                          ? message.formatted("2.0", "'webSocketTls':true")
+                          : message.formatted("1.0", ""))
+              .map(text -> text.replace('\'', '"'))
+              .toList());
+    }
+
+    var figures = product.figures(new PublicationPolicy(new Threshold(20), null), JobMq.TODAY);
+
+    assertThat(figures.products().get(0).changes())
+        .singleElement()
+        .asString()
+        .startsWith("Version");
   }
 
   @Test
@@ -71,14 +90,24 @@ class ChangesTest {
   private List<String> changes(int before, int now, String weight, int minGroup)
       throws SQLException {
     try (var connection = DuckDb.inMemory(folder)) {
+      var flag =
+          new Division(
+              "flag",
+              "Flag",
+              "",
+              List.of(
+                  new Division.Group("yes", figure(now), "flag"),
+                  new Division.Group("no", figure(1000 - now), "NOT flag")));
       var flags = "SELECT i < %d AS flag FROM range(1000) t(i)";
+      var earlier =
+          Overlaps.ofSingles(Relation.of(connection, flags.formatted(before)), List.of(flag), "1");
       return new Changes(
               new Threshold(minGroup),
+              earlier,
               Overlaps.ofSingles(
-                  Relation.of(connection, flags.formatted(before)), List.of(FLAG), "1"),
-              Overlaps.ofSingles(
-                  Relation.of(connection, flags.formatted(now)), List.of(FLAG), weight))
-          .words(List.of(FLAG));
+                  Relation.of(connection, flags.formatted(now)), List.of(flag), weight),
+              earlier)
+          .words(List.of(flag), division -> 0);
     }
   }
 
@@ -90,14 +119,12 @@ class ChangesTest {
     var bad = new Truth(fleet, kafka).badRelease().version();
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
+      var stored = DaysInMemory.of(messages, days);
+      var policy = new PublicationPolicy(new Threshold(20), null);
       var identity = NodeIdentity.of(kafka, messages);
       assertThat(
               VanishedNodes.words(
-                  new StoredDays(
-                      Products.read("any", "{\"properties\": {}}"), messages, days, List.of()),
-                  kafka,
-                  identity,
-                  new PublicationPolicy(new Threshold(20), null)))
+                  stored, new VersionCounts(stored, kafka, policy), identity, policy.threshold()))
           .singleElement()
           .asString()
           .contains("never seen again after version " + bad + ",");

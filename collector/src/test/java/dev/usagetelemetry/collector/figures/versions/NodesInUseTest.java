@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
@@ -70,16 +70,9 @@ class NodesInUseTest {
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = Relation.of(connection, MESSAGES);
       var everybody = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
-      var versions = new VersionCounts(messages, products.named("kafka"), policy);
-      var inUse =
-          new NodesInUse(
-              new StoredDays(
-                  Products.read("any", "{\"properties\": {}}"),
-                  messages,
-                  DaySpan.until(DAY, days),
-                  List.of()),
-              everybody,
-              policy);
+      var stored = DaysInMemory.of(messages, DaySpan.until(DAY, days));
+      var versions = new VersionCounts(stored, products.named("kafka"), policy);
+      var inUse = new NodesInUse(stored, everybody, policy);
 
       var charted = inUse.forCharts(versions);
 
@@ -96,7 +89,11 @@ class NodesInUseTest {
       assertThat(groups.labels())
           .map(label -> label + "=" + groups.count(label))
           .containsExactlyInAnyOrder(shares.split(" "));
-      assertThat(inUse.forComparison().messages().count())
+      assertThat(
+              everybody
+                  .messages()
+                  .where(inUse.countsEverybody() ? "true" : "NOT " + stored.isShortLived())
+                  .count())
           .as("a comparison of days makes no exception")
           .isEqualTo(withTests || days == 1 ? 9 : 4);
     }

@@ -2,12 +2,15 @@ package dev.usagetelemetry.collector.figures.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +32,10 @@ class TrendChartsTest {
           FROM (VALUES (['4.4.0', '4.1.1', '3.9.1', '4.0.0', '4.3.1', '4.3.1'])) t(v)
           """);
       var versions =
-          new VersionCounts(messages, kafka, new PublicationPolicy(new Threshold(1), null));
+          new VersionCounts(
+              DaysInMemory.of(messages, DaySpan.day(LocalDate.of(2026, 11, 27))),
+              kafka,
+              new PublicationPolicy(new Threshold(1), null));
       assertThat(VersionCharts.overTime(versions).columns())
           .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
     }

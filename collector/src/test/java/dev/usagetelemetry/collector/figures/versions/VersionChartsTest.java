@@ -2,6 +2,8 @@ package dev.usagetelemetry.collector.figures.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
@@ -13,6 +15,7 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +29,7 @@ class VersionChartsTest {
 
   @TempDir Path folder;
   private VersionCharts charts;
-  private VersionHeadlines headlines;
+  private List<Headline> headlines;
 
   @BeforeEach
   void count() throws Exception {
@@ -51,24 +54,31 @@ class VersionChartsTest {
           UNION ALL SELECT DATE '2026-11-27',
             unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '2', '2'])
           """);
-      var versions = new VersionCounts(messages, kafka, policy);
+      var versions =
+          new VersionCounts(DaysInMemory.of(messages, DaySpan.until(DAY, 2)), kafka, policy);
       var nodes = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
       var inUse = VersionsInUse.of(nodes, versions, "1");
       charts = new VersionCharts(versions, inUse, policy.threshold());
-      headlines = new VersionHeadlines(versions, inUse, policy);
+      headlines = new ArrayList<>(new VersionHeadlines(versions, inUse, policy).headlines(inUse));
+      SupportHeadline.of(
+              versions,
+              inUse,
+              VersionsInUse.of(nodes.where("false"), versions, "1"),
+              policy.threshold())
+          .ifPresent(headlines::add);
     }
   }
 
   @Test
   void the_headlines_say_who_is_up_to_date() {
-    assertThat(headlines.headlines())
+    assertThat(headlines)
         .extracting(Headline::id, headline -> headline.number().number())
         .containsExactly(
             Tuple.tuple("versions.latest", 50L),
             Tuple.tuple("versions.age", 299L),
             Tuple.tuple("versions.unsupported", 30L));
-    assertThat(headlines.headlines().get(0).words()).endsWith("4.4.0, 4.3.1 or 4.1.1");
-    assertThat(headlines.headlines().get(2).words()).contains("40% in 90 days");
+    assertThat(headlines.get(0).words()).endsWith("4.4.0, 4.3.1 or 4.1.1");
+    assertThat(headlines.get(2).words()).contains("40% in 90 days");
   }
 
   @Test

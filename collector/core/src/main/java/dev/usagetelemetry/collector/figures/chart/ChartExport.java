@@ -31,7 +31,8 @@ public final class ChartExport {
               new Column("headline", "VARCHAR", "its id, such as installations"),
               new Column("number", "DOUBLE", ""),
               new Column("words", "VARCHAR", "what it is the number of"),
-              new Column("at_most", "DOUBLE", "if the number is the lower end of a range")));
+              new Column("at_most", "DOUBLE", "if the number is the lower end of a range"),
+              new Column("fewer_than", "BIGINT", "in place of a number that is hidden")));
 
   private static final Table GROUPS =
       new Table(
@@ -65,6 +66,7 @@ public final class ChartExport {
     var of = Labels.of("product", product);
     to.add(HEADLINE, headline.number(), of.and("headline", headline.id()));
     to.add(HEADLINE, headline.atMost(), of.and("headline", headline.id() + ".at_most"));
+    to.add(HEADLINE, headline.fewerThan(), of.and("headline", headline.id() + ".fewer_than"));
     var words = (headline.suffix() + " " + headline.words()).strip();
     to.add(
         HEADLINES,
@@ -72,7 +74,8 @@ public final class ChartExport {
             .withText(headline.id())
             .with(headline.number())
             .withText(words)
-            .with(headline.atMost()));
+            .with(headline.atMost())
+            .with(headline.fewerThan()));
   }
 
   public static void add(String product, Chart chart, Export to) {

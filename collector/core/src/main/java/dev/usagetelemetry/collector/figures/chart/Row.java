@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A row of a table: its name, then figures and texts. It takes no bare number. */
@@ -79,5 +81,19 @@ public final class Row {
   /** The cells as people read them; a hidden one is empty. */
   public List<String> texts() {
     return cells.stream().map(cell -> Objects.toString(cell, "")).toList();
+  }
+
+  /** A row for each day, so that a chart has a gap where a figure is missing. */
+  public static List<Row> daily(
+      List<LocalDate> days,
+      List<String> series,
+      BiFunction<LocalDate, String, Optional<Figure>> figure) {
+    var rows = new ArrayList<Row>();
+    for (var day : days) {
+      var cells = new ArrayList<@Nullable Object>(List.of(day.toString()));
+      series.forEach(each -> cells.add(figure.apply(day, each).orElse(null)));
+      rows.add(new Row(cells));
+    }
+    return rows;
   }
 }

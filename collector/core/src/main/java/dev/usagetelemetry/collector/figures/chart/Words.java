@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures.chart;
 
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,5 +31,12 @@ public final class Words {
         .filter(each -> !each.isEmpty())
         .map(each -> each.endsWith(".") ? each : each + ".")
         .collect(Collectors.joining(" "));
+  }
+
+  /** "12%", or "fewer than 20 nodes". */
+  public static String share(Proportion share) {
+    return share.percent() == null
+        ? "fewer than " + share.fewerThan() + " nodes"
+        : share.percent() + "%";
   }
 }

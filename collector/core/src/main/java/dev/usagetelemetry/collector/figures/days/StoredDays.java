@@ -1,61 +1,65 @@
 package dev.usagetelemetry.collector.figures.days;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.collector.estimate.DaySpan;
-import dev.usagetelemetry.collector.identity.MessageView;
-import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
-import java.nio.file.Path;
-import java.sql.Connection;
+import dev.usagetelemetry.collector.estimate.Days;
+import dev.usagetelemetry.collector.identity.TestRuns;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * The stored messages of a product.
+ * The stored days of a product.
  *
- * @param messages of all days
  * @param span the days that count: those that are over, or today if there is no other
- * @param files one for each day
+ * @param shown the same, and today if the figures may show it
+ * @param isShortLived whether a recent message is from a node that had been up for less than a day,
+ *     and was seen on no other day, as SQL. It may be a test, or a server that is replaced daily
  */
-public record StoredDays(Product product, Relation messages, DaySpan span, List<Path> files) {
+public record StoredDays(Days source, DaySpan span, DaySpan shown, String isShortLived) {
 
-  public static StoredDays of(
-      Connection connection, Product product, List<Path> files, LocalDate today)
-      throws SQLException {
-    var messages = MessageView.of(connection, product, files);
-    var row =
-        messages.aggregate(
-            "min(day), coalesce(max(day) FILTER (day < DATE %s), max(day))"
-                .formatted(DuckDb.quoteLiteral(today)));
+  /** How far back any figure reads the messages themselves. */
+  public static final int RECENT = 90;
+
+  /** Finds the nodes that were seen again. */
+  public static StoredDays of(Days source, DaySpan span, DaySpan shown) throws SQLException {
+    var recent = source.during(new DaySpan(span.last(RECENT).from(), shown.to()));
+    var seenAgain = recent.derive(TestRuns.seenAgain(recent)).materialized();
     return new StoredDays(
-        product, messages, new DaySpan(date(row.get(0)), date(row.get(1))), files);
+        source,
+        span,
+        shown,
+        "(%s AND node NOT IN (FROM %s))".formatted(TestRuns.IS_YOUNG, seenAgain));
+  }
+
+  /** The last days that count, or all if there are fewer, and today if it is shown. */
+  public DaySpan lately(int days) {
+    return new DaySpan(span.last(days).from(), shown.to());
   }
 
   /** All nodes of the last day that counts. */
   public NodesOfDay lastDay() throws SQLException {
-    return nodes(span.to());
+    return on(span.to());
   }
 
-  /** All nodes of a day; empty if nobody reported. */
-  public Optional<NodesOfDay> on(LocalDate day) throws SQLException {
-    return files(day).isEmpty() ? Optional.empty() : Optional.of(nodes(day));
+  /** All nodes of a day; there may be none. */
+  public NodesOfDay on(LocalDate day) throws SQLException {
+    return new NodesOfDay(day, source.during(DaySpan.day(day)));
   }
 
-  /** With only the columns of that day's file. */
-  private NodesOfDay nodes(LocalDate day) throws SQLException {
-    return new NodesOfDay(day, MessageView.of(messages.connection(), product, files(day)));
+  /** The unfinished day, if it is shown after the last one that counts. */
+  public Optional<LocalDate> today() {
+    return Optional.of(shown.to()).filter(span.to()::isBefore);
   }
 
-  private List<Path> files(LocalDate day) {
-    return files.stream().filter(file -> file.endsWith(day + ".parquet")).toList();
-  }
+  private record NodesByDay(LocalDate day, long nodes) implements Days.Daily {}
 
-  private static LocalDate date(@Nullable Object day) {
-    return LocalDate.parse(String.valueOf(requireNonNull(day)));
+  /** How many reported on each day that is shown; too exact to be shown itself. */
+  public Map<LocalDate, Long> nodes() throws SQLException {
+    return source
+        .daily(NodesByDay.class, shown, "SELECT day, count(*) FROM messages GROUP BY 1")
+        .stream()
+        .collect(Collectors.toMap(NodesByDay::day, NodesByDay::nodes));
   }
 }

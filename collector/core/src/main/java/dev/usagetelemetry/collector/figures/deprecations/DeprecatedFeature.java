@@ -1,12 +1,15 @@
 package dev.usagetelemetry.collector.figures.deprecations;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who still uses something deprecated. The counts are rounded.
+ * Who still uses something deprecated. The counts are rounded, and include short-lived nodes.
  *
  * @param feature its name in the server's log, such as {@code configuration.zooKeeper}
  * @param title the same for people
@@ -16,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param among what is counted: "installations", or "nodes" if messages do not tell which belong
  *     together
  * @param weeks the last seven days first, then up to seven weeks before them
+ * @param periods the last 7, 30 and 90 days, or as many of them as are stored
+ * @param lastUse null if no stored message shows a use
  */
 public record DeprecatedFeature(
     String feature,
@@ -24,7 +29,9 @@ public record DeprecatedFeature(
     String removal,
     String instead,
     String among,
-    List<Week> weeks) {
+    List<Week> weeks,
+    List<Window> periods,
+    @Nullable LastUse lastUse) {
 
   /** The last seven days, or all if there are fewer. */
   public Week lately() {
@@ -49,4 +56,52 @@ public record DeprecatedFeature(
       @Nullable Figure fewerThan,
       @Nullable Figure percent,
       @Nullable Figure notReporting) {}
+
+  /** How far a {@link Window} reaches back. */
+  public enum Reach {
+    WEEK(7),
+    MONTH(30),
+    QUARTER(90);
+
+    private final int days;
+
+    Reach(int days) {
+      this.days = days;
+    }
+
+    @JsonValue
+    public int days() {
+      return days;
+    }
+  }
+
+  /** What a number of users is. */
+  public enum Bound {
+    /** All who were seen to use it. */
+    EXACT,
+    /** The most at a time: no id tells whether the users of two days are the same. */
+    LOWER;
+
+    @JsonValue
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The users up to the last day.
+   *
+   * @param shortLived those of them that were up for less than a day; null if they are too few
+   * @param timeCounted how many percent of these days the nodes counted uses in; null for a state,
+   *     which each message has
+   */
+  public record Window(
+      Reach days,
+      @JsonUnwrapped Week use,
+      Bound bound,
+      @Nullable Figure shortLived,
+      @Nullable Figure timeCounted) {}
+
+  /** The day of the last message with a use, or its week if few nodes had one on that day. */
+  public record LastUse(LocalDate since, LocalDate until) {}
 }

@@ -23,6 +23,32 @@ public final class DeprecationExport {
       new Metric(
           "deprecated_users_percent", "The users as a share of those that tell, week by week");
 
+  private static final Metric PERIOD_USERS =
+      new Metric("deprecated_period_users", "The users in the last 7, 30 and 90 days");
+  private static final Metric PERIOD_FEWER_THAN =
+      new Metric(
+          "deprecated_period_users_fewer_than", "In place of that number, if they are too few");
+  private static final Metric TIME_COUNTED =
+      new Metric(
+          "deprecated_time_counted_percent", "The part of these days in which uses were counted");
+
+  private static final Table PERIODS =
+      new Table(
+          "deprecation_periods",
+          "The same for the last 7, 30 and 90 days",
+          List.of(
+              Table.PRODUCT,
+              new Column("feature", "VARCHAR", "such as configuration.zooKeeper"),
+              new Column("days", "BIGINT", "7, 30 or 90"),
+              new Column("since", "DATE", "the first of them that is stored"),
+              new Column("users", "BIGINT", "NULL if they are too few"),
+              new Column("fewer_than", "BIGINT", "in place of users"),
+              new Column("bound", "VARCHAR", "'exact', or 'lower' if no id links the days"),
+              new Column("reporting", "BIGINT", "those whose messages have the field"),
+              new Column("short_lived", "BIGINT", "users that were up for less than a day"),
+              new Column(
+                  "time_counted", "BIGINT", "percent of the time in which uses were counted")));
+
   private static final Table DEPRECATIONS =
       new Table(
           "deprecations",
@@ -38,7 +64,9 @@ public final class DeprecationExport {
               new Column("fewer_than", "BIGINT", "in place of users"),
               new Column("reporting", "BIGINT", "those whose messages have the field"),
               new Column("percent", "DOUBLE", "the users as a share of these"),
-              new Column("not_reporting", "BIGINT", "the others; NULL if they are too few")));
+              new Column("not_reporting", "BIGINT", "the others; NULL if they are too few"),
+              new Column(
+                  "last_used", "DATE", "in all stored days; the end of its week, if few used it")));
 
   public static final List<Metric> METRICS =
       List.of(
@@ -46,8 +74,11 @@ public final class DeprecationExport {
           DEPRECATED_USERS_FEWER_THAN,
           DEPRECATED_REPORTING,
           DEPRECATED_NOT_REPORTING,
-          DEPRECATED_USERS_PERCENT);
-  public static final List<Table> TABLES = List.of(DEPRECATIONS);
+          DEPRECATED_USERS_PERCENT,
+          PERIOD_USERS,
+          PERIOD_FEWER_THAN,
+          TIME_COUNTED);
+  public static final List<Table> TABLES = List.of(DEPRECATIONS, PERIODS);
 
   private DeprecationExport() {}
 
@@ -65,6 +96,7 @@ public final class DeprecationExport {
             .withText(feature.feature())
             .withText(feature.removal().isEmpty() ? null : feature.removal())
             .withText(feature.among());
+    var lastUse = feature.lastUse();
     for (var ago = 0; ago < feature.weeks().size(); ago++) {
       var week = feature.weeks().get(ago);
       to.add(DEPRECATED_USERS_PERCENT, week.percent(), of.and("weeks_ago", String.valueOf(ago)));
@@ -76,7 +108,28 @@ public final class DeprecationExport {
               .with(week.fewerThan())
               .with(week.reporting())
               .with(week.percent())
-              .with(week.notReporting()));
+              .with(week.notReporting())
+              .withDate(lastUse == null ? null : lastUse.until()));
+    }
+    for (var period : feature.periods()) {
+      var use = period.use();
+      var days = String.valueOf(period.days().days());
+      var labels = of.and("days", days);
+      to.add(PERIOD_USERS, use.users(), labels);
+      to.add(PERIOD_FEWER_THAN, use.fewerThan(), labels);
+      to.add(TIME_COUNTED, period.timeCounted(), labels);
+      to.add(
+          PERIODS,
+          Row.named(product)
+              .withText(feature.feature())
+              .withText(days)
+              .withDate(use.since())
+              .with(use.users())
+              .with(use.fewerThan())
+              .withText(period.bound().word())
+              .with(use.reporting())
+              .with(period.shortLived())
+              .with(period.timeCounted()));
     }
   }
 }

@@ -8,7 +8,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who ran a version with a known vulnerability on the last day. The counts are rounded.
+ * Who ran a version with a known vulnerability on the last day. The counts are rounded, and include
+ * short-lived nodes.
  *
  * @param among what is counted: "installations", or "nodes" if messages do not tell which belong
  *     together
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param advisories the most severe of those that affect enough to be shown
  */
 public record Exposure(String among, List<Group> groups, List<OfAdvisory> advisories) {
+
+  /** The id of its headline. */
+  public static final String HEADLINE = "versions.affected";
 
   /** Whether a version has a known vulnerability. */
   public enum State {
@@ -32,12 +36,20 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
   }
 
   /**
-   * Those in one state. Both figures are null if they are too few.
+   * Those in one state. Count and percentage are null if they are too few.
    *
    * @param severity of their most severe advisory; null for all in this state
+   * @param fewerThan in place of a hidden count
+   * @param shortLived those of them that were up for less than a day and seen on no other; null if
+   *     they or the whole group are too few
    */
   public record Group(
-      State state, @Nullable Severity severity, @Nullable Figure count, @Nullable Figure percent) {}
+      State state,
+      @Nullable Severity severity,
+      @Nullable Figure count,
+      @Nullable Figure percent,
+      @Nullable Figure fewerThan,
+      @Nullable Figure shortLived) {}
 
   /**
    * Those that one advisory affects.

@@ -14,6 +14,10 @@ public final class ExposureExport {
   private static final Metric EXPOSURE_COUNT =
       new Metric(
           "exposure", "Installations, or nodes, by the most severe advisory of their version");
+  private static final Metric EXPOSURE_FEWER_THAN =
+      new Metric("exposure_fewer_than", "In place of that number, if they are too few");
+  private static final Metric EXPOSURE_SHORT_LIVED =
+      new Metric("exposure_short_lived", "Those of them that were up for less than a day");
   private static final Metric ADVISORY_AFFECTED =
       new Metric("advisory_affected", "Installations, or nodes, whose version an advisory affects");
 
@@ -27,7 +31,10 @@ public final class ExposureExport {
               new Column("severity", "VARCHAR", "of the worst advisory; NULL: all in the state"),
               new Column("among", "VARCHAR", "'installations' or 'nodes'"),
               new Column("count", "BIGINT", "rounded; NULL if they are too few"),
-              new Column("percent", "DOUBLE", "the same as a share")));
+              new Column("percent", "DOUBLE", "the same as a share"),
+              new Column("fewer_than", "BIGINT", "in place of a number that is hidden"),
+              new Column(
+                  "short_lived", "BIGINT", "those of them that were up for less than a day")));
 
   private static final Table ADVISORIES =
       new Table(
@@ -43,7 +50,8 @@ public final class ExposureExport {
               new Column("fixed", "VARCHAR", "the versions that fix it"),
               new Column("summary", "VARCHAR", "from its record")));
 
-  public static final List<Metric> METRICS = List.of(EXPOSURE_COUNT, ADVISORY_AFFECTED);
+  public static final List<Metric> METRICS =
+      List.of(EXPOSURE_COUNT, EXPOSURE_FEWER_THAN, EXPOSURE_SHORT_LIVED, ADVISORY_AFFECTED);
   public static final List<Table> TABLES = List.of(EXPOSURE, ADVISORIES);
 
   private ExposureExport() {}
@@ -54,8 +62,16 @@ public final class ExposureExport {
       var severity = group.severity() == null ? null : group.severity().word();
       var labels = of.and("state", group.state().word()).and("severity", severity);
       to.add(EXPOSURE_COUNT, group.count(), labels);
+      to.add(EXPOSURE_FEWER_THAN, group.fewerThan(), labels);
+      to.add(EXPOSURE_SHORT_LIVED, group.shortLived(), labels);
       var row = Row.named(product).withText(group.state().word()).withText(severity);
-      to.add(EXPOSURE, row.withText(exposure.among()).with(group.count()).with(group.percent()));
+      to.add(
+          EXPOSURE,
+          row.withText(exposure.among())
+              .with(group.count())
+              .with(group.percent())
+              .with(group.fewerThan())
+              .with(group.shortLived()));
     }
     for (var each : exposure.advisories()) {
       var severity = each.severity().word();

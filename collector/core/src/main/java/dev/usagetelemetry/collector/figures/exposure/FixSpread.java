@@ -1,24 +1,29 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.PlacedVersion;
 import dev.usagetelemetry.collector.advisory.VersionIndex;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.figures.versions.VersionCounts;
+import dev.usagetelemetry.collector.figures.versions.VersionCounts.VersionOfDay;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.SQLException;
+import dev.usagetelemetry.collector.suppression.Proportion;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** How fast the nodes leave the versions that the latest advisories affect. */
 public final class FixSpread {
@@ -31,21 +36,14 @@ public final class FixSpread {
   /** Each takes a pass over all days. */
   private static final int MOST_TRIED = 50;
 
-  /** The nodes of a day that run the version at a position of the index. */
-  private record Running(int position, long nodes) {}
-
-  private final Map<String, List<Running>> days = new TreeMap<>();
+  private final VersionCounts versions;
+  private final Map<LocalDate, List<VersionOfDay>> days;
   private final VersionIndex index;
-  private final Threshold threshold;
 
-  public FixSpread(Relation messages, Threshold threshold) throws SQLException {
-    this.threshold = threshold;
-    var rows = messages.select("day, coalesce(version, ''), count(*)", "GROUP BY 1, 2");
-    this.index = new VersionIndex(rows.stream().map(row -> String.valueOf(row.get(1))).toList());
-    for (var row : rows) {
-      days.computeIfAbsent(String.valueOf(row.get(0)), none -> new ArrayList<>())
-          .add(new Running(index.position(String.valueOf(row.get(1))), Rows.number(row.get(2))));
-    }
+  public FixSpread(VersionCounts versions) {
+    this.versions = versions;
+    this.days = versions.rows().stream().collect(groupingBy(VersionOfDay::day));
+    this.index = new VersionIndex(versions.rows().stream().map(FixSpread::text).toList());
   }
 
   /**
@@ -54,24 +52,26 @@ public final class FixSpread {
    * @param advisories the most severe first
    */
   public Optional<Chart> chart(List<Advisory> advisories) {
-    var header = new ArrayList<>(List.of("day"));
-    var rows = new ArrayList<>(days.keySet().stream().map(Row::named).toList());
+    var lines = new LinkedHashMap<String, BitSet>();
     for (var advisory : latestWithFixes(advisories)) {
       var affected = index.affectedBy(advisory);
-      var line = new ArrayList<@Nullable Figure>();
-      days.values().forEach(ofDay -> line.add(percent(ofDay, affected)));
-      if (header.size() <= MOST_LINES
-          && line.stream().anyMatch(percent -> percent != null && !percent.isZero())) {
-        header.add(advisory.id());
-        for (var at = 0; at < rows.size(); at++) {
-          rows.set(at, rows.get(at).with(line.get(at)));
-        }
+      if (lines.size() < MOST_LINES
+          && days.keySet().stream()
+              .flatMap(day -> percent(day, affected).stream())
+              .anyMatch(percent -> !percent.isZero())) {
+        lines.put(advisory.id(), affected);
       }
     }
+    var header = Stream.concat(Stream.of("day"), lines.keySet().stream()).toList();
+    var rows =
+        Row.daily(
+            versions.days(),
+            List.copyOf(lines.keySet()),
+            (day, id) -> percent(day, requireNonNull(lines.get(id))));
     var words =
-        "Percent of all nodes, tests included, that still ran a version which one of the latest"
+        "Percent of all nodes, short-lived ones included, that still ran a version which one of the latest"
             + " advisories affects. Of advisories with the same fixes, it shows the most severe.";
-    return header.size() == 1
+    return lines.isEmpty()
         ? Optional.empty()
         : Optional.of(new Chart(CHART, "How fast fixes spread", words, Kind.LINE, header, rows));
   }
@@ -87,9 +87,17 @@ public final class FixSpread {
     return chosen.stream().sorted(Advisory.LATEST_FIRST).limit(MOST_TRIED).toList();
   }
 
-  private @Nullable Figure percent(List<Running> ofDay, BitSet affected) {
-    return threshold.roundedPercent(
-        ofDay.stream().filter(each -> affected.get(each.position)).mapToLong(Running::nodes).sum(),
-        ofDay.stream().mapToLong(Running::nodes).sum());
+  private Optional<Figure> percent(LocalDate day, BitSet affected) {
+    var nodes = new HashMap<String, Long>();
+    for (var row : days.getOrDefault(day, List.of())) {
+      if (affected.get(index.position(text(row)))) {
+        nodes.merge(versions.nameOf(row.version()), row.nodes(), Long::sum);
+      }
+    }
+    return Optional.ofNullable(versions.on(day).share(nodes)).map(Proportion::percent);
+  }
+
+  private static String text(VersionOfDay row) {
+    return requireNonNullElse(row.version(), "");
   }
 }

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.collector.figures.fields;
 
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -8,9 +11,12 @@ import dev.usagetelemetry.collector.suppression.Overlaps;
 import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +27,9 @@ public final class Changes {
 
   private static final int MOST = 5;
 
+  /** The first of these with messages is compared. Fleets differ by the day of the week. */
+  private static final List<Integer> DAYS_AGO = List.of(28, 35, 30);
+
   /** In standard deviations. There are hundreds of groups, and chance is wrong about some. */
   private static final double CHANCE = 4;
 
@@ -30,52 +39,87 @@ public final class Changes {
   private final Threshold threshold;
   private final Overlaps before;
   private final Overlaps now;
+  private final Overlaps everybodyBefore;
 
   /**
    * Compares two days.
    *
    * @param before counts of the same divisions as {@code now}, or of some of them
+   * @param everybodyBefore the same with the short-lived nodes
    */
-  Changes(Threshold threshold, Overlaps before, Overlaps now) {
+  Changes(Threshold threshold, Overlaps before, Overlaps now, Overlaps everybodyBefore) {
+    this.everybodyBefore = everybodyBefore;
     this.threshold = threshold;
     this.before = before;
     this.now = now;
   }
 
-  /** What has changed from the nodes of one day to those of another. */
-  public static List<String> between(
-      NodesOfDay before,
-      NodesOfDay now,
-      List<Division> divisions,
-      String weight,
-      Threshold threshold)
+  /**
+   * What has changed in about a month.
+   *
+   * @param charts of the last day, whose shares the sentences repeat
+   * @param isCharted whom they count, as SQL, but for the short-lived nodes of some versions
+   */
+  public static List<String> lately(
+      StoredDays days, DayCharts charts, String isCharted, String weight, Threshold threshold)
       throws SQLException {
-    // A field that is new in the schema has not changed.
-    var columns = before.messages().columns();
-    var comparable =
+    for (int ago : DAYS_AGO) {
+      var before = days.on(days.span().to().minusDays(ago)).messages();
+      if (!before.isEmpty()) {
+        var divisions = charts.settings();
+        var earlier = before.where(isCharted);
+        var later = days.lastDay().messages().where(isCharted);
+        var from = reported(earlier, divisions);
+        var to = reported(later, divisions);
+        return new Changes(
+                threshold,
+                Overlaps.ofSingles(earlier, divisions, weight),
+                Overlaps.ofSingles(later, divisions, weight),
+                Overlaps.ofSingles(before, divisions, weight))
+            .words(
+                divisions,
+                each -> Math.abs(to[divisions.indexOf(each)] - from[divisions.indexOf(each)]));
+      }
+    }
+    return List.of();
+  }
+
+  private record Reported(long all, List<Long> nodes) {}
+
+  /** The share of the nodes that have a value, for each division. */
+  private static double[] reported(Relation nodes, List<Division> divisions) throws SQLException {
+    var counts =
         divisions.stream()
-            .filter(Division::hasEachNodeOnce)
-            .filter(each -> columns.containsAll(each.columns()))
+            .map(
+                each ->
+                    "count(%s)".formatted(DuckDb.quoteIdentifier(Collections.min(each.columns()))))
             .toList();
-    return new Changes(
-            threshold,
-            Overlaps.ofSingles(before.messages(), comparable, weight),
-            Overlaps.ofSingles(now.messages(), comparable, weight))
-        .words(comparable);
+    var row = Records.one(Reported.class, nodes, "count(*), " + counts);
+    return row.nodes().stream().mapToDouble(some -> (double) some / row.all()).toArray();
   }
 
   private record Change(String words, double size) {}
 
-  /** The sentences, about the largest change first; one at most for each division. */
-  List<String> words(List<Division> divisions) {
+  /**
+   * The sentences, about the largest change first; one at most for each division.
+   *
+   * @param explained by how much the share of nodes without a value has moved. A field that is new,
+   *     renamed or dropped is no change in use
+   */
+  List<String> words(List<Division> divisions, ToDoubleFunction<Division> explained) {
     return divisions.stream()
         .flatMap(
             division ->
                 division.groups().stream()
                     .filter(group -> !group.condition().isEmpty())
-                    // It says the same as "yes".
-                    .filter(group -> !group.value().equals(Division.NO))
-                    .flatMap(group -> change(division, group).stream())
+                    // "No" says the same as "yes".
+                    .filter(
+                        group ->
+                            !Set.of(Division.NO, Division.ABSENT, Division.UNKNOWN)
+                                .contains(group.value()))
+                    .flatMap(
+                        group ->
+                            change(division, group, explained.applyAsDouble(division)).stream())
                     .max(LARGEST)
                     .stream())
         .sorted(LARGEST.reversed())
@@ -84,7 +128,7 @@ public final class Changes {
         .toList();
   }
 
-  private Optional<Change> change(Division division, Group group) {
+  private Optional<Change> change(Division division, Group group, double explained) {
     // Nodes of a cluster change together, so chance depends on the number of installations.
     var allBefore = before.all(Measure.INSTALLATIONS);
     var allNow = now.all(Measure.INSTALLATIONS);
@@ -93,10 +137,18 @@ public final class Changes {
     var share = (inBefore + inNow) / (allBefore + allNow);
     var deviation = Math.sqrt(share * (1 - share) * (1 / allBefore + 1 / allNow));
     var growth = inNow / allNow - inBefore / allBefore;
-    var size = Math.abs(growth);
-    var from = percent(before, division, group);
-    var to = percent(now, division, group);
-    if (from == null || to == null) {
+    var size = Math.abs(growth) - explained;
+    var nodes = before.in(Measure.NODES, division, group);
+    var from =
+        percent(
+            nodes == 0 || nodes == before.all(Measure.NODES) ? everybodyBefore : before,
+            division,
+            group);
+    var to =
+        group
+            .nodes()
+            .wholePercentOf(threshold.total(division.groups().stream().map(Group::nodes).toList()));
+    if (from == null) {
       return Optional.empty();
     }
     // The sentence counts nodes, and a few large clusters can move them the other way.

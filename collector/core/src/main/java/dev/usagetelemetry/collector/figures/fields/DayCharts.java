@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,25 @@ public final class DayCharts {
   /** Those that a chart shows, the versions first. */
   public List<Division> divisions() {
     return shown;
+  }
+
+  /**
+   * Those of them that stay as they are if nothing happens. Uptimes grow, and a day's uses depend
+   * on which jobs are due.
+   */
+  List<Division> settings() {
+    var moving =
+        fields.all().stream()
+            .filter(
+                field ->
+                    field.kind() == SchemaField.Kind.TIME_SPAN
+                        || field.meaning() == Meaning.USES
+                        || field.meaning() == Meaning.PEAK)
+            .map(SchemaField::column)
+            .collect(Collectors.toSet());
+    return shown.stream()
+        .filter(each -> each.hasEachNodeOnce() && !moving.contains(each.id()))
+        .toList();
   }
 
   /** Of these divisions, and of those that are not shown. */

@@ -13,12 +13,14 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The tallies by version of a day, such as clients by their version. */
 public final class VersionTallies {
@@ -36,6 +38,7 @@ public final class VersionTallies {
   private record Listed(String version, long nodes, RoundedSum sum) {}
 
   private final NodesOfDay nodes;
+  private final NodesOfDay everybody;
   private final Rounding rounding;
   private final Threshold threshold;
   private final List<Chart> charts = new ArrayList<>();
@@ -43,12 +46,14 @@ public final class VersionTallies {
 
   public VersionTallies(
       NodesOfDay nodes,
+      NodesOfDay everybody,
       List<SchemaField> fields,
       Headings headings,
       Rounding rounding,
       Threshold threshold)
       throws SQLException {
     this.nodes = nodes;
+    this.everybody = everybody;
     this.rounding = rounding;
     this.threshold = threshold;
     for (var field : fields) {
@@ -83,7 +88,10 @@ public final class VersionTallies {
     found.sort(Comparator.comparing(Listed::version, new VersionOrder().reversed()));
     var rows = new ArrayList<Row>();
     for (var row : found) {
-      var share = threshold.proportion(row.nodes(), all);
+      var share =
+          row.nodes() == all
+              ? ofEverybody(column, row.version())
+              : threshold.proportion(row.nodes(), all);
       if (share != null && share.count() != null) {
         var version = row.version();
         var total = row.sum();
@@ -108,5 +116,13 @@ public final class VersionTallies {
     if (!rows.isEmpty()) {
       charts.add(new Chart(field.column(), title, words, Kind.SHARES, columns, rows));
     }
+  }
+
+  /** "All" is said only if it holds for the short-lived nodes too. */
+  private @Nullable Proportion ofEverybody(String column, String version) throws SQLException {
+    var reporting = everybody.messages().where(column + " IS NOT NULL");
+    return threshold.proportion(
+        reporting.where("%s[%s] > 0".formatted(column, DuckDb.quoteLiteral(version))).count(),
+        reporting.count());
   }
 }

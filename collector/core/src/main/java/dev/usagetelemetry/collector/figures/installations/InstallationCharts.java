@@ -6,13 +6,15 @@ import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
+import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** How many installations there are: by day, week and month. */
 public final class InstallationCharts {
@@ -21,7 +23,8 @@ public final class InstallationCharts {
   private enum Known {
     ALL("An installation is a cluster, or a server alone.", "installations"),
     TESTS(
-        ALL.words + " Tests were seen on one day only, and never up for a day.",
+        ALL.words
+            + " The second line adds the short-lived ones, which were seen on one day only and never up for a day.",
         "installations",
         "with tests"),
     OPEN_END(
@@ -85,12 +88,15 @@ public final class InstallationCharts {
       rows.add(
           withFigures(Row.named(span.from().toString().substring(0, characters)), span, known));
     }
-    return new Chart(id, title, known.words, Kind.LINE, header, rows);
+    var isEstimated = known != Known.RANGE && counts.nodes() == Counted.STARTS;
+    var words =
+        Words.sentences(known.words, isEstimated ? "Estimated from starts and uptimes" : "");
+    return new Chart(id, title, words, Kind.LINE, header, rows);
   }
 
   private Row withFigures(Row row, DaySpan span, Known known) {
     return switch (known) {
-      case ALL -> row.with(threshold.count(installations.in(span, counted).atLeast()));
+      case ALL -> row.with(threshold.nonZeroCount(installations.in(span, counted).atLeast()));
       case OPEN_END -> {
         var inUse = installations.in(span, counted);
         yield row.with(threshold.count(inUse.atLeast()))
@@ -98,8 +104,8 @@ public final class InstallationCharts {
       }
       case RANGE -> {
         var all = installations.in(span, Population.EVERYBODY);
-        var atLeast = threshold.count(all.atLeast());
-        yield row.with(atLeast).with(atLeast == null ? null : threshold.count(all.atMost()));
+        yield row.with(threshold.count(all.atLeast()))
+            .with(busiest(span) == null ? null : threshold.count(all.atMost()));
       }
       case TESTS -> {
         var all = installations.in(span, Population.EVERYBODY).atLeast();
@@ -107,6 +113,15 @@ public final class InstallationCharts {
         yield row.with(threshold.count(inUse)).with(threshold.superset(all, inUse));
       }
     };
+  }
+
+  /** A few servers that restart often must not add up to a group that may be shown. */
+  private @Nullable Figure busiest(DaySpan span) {
+    return threshold.count(
+        span.eachDay().stream()
+            .mapToLong(day -> installations.in(day, Population.EVERYBODY).atLeast())
+            .max()
+            .orElse(0));
   }
 
   private Known known(List<DaySpan> spans) {
@@ -117,17 +132,20 @@ public final class InstallationCharts {
     return installations.areNamed() && !isRange ? Known.TESTS : Known.RANGE;
   }
 
-  public static Chart nodes(Relation messages, Product product, Threshold threshold)
-      throws SQLException {
-    var rows = new ArrayList<Row>();
-    for (var row : messages.select("day, count(*)", "GROUP BY 1 ORDER BY 1")) {
-      rows.add(
-          Row.named(String.valueOf(row.get(0))).with(threshold.count(Rows.number(row.get(1)))));
-    }
-    var what =
-        product.hasNodes()
-            ? "How many nodes reported each day."
-            : "How many messages arrived each day. A restarted server reports again.";
-    return new Chart("nodes", "Nodes per day", what, Kind.LINE, List.of("day", "nodes"), rows);
+  /** How many nodes reported on each day. */
+  public Chart nodes(StoredDays days) throws SQLException {
+    var nodes = days.nodes();
+    var rows =
+        Row.daily(
+            days.shown().dates(),
+            List.of("nodes"),
+            (day, only) -> Optional.ofNullable(nodes.get(day)).map(threshold::count));
+    var words =
+        Words.sentences(
+            counts.nodes() == Counted.SERVERS
+                ? "How many nodes reported each day"
+                : "How many processes reported each day. A restarted server reports again",
+            days.today().map(today -> today + " is not over yet").orElse(""));
+    return new Chart("nodes", "Nodes per day", words, Kind.LINE, List.of("day", "nodes"), rows);
   }
 }

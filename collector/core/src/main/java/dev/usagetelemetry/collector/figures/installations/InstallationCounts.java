@@ -35,7 +35,7 @@ public final class InstallationCounts {
     this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
     var lately = Stream.of(lately(WEEK), lately(MONTH));
     var spans = Stream.of(weeks.stream(), months.stream(), lately).flatMap(each -> each).toList();
-    this.installations = new Installations(days.messages(), identity, data, spans);
+    this.installations = new Installations(days.source(), identity, data, spans);
     // Without ids, a server that restarts daily looks like a test, and only the vendor can know.
     this.counted =
         policy.withTests() && !installations.areNamed() ? Population.EVERYBODY : Population.IN_USE;
@@ -51,7 +51,7 @@ public final class InstallationCounts {
 
   /** The last days, or all if there are fewer. */
   public DaySpan lately(int days) {
-    return data.days() < days ? data : DaySpan.until(data.to(), days);
+    return data.last(days);
   }
 
   /** How many installations reported on the last day. */
@@ -78,5 +78,9 @@ public final class InstallationCounts {
 
   List<DaySpan> months() {
     return months;
+  }
+
+  public Counted nodes() {
+    return installations.areNamed() ? Counted.SERVERS : Counted.STARTS;
   }
 }

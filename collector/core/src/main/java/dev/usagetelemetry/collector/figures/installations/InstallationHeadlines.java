@@ -46,16 +46,23 @@ public final class InstallationHeadlines {
     var what = inUse.atMost() == 1 ? "installation " : "installations ";
     var from = threshold.lowerEnd(inUse.atLeast());
     var to = inUse.isRange() ? threshold.upperEnd(inUse.atLeast(), inUse.atMost()) : null;
-    headlines.add(new Headline("installations", from, to, "", what + when));
+    headlines.add(
+        new Headline(
+            "installations",
+            from,
+            to,
+            null,
+            "",
+            what + when + (installations.areNamed() ? "" : ", estimated from starts and uptimes")));
     if (tests != null) {
       headlines.add(
           new Headline(
               "tests",
               tests,
               "",
-              tests.isOne()
-                  ? "more was a test installation, up for some hours"
-                  : "more were test installations, up for some hours"));
+              (tests.isOne() ? "more was" : "more were")
+                  + " short-lived: tests, or servers that are replaced daily"
+                  + (installations.areNamed() ? "" : ", counted by their starts")));
     }
     return headlines;
   }
@@ -75,18 +82,22 @@ public final class InstallationHeadlines {
     var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50);
     var to = threshold.mean(now);
     var from = threshold.mean(before);
-    if (isChance || to == null || from == null) {
+    if (isChance || now == 0 || before == 0 || to == null || from == null) {
       return Optional.empty();
     }
     return Optional.of(
-        "%s installations on an average day, %s from %s"
+        "%s installations on a typical day, %s from %s"
             .formatted(to, now > before ? "up" : "down", from));
   }
 
+  /** The median, so that an outage is no loss of installations; 0 if most of the days are gaps. */
   private double onAnyDay(DaySpan days) {
-    return days.eachDay().stream()
-        .mapToLong(day -> installations.in(day, counted).atLeast())
-        .average()
-        .orElse(0);
+    var known =
+        days.eachDay().stream()
+            .mapToDouble(day -> installations.in(day, counted).atLeast())
+            .filter(count -> count > 0)
+            .sorted()
+            .toArray();
+    return 2 * known.length < days.days() ? 0 : known[known.length / 2];
   }
 }

@@ -88,8 +88,12 @@ public final class Answers {
       (answer == null ? unknown : answer ? yes : no).add(reply.nodes());
     }
     var threshold = policy.threshold();
-    return yes.isEmpty() && no.isEmpty()
-        ? new Answer(question, null, null, threshold.total(unknown))
-        : new Answer(question, threshold.total(yes), threshold.total(no), threshold.total(unknown));
+    // Zero would also be said of the nodes of which nothing is known.
+    var isKnown = unknown.isEmpty() && !(yes.isEmpty() && no.isEmpty());
+    return new Answer(
+        question,
+        yes.isEmpty() && !isKnown ? null : threshold.total(yes),
+        no.isEmpty() && !isKnown ? null : threshold.total(no),
+        threshold.total(unknown));
   }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,17 +68,22 @@ public record Census(
    * For a page that others read. It has no figure but those of the product's charts, so a reader
    * who subtracts one from the other learns nothing.
    *
-   * @param shown the divisions of these charts, the versions first
+   * @param byVersion all nodes, as the versions over time have them
+   * @param shown the divisions of the charts of the day
+   * @param leftOut the nodes that these lack, which are unknown here
    */
-  public static Census ofCharts(Product product, LocalDate day, List<Division> shown) {
+  public static Census ofCharts(
+      Product product, LocalDate day, Division byVersion, List<Division> shown, Figure leftOut) {
     var versions =
-        shown.get(0).groups().stream()
+        byVersion.groups().stream()
             .map(group -> new Alike(known(group.value()), UNKNOWN, null, Map.of(), group.nodes()))
             .toList();
     var java = versions;
     var security = versions;
     for (var division : shown) {
-      var groups = division.groups().stream();
+      var rest = Stream.of(new Division.Group(Division.ABSENT, leftOut, ""));
+      var groups =
+          Stream.concat(division.groups().stream(), rest).filter(group -> !group.nodes().isZero());
       if (division.id().equals(JAVA)) {
         java =
             groups

@@ -38,9 +38,10 @@ public final class FleetRow {
 
   private FleetRow() {}
 
-  public static Row of(Census census, StoredDays days, Answers answers, Threshold threshold)
+  public static Row of(
+      Census census, NodesOfDay nodes, StoredDays days, Answers answers, Threshold threshold)
       throws SQLException {
-    var nodes = days.lastDay();
+
     var counts = Records.one(Counts.class, nodes.messages(), COUNTS);
     var versions = versions(census, threshold);
     var insecure = answers.to(Question.INSECURE, List.of(census), census.day());
@@ -55,7 +56,7 @@ public final class FleetRow {
                 .orElse(null))
         .with(insecure.yes())
         .with(counts.withUptime() == 0 ? null : threshold.countOrZero(counts.unrestarted()))
-        .with(silent(census.product(), days.messages(), nodes, threshold))
+        .with(silent(census.product(), days.source().during(days.lately(8)), nodes, threshold))
         .with(insecure.unknown())
         .with(unsupported.yes())
         .with(unsupported.unknown())
@@ -89,9 +90,9 @@ public final class FleetRow {
     return new Chart(
         "fleet",
         "All products",
-        "On each product's last complete day, or today if there is none. \"Stopped reporting\""
+        "On each product's last complete day, with what is new today. \"Stopped reporting\""
             + " counts the nodes that reported in the week before, but not on that day. A cell is"
-            + " empty if no node tells.",
+            + " empty if the messages do not tell.",
         Kind.TABLE,
         List.of(
             "product",

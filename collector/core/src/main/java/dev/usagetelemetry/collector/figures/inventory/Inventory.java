@@ -49,7 +49,10 @@ public record Inventory(
     }
   }
 
-  /** Nodes by their answer. {@code yes} and {@code no} are null if it is unknown for all. */
+  /**
+   * Nodes by their answer. {@code yes} and {@code no} are zero only if no node is unknown, and
+   * otherwise null in its place.
+   */
   public record Answer(
       Question question, @Nullable Figure yes, @Nullable Figure no, Figure unknown) {}
 
@@ -59,7 +62,8 @@ public record Inventory(
    * @param product the id of a product or a component
    * @param inside the id of the product around it, if it is a component there
    * @param java null if small groups are hidden
-   * @param insecure null if no node tells, for a component, and if small groups are hidden
+   * @param insecure null if none is known to be and some do not tell, for a component, and if small
+   *     groups are hidden
    * @param securityUnknown the nodes that do not tell; null in the last two cases
    */
   public record Item(

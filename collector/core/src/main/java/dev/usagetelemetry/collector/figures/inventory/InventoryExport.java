@@ -34,7 +34,8 @@ public final class InventoryExport {
           "The numbers at the top of \"All products\"",
           List.of(
               new Column("question", "VARCHAR", "such as insecure, unsupported or unrecognized"),
-              new Column("nodes", "BIGINT", "for which it is so; NULL if no node tells"),
+              new Column(
+                  "nodes", "BIGINT", "for which it is so; NULL in place of 0 if some are unknown"),
               new Column("others", "BIGINT", "for which it is not so"),
               new Column("unknown", "BIGINT", "nodes that are in neither")));
 
@@ -48,7 +49,10 @@ public final class InventoryExport {
               new Column("inside", "VARCHAR", "the product around a component, or NULL"),
               new Column("java", "VARCHAR", "its feature release; needs --min-group 1"),
               new Column("nodes", "BIGINT", "with these values"),
-              new Column("insecure", "BIGINT", "NULL if no node tells; needs --min-group 1"),
+              new Column(
+                  "insecure",
+                  "BIGINT",
+                  "NULL in place of 0 if some are unknown; needs --min-group 1"),
               new Column("security_unknown", "BIGINT", "nodes that do not tell"),
               SUPPORT,
               SUPPORT_ENDS));

@@ -2,12 +2,11 @@ package dev.usagetelemetry.collector.figures.losses;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.RefusedCounts;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,18 +50,16 @@ public final class DayNotes {
    * @param until the last day that is shown, or would be if it had messages
    */
   public static Optional<Note> refused(
-      Product product, Relation messages, Map<String, List<Path>> files, LocalDate until)
+      Product product, StoredDays days, Map<String, List<Path>> files, LocalDate until)
       throws SQLException {
     var refused =
-        new TreeMap<>(RefusedCounts.of(messages.connection(), product.id(), files))
+        new TreeMap<>(RefusedCounts.of(days.lastDay().messages().connection(), product.id(), files))
             .headMap(until, true);
     if (!refused.isEmpty()) {
-      for (var row : messages.select("day, count(*)", "GROUP BY day")) {
-        var day = LocalDate.parse(String.valueOf(row.get(0)));
-        if (refused.getOrDefault(day, 0L) < NOTICEABLE * Rows.real(row.get(1))) {
-          refused.remove(day);
-        }
-      }
+      var stored = days.nodes();
+      refused
+          .entrySet()
+          .removeIf(day -> day.getValue() < NOTICEABLE * stored.getOrDefault(day.getKey(), 0L));
     }
     return note(
         product,

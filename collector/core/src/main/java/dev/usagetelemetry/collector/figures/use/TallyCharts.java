@@ -34,7 +34,11 @@ public final class TallyCharts {
       Comparator.comparing((Row row) -> row.figure(1), MOST_FIRST)
           .thenComparing(row -> row.figure(3), MOST_FIRST);
 
-  private record Having(int place, long nodes, long reporting) {}
+  private record Having(int place, long nodes, long reporting) {
+    boolean areAllOrNone() {
+      return nodes == 0 || nodes == reporting;
+    }
+  }
 
   private final Headings headings;
   private final List<Chart> charts = new ArrayList<>();
@@ -43,6 +47,7 @@ public final class TallyCharts {
 
   public TallyCharts(
       NodesOfDay nodes,
+      NodesOfDay everybody,
       List<SchemaField> fields,
       Headings headings,
       UseCharts uses,
@@ -56,7 +61,7 @@ public final class TallyCharts {
       if (tokens.get(0).meaning() == Meaning.USES) {
         add(Chart.OF_USES + key, tokens, uses.ofTokens(tokens));
       } else {
-        add(key, tokens, Optional.of(shares(nodes, tokens, totals, threshold)));
+        add(key, tokens, Optional.of(shares(nodes, everybody, tokens, totals, threshold)));
       }
     }
   }
@@ -82,28 +87,43 @@ public final class TallyCharts {
   record Shares(String words, List<String> columns, List<Row> rows) {}
 
   private Shares shares(
-      NodesOfDay nodes, List<SchemaField> tokens, Totals totals, Threshold threshold)
+      NodesOfDay nodes,
+      NodesOfDay everybody,
+      List<SchemaField> tokens,
+      Totals totals,
+      Threshold threshold)
       throws SQLException {
     var rows = new ArrayList<Row>();
-    var columns =
-        "%1$s, count(nullif(%2$s, 0)), count(%2$s)".formatted(FieldRows.PLACE, FieldRows.VALUE);
-    for (var batch : FieldRows.of(nodes.messages(), "day", tokens)) {
-      for (var row : Records.of(Having.class, batch, columns, "GROUP BY 1 ORDER BY 1")) {
-        var token = tokens.get(row.place());
-        var share = threshold.proportion(row.nodes(), row.reporting());
-        if (share != null) {
-          var total = totals.of(token.column());
-          rows.add(
-              Row.named(token.path().get(1))
-                  .with(share.count())
-                  .with(share.percent())
-                  .with(total.map(Total::overNodes).orElse(null))
-                  .with(total.map(Total::atMost).orElse(null)));
-        }
+    var ofAll = having(everybody, tokens);
+    for (var charted : nodes.equals(everybody) ? ofAll : having(nodes, tokens)) {
+      var token = tokens.get(charted.place());
+      var all = ofAll.get(charted.place());
+      var misleads = charted.areAllOrNone() && !all.areAllOrNone();
+      var row = misleads ? all : charted;
+      var share = threshold.proportion(row.nodes(), row.reporting());
+      if (share != null) {
+        var total = totals.of(token.column()).filter(any -> !misleads);
+        rows.add(
+            Row.named(token.path().get(1))
+                .with(share.count())
+                .with(share.percent())
+                .with(total.map(Total::overNodes).orElse(null))
+                .with(total.map(Total::atMost).orElse(null)));
       }
     }
     var words = "Share of the nodes that had at least one on " + nodes.day();
     return new Shares(words, List.of("token", "nodes", "percent", "sum", "at most"), rows);
+  }
+
+  private static List<Having> having(NodesOfDay nodes, List<SchemaField> tokens)
+      throws SQLException {
+    var columns =
+        "%1$s, count(nullif(%2$s, 0)), count(%2$s)".formatted(FieldRows.PLACE, FieldRows.VALUE);
+    var rows = new ArrayList<Having>();
+    for (var batch : FieldRows.of(nodes.messages(), "day", tokens)) {
+      rows.addAll(Records.of(Having.class, batch, columns, "GROUP BY 1 ORDER BY 1"));
+    }
+    return rows;
   }
 
   private void add(String id, List<SchemaField> tokens, Optional<Shares> shares) {

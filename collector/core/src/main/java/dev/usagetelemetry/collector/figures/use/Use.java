@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param users how many use it at all
  * @param perDay uses on the last day, over the whole fleet
  * @param perDayAtMost if coarse messages have rounded their counts down
+ * @param fewerThan in place of {@code users}
  */
 public record Use(
     String field,
@@ -18,4 +19,5 @@ public record Use(
     @Nullable Figure users,
     @Nullable Figure percent,
     @Nullable Figure perDay,
-    @Nullable Figure perDayAtMost) {}
+    @Nullable Figure perDayAtMost,
+    @Nullable Figure fewerThan) {}

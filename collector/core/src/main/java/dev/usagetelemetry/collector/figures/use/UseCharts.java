@@ -7,15 +7,12 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.RecentMessages;
 import dev.usagetelemetry.collector.figures.fields.Totals;
-import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.figures.installations.Counted;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -33,25 +30,19 @@ public final class UseCharts {
 
   public static final String SUM = "sum:";
 
-  /** How far back the sums reach. */
-  public static final int DAYS = 60;
-
   private final Headings headings;
+  private final String whose;
   private final Threshold threshold;
   private final List<Use> uses = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
 
   /** Reads no message if the product counts no use. */
   public UseCharts(
-      Relation messages,
-      List<SchemaField> fields,
-      Headings headings,
-      NodeIdentity identity,
-      InstallationCounts counts,
-      PublicationPolicy policy)
+      Reporters reporters, List<SchemaField> fields, Headings headings, boolean countsEverybody)
       throws SQLException {
     this.headings = headings;
-    this.threshold = policy.threshold();
+    this.threshold = reporters.threshold();
+    this.whose = whose(reporters, countsEverybody);
     var features =
         fields.stream()
             .filter(
@@ -59,29 +50,41 @@ public final class UseCharts {
             .toList();
     var crossed =
         fields.stream()
-            .filter(field -> Totals.addsUp(field) && policy.isCrossed(field.column()))
+            .filter(field -> Totals.addsUp(field) && reporters.policy().isCrossed(field.column()))
             .toList();
     if (features.isEmpty() && crossed.isEmpty()) {
       return;
     }
-    var recent = RecentMessages.of(messages, counts.lately(DAYS), policy);
     var sums =
         new DailySums(
-            recent, Stream.concat(features.stream(), crossed.stream()).toList(), identity, counts);
+            reporters,
+            Stream.concat(features.stream(), crossed.stream()).toList(),
+            countsEverybody);
     if (!features.isEmpty()) {
-      var users =
-          new FeatureUsers(recent, features, identity, counts.lately(InstallationCounts.WEEK));
-      addFeatures(features, users, sums, counts.data().to());
+      addFeatures(
+          features,
+          new UserShares(reporters, features, countsEverybody),
+          sums,
+          reporters.days().span().to());
       addUses(features, sums);
     }
     for (var field : crossed) {
       addLines(
           SUM + field.column(),
           headings.of(field) + ", summed",
-          Words.sentences(field.about(), "The sum over nodes", precision()),
+          Words.sentences(field.about(), whose, precision()),
           List.of(field),
           sums);
     }
+  }
+
+  private static String whose(Reporters reporters, boolean countsEverybody) {
+    if (!countsEverybody) {
+      return "Summed over all nodes but the short-lived ones";
+    }
+    return reporters.counts().nodes() == Counted.SERVERS
+        ? "Summed over all nodes"
+        : "Summed over all starts, each as if it were a server";
   }
 
   public List<Use> uses() {
@@ -110,13 +113,12 @@ public final class UseCharts {
   }
 
   private void addFeatures(
-      List<SchemaField> features, FeatureUsers users, DailySums sums, LocalDate day) {
+      List<SchemaField> features, UserShares users, DailySums sums, LocalDate day) {
     var rows = new ArrayList<Row>();
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
-      var counted = users.users().get(at);
-      var share = threshold.proportion(counted.seen(), counted.estimated(), counted.all());
+      var share = users.of(at);
       if (share != null) {
         // A sum over a few installations would tell what the share hides.
         var sum = sums.on(day, field).filter(any -> share.count() != null);
@@ -127,7 +129,8 @@ public final class UseCharts {
                 share.count(),
                 share.percent(),
                 sum.map(each -> each.atLeast(threshold)).orElse(null),
-                sum.map(each -> each.atMost(threshold)).orElse(null));
+                sum.map(each -> each.atMost(threshold)).orElse(null),
+                share.fewerThan());
         uses.add(use);
         rows.add(
             Row.named(use.field())
@@ -139,12 +142,7 @@ public final class UseCharts {
       }
     }
     if (!rows.isEmpty()) {
-      var days = users.days();
-      var when =
-          days.days() == 1 ? "on " + days.to() : "from %s to %s".formatted(days.from(), days.to());
-      var words =
-          "Share of the %s that used a feature at least once %s, and the uses of the whole fleet on %s."
-              .formatted(users.among(), when, day);
+      var words = Words.sentences(users.words(), "The uses are those on " + day, whose);
       var columns = List.of("feature", users.among(), "percent", "uses a day", "at most");
       charts.add(
           new Chart(Chart.FEATURES, "Features in use", words, Kind.SHARES, columns, rows)
@@ -171,7 +169,7 @@ public final class UseCharts {
           addLines(
               USES + key,
               title + ", uses a day",
-              Words.sentences(first.about(), "Over the whole fleet", precision()),
+              Words.sentences(first.about(), whose, precision()),
               fields,
               sums);
         });

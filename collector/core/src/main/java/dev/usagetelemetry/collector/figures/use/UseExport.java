@@ -15,6 +15,8 @@ public final class UseExport {
       new Metric("feature_users", "Installations, or nodes, that use a feature at all");
   private static final Metric FEATURE_USERS_PERCENT =
       new Metric("feature_users_percent", "The same as a share of those that count the feature");
+  private static final Metric FEATURE_USERS_FEWER_THAN =
+      new Metric("feature_users_fewer_than", "In place of both, if the users are too few");
   private static final Metric FEATURE_USES_PER_DAY =
       new Metric("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
 
@@ -33,10 +35,11 @@ public final class UseExport {
               new Column("percent", "DOUBLE", "the same as a share"),
               new Column("per_day", "BIGINT", "uses on the last day, over the whole fleet"),
               new Column(
-                  "per_day_at_most", "BIGINT", "if coarse messages have rounded their counts")));
+                  "per_day_at_most", "BIGINT", "if coarse messages have rounded their counts"),
+              new Column("fewer_than", "BIGINT", "in place of a number that is hidden")));
 
   public static final List<Metric> METRICS =
-      List.of(FEATURE_USERS, FEATURE_USERS_PERCENT, FEATURE_USES_PER_DAY);
+      List.of(FEATURE_USERS, FEATURE_USERS_PERCENT, FEATURE_USERS_FEWER_THAN, FEATURE_USES_PER_DAY);
   public static final List<Table> TABLES = List.of(USES);
 
   private UseExport() {}
@@ -45,6 +48,7 @@ public final class UseExport {
     var of = Labels.of("product", product).and("field", use.field());
     to.add(FEATURE_USERS, use.users(), of.and("among", use.among()));
     to.add(FEATURE_USERS_PERCENT, use.percent(), of.and("among", use.among()));
+    to.add(FEATURE_USERS_FEWER_THAN, use.fewerThan(), of.and("among", use.among()));
     to.add(FEATURE_USES_PER_DAY, use.perDay(), of.and("bound", "lower"));
     to.add(FEATURE_USES_PER_DAY, use.perDayAtMost(), of.and("bound", "upper"));
     to.add(
@@ -55,6 +59,7 @@ public final class UseExport {
             .with(use.users())
             .with(use.percent())
             .with(use.perDay())
-            .with(use.perDayAtMost()));
+            .with(use.perDayAtMost())
+            .with(use.fewerThan()));
   }
 }

@@ -3,23 +3,12 @@ package dev.usagetelemetry.collector.figures.versions;
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
-import dev.usagetelemetry.collector.identity.TestRuns;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 
-/** Separates the nodes in use on one day from {@link TestRuns}. */
+/** Decides which short-lived nodes the charts of a day leave out, since they may be tests. */
 public final class NodesInUse {
-
-  /** The nodes of another day that were young on this one. That reads up to 60 files. */
-  private static final String SEEN_AGAIN =
-      """
-      SELECT DISTINCT node FROM %3$s WHERE day <> DATE %1$s
-        AND day BETWEEN DATE %1$s - %2$d AND DATE %1$s + %2$d
-        AND node IN (SELECT node FROM %4$s)
-      """;
 
   private static final String COUNTS = "%1$s, count(*) FILTER (%2$s), count(*) FILTER (NOT %2$s)";
 
@@ -34,15 +23,11 @@ public final class NodesInUse {
       throws SQLException {
     this.everybody = everybody;
     this.threshold = policy.threshold();
-    this.keepsTests = policy.withTests() || days.span().days() == 1;
-    this.isInUse = keepsTests ? "true" : isInUse(days.messages(), everybody);
-  }
-
-  private static String isInUse(Relation all, NodesOfDay nodes) throws SQLException {
-    var young = nodes.messages().where(TestRuns.IS_YOUNG);
-    var sql = SEEN_AGAIN.formatted(DuckDb.quoteLiteral(nodes.day()), TestRuns.AROUND, all, young);
-    return "(NOT %s OR node IN (FROM %s))"
-        .formatted(TestRuns.IS_YOUNG, all.derive(sql).materialized());
+    this.keepsTests =
+        policy.withTests()
+            || days.span().days() == 1
+            || everybody.messages().where("NOT " + days.isShortLived()).isEmpty();
+    this.isInUse = keepsTests ? "true" : "(NOT %s)".formatted(days.isShortLived());
   }
 
   /**
@@ -53,46 +38,43 @@ public final class NodesInUse {
   public record Charted(NodesOfDay nodes, long tests) {}
 
   /** The nodes of one group of versions. */
-  private record Counted(long number, long inUse, long tests) {}
+  private record OfVersion(int number, long inUse, long tests) {}
 
   /**
    * It has everybody if there is no other day, and all who run a new release: they cannot have been
-   * up for long.
+   * up for long. No version but a snapshot loses all its nodes.
    */
   public Charted forCharts(VersionCounts versions) throws SQLException {
     if (keepsTests) {
       return new Charted(everybody, 0);
     }
     var inUse = "(%s OR (%s) IS TRUE)".formatted(isInUse, versions.isNewOn(everybody.day()));
-    var version = versions.division(versions.on(everybody.day())).groupNumber();
+    var byVersion = versions.ofDay(everybody.day());
+    var version = versions.division(byVersion).groupNumber();
     var groups =
         Records.of(
-            Counted.class, everybody.messages(), COUNTS.formatted(version, inUse), "GROUP BY 1");
+            OfVersion.class, everybody.messages(), COUNTS.formatted(version, inUse), "GROUP BY 1");
     // The versions over time count everybody, so a reader can compute both halves of each.
     var split =
         groups.stream()
             .filter(group -> threshold.allowsRemoving(group.tests(), group.inUse()))
+            .filter(
+                group ->
+                    group.inUse() > 0
+                        || (group.number() > 0
+                            && versions.isSnapshot(byVersion.labels().get(group.number() - 1))))
             .toList();
-    if (split.isEmpty() || groups.stream().allMatch(group -> group.inUse() == 0)) {
+    if (split.isEmpty()) {
       return new Charted(everybody, 0);
     }
-    var numbers = split.stream().map(Counted::number).toList();
+    var numbers = split.stream().map(OfVersion::number).toList();
     return new Charted(
         everybody.where("%s OR (%s) NOT IN %s".formatted(inUse, version, numbers)),
-        split.stream().mapToLong(Counted::tests).sum());
+        split.stream().mapToLong(OfVersion::tests).sum());
   }
 
-  /**
-   * To compare with another day's. It makes no exception for a version: tests that count on one day
-   * only would look like a change. So its numbers must be published rounded.
-   */
-  public NodesOfDay forComparison() {
-    return everybody.where(isInUse);
-  }
-
-  /** The same, but it has everybody if nothing tells tests apart. */
-  public NodesOfDay forHeadlines() throws SQLException {
-    var inUse = forComparison();
-    return inUse.messages().isEmpty() ? everybody : inUse;
+  /** Whether the vendor wants short-lived nodes counted, or nothing tells them from others. */
+  public boolean countsEverybody() {
+    return keepsTests;
   }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +99,7 @@ public final class VersionCharts {
     return new Chart(
         "versions.spread",
         "How fast releases spread",
-        "Percent of all nodes, tests included, that ran a version, by the days since its release.",
+        "Percent of all nodes, short-lived ones included, that ran a version, by the days since its release.",
         Kind.CURVE,
         header,
         rows);
@@ -106,25 +107,24 @@ public final class VersionCharts {
 
   private @Nullable Figure percent(Release release, int passed) {
     var date = release.date();
-    return date == null ? null : versions.on(date.plusDays(passed)).percent(release.version());
+    return date == null || date.plusDays(passed).isAfter(day)
+        ? null
+        : versions.on(date.plusDays(passed)).percent(release.version());
   }
 
   public static Chart overTime(VersionCounts versions) {
     var names = versions.names();
-    var rows = new ArrayList<Row>();
-    for (var day : versions.days()) {
-      var row = Row.named(day.toString());
-      for (var name : names) {
-        row = row.with(versions.on(day).count(name));
-      }
-      rows.add(row);
-    }
+    var rows =
+        Row.daily(
+            versions.days(),
+            names,
+            (day, name) -> Optional.ofNullable(versions.on(day).count(name)));
     var header = new ArrayList<>(List.of("day"));
     header.addAll(names);
     return new Chart(
         "versions",
         "Versions over time",
-        "Which versions the nodes ran each day, tests included. Rare versions are in \"other\".",
+        "Which versions the nodes ran each day, short-lived ones included. Rare versions are in \"other\".",
         Kind.STACK,
         header,
         rows);

@@ -2,13 +2,14 @@ package dev.usagetelemetry.collector.figures.versions;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Days;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
@@ -17,6 +18,7 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VersionCounts {
 
-  private static final int MOST_VERSIONS = 8;
+  /** As many as the page has colors. */
+  private static final int MOST_VERSIONS = 12;
+
+  private static final int MOST_OF_A_DAY = 8;
   private static final int MOST_OF_OWN_FLEET = 50;
 
   /** The latest ones are shown even if only a few nodes run them yet. */
@@ -43,6 +48,13 @@ public final class VersionCounts {
   /** For how many days a release is new. */
   private static final int NEW = 7;
 
+  /** The nodes of a day whose messages have the same text for their version. */
+  public record VersionOfDay(LocalDate day, @Nullable String version, long nodes)
+      implements Days.Daily {}
+
+  private final List<VersionOfDay> rows;
+  private final DaySpan shown;
+  private final Map<String, String> namesOfTexts = new HashMap<>();
   private final Product product;
   private final PublicationPolicy policy;
   private final List<String> names;
@@ -52,21 +64,29 @@ public final class VersionCounts {
   /** What messages say for each shown version: {@code v4.4.0} and {@code 4.4.0} are one. */
   private final Map<String, Set<String>> texts = new TreeMap<>();
 
-  public VersionCounts(Relation messages, Product product, PublicationPolicy policy)
+  public VersionCounts(StoredDays stored, Product product, PublicationPolicy policy)
       throws SQLException {
     this.product = product;
     this.policy = policy;
-    for (var row : messages.select("day, version, count(*)", "GROUP BY 1, 2 ORDER BY 1")) {
-      var version = row.get(1);
+    this.shown = stored.shown();
+    this.rows =
+        stored
+            .source()
+            .daily(
+                VersionOfDay.class,
+                shown,
+                "SELECT day, version, count(*) FROM messages GROUP BY 1, 2");
+    for (var row : rows) {
+      var version = row.version();
       var name = nameOf(version);
       counts
-          .computeIfAbsent(LocalDate.parse(String.valueOf(row.get(0))), none -> new TreeMap<>())
-          .merge(name, Rows.number(row.get(2)), Long::sum);
+          .computeIfAbsent(row.day(), none -> new TreeMap<>())
+          .merge(name, row.nodes(), Long::sum);
       if (version != null) {
-        texts.computeIfAbsent(name, none -> new TreeSet<>()).add(String.valueOf(version));
+        texts.computeIfAbsent(name, none -> new TreeSet<>()).add(version);
       }
     }
-    var named = named(counts);
+    var named = named(counts.getOrDefault(stored.span().to(), Map.of()));
     counts.forEach((day, ofDay) -> days.put(day, group(ofDay, named, policy.threshold())));
     this.names = named.stream().filter(this::isShown).collect(Collectors.toList());
   }
@@ -76,33 +96,44 @@ public final class VersionCounts {
   }
 
   /**
-   * The latest versions, and those that most nodes ran over all days; the most frequent first. Each
-   * keeps its place and color in the chart, even if two have the same number of nodes.
+   * Those that most nodes run now, the latest ones, and then those of the past. They are in the
+   * order of their nodes over all days, so that each keeps its place in the chart.
    */
-  private List<String> named(Map<LocalDate, Map<String, Long>> counts) {
-    var sums = new LinkedHashMap<String, Long>();
-    for (var ofDay : counts.values()) {
-      ofDay.forEach((version, nodes) -> sums.merge(version, nodes, Long::sum));
-    }
-    sums.remove(Grouping.OTHER);
-    sums.keySet().removeIf(name -> isVersion(name) && !policy.isFollowed(product.id(), name));
+  private List<String> named(Map<String, Long> now) {
+    var sums = new HashMap<String, Long>();
+    counts
+        .values()
+        .forEach(day -> day.forEach((version, nodes) -> sums.merge(version, nodes, Long::sum)));
+    var ever = byFrequency(sums);
+    var running = byFrequency(now);
     var latest =
-        sums.keySet().stream()
-            .filter(VersionCounts::isVersion)
+        running.stream()
+            .filter(
+                name ->
+                    isVersion(name) && policy.threshold().count(now.getOrDefault(name, 0L)) != null)
             .sorted(new VersionOrder().reversed())
-            .limit(LATEST)
-            .toList();
-    var frequent =
-        sums.entrySet().stream()
-            .sorted(
-                Map.Entry.<String, Long>comparingByValue()
-                    .reversed()
-                    .thenComparing(Map.Entry.comparingByKey()))
-            .map(Map.Entry::getKey)
-            .toList();
+            .limit(LATEST);
     var chosen =
-        Stream.concat(latest.stream(), frequent.stream()).distinct().limit(MOST_VERSIONS).toList();
-    return frequent.stream().filter(chosen::contains).toList();
+        Stream.of(running.stream().limit(MOST_OF_A_DAY), latest, ever.stream())
+            .flatMap(each -> each)
+            .distinct()
+            .limit(MOST_VERSIONS)
+            .toList();
+    return ever.stream().filter(chosen::contains).toList();
+  }
+
+  private List<String> byFrequency(Map<String, Long> nodes) {
+    return nodes.entrySet().stream()
+        .sorted(
+            Map.Entry.<String, Long>comparingByValue()
+                .reversed()
+                .thenComparing(Map.Entry.comparingByKey()))
+        .map(Map.Entry::getKey)
+        .filter(
+            name ->
+                name.equals(Division.ABSENT)
+                    || (isVersion(name) && policy.isFollowed(product.id(), name)))
+        .toList();
   }
 
   private static Breakdown group(
@@ -145,6 +176,11 @@ public final class VersionCounts {
     return policy.isListed(product.id(), name);
   }
 
+  /** Whether it is a preview that no list has. */
+  boolean isSnapshot(String name) {
+    return !isListed(name) && VersionOrder.isPreview(name);
+  }
+
   /** What is known about a version that is shown under this name. */
   Release release(String name) {
     return policy.release(product.id(), name);
@@ -160,20 +196,25 @@ public final class VersionCounts {
     return group(ofDay, frequent.toList(), policy.threshold());
   }
 
-  /** Those on which a node reported, in order. */
-  Set<LocalDate> days() {
-    return days.keySet();
+  /** From the first to the last, with those on which no node reported. */
+  public List<LocalDate> days() {
+    return shown.dates();
   }
 
-  Breakdown on(LocalDate day) {
+  /** Too exact to be shown. */
+  public List<VersionOfDay> rows() {
+    return rows;
+  }
+
+  public Breakdown on(LocalDate day) {
     return days.getOrDefault(day, policy.threshold().breakdown(Map.of()));
   }
 
   /** The name for what a message says. */
-  String nameOf(@Nullable Object version) {
+  public String nameOf(@Nullable String version) {
     return version == null
         ? Division.ABSENT
-        : policy.shownVersion(product.id(), String.valueOf(version));
+        : namesOfTexts.computeIfAbsent(version, text -> policy.shownVersion(product.id(), text));
   }
 
   /**
@@ -183,8 +224,7 @@ public final class VersionCounts {
   String isNewOn(LocalDate day) {
     return releases().stream()
         .filter(release -> texts.containsKey(release.version()))
-        .filter(
-            release -> isListed(release.version()) || !VersionOrder.isPreview(release.version()))
+        .filter(release -> !isSnapshot(release.version()))
         .filter(release -> cameAfter(release, day.minusDays(NEW)))
         .map(release -> " OR " + condition(release.version()))
         .collect(Collectors.joining("", "false", ""));

@@ -4,56 +4,49 @@ import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.release.Release;
-import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How many nodes run the latest versions, how old versions are, and when their support ends. */
+/** How many nodes run the latest versions, and how old versions are. */
 public final class VersionHeadlines {
 
   private static final int LATEST = 3;
-  private static final int SOON = 90;
 
   private final VersionCounts versions;
-  private final VersionsInUse inUse;
+  private final VersionsInUse charted;
   private final PublicationPolicy policy;
-  private final LocalDate day;
-  private final Threshold threshold;
-  private final long nodes;
-
-  /** What nodes run, the newest first. */
-  private final List<Release> running;
 
   /**
    * Counts nothing yet.
    *
-   * @param inUse without any test, so its numbers are published only rounded
+   * @param charted the nodes in the chart of versions, with which the headlines have to agree
    */
-  public VersionHeadlines(VersionCounts versions, VersionsInUse inUse, PublicationPolicy policy) {
+  public VersionHeadlines(VersionCounts versions, VersionsInUse charted, PublicationPolicy policy) {
     this.versions = versions;
-    this.inUse = inUse;
+    this.charted = charted;
     this.policy = policy;
-    this.running =
-        inUse.exact().keySet().stream()
-            .filter(VersionCounts::isVersion)
-            .sorted(new VersionOrder().reversed())
-            .map(versions::release)
-            .toList();
-    this.day = inUse.day();
-    this.threshold = policy.threshold();
-    this.nodes = inUse.nodes();
   }
 
-  public List<Headline> headlines() {
+  /** Says "nobody" or "all" only if it holds for {@code everybody} who reported on that day. */
+  public List<Headline> headlines(VersionsInUse everybody) {
     var headlines = new ArrayList<Headline>();
-    latest().ifPresent(headlines::add);
+    var latest = latest();
+    if (!latest.isEmpty()) {
+      var some = charted.having(latest::contains);
+      var among = some.isEmpty() || some.equals(charted.exact()) ? everybody : charted;
+      var words =
+          policy.versions() == null
+              ? "run one of the three highest versions on this page: "
+              : "run one of the latest three versions: ";
+      headlines.add(
+          Headline.of("versions.latest", among.share(latest::contains), words + Words.or(latest)));
+    }
     var age = medianAge();
     if (age != null) {
       headlines.add(
@@ -63,7 +56,6 @@ public final class VersionHeadlines {
               age.isOne() ? " day" : " days",
               "is the age of the median version"));
     }
-    unsupported().ifPresent(headlines::add);
     return headlines;
   }
 
@@ -71,24 +63,29 @@ public final class VersionHeadlines {
    * Only a list of exact versions tells which are the latest. Without one, a vendor's users come
    * close, but the fleet of one organization may be years behind.
    */
-  private Optional<Headline> latest() {
-    if (policy.versions() != null) {
-      return listIsCurrent()
-          ? latest(versions.listed(), "run one of the latest three versions: ")
-          : Optional.empty();
+  private List<String> latest() {
+    var hasList = policy.versions() != null;
+    if (hasList ? !listIsCurrent() : policy.threshold().isOwnFleet()) {
+      return List.of();
     }
-    // A version that only tests run is left out.
-    var shown = versions.releases().stream().filter(running::contains).toList();
-    return threshold.isOwnFleet()
-        ? Optional.empty()
-        : latest(shown, "run one of the three highest versions on this page: ");
+    var known =
+        released(
+            hasList
+                ? versions.listed()
+                : versions.releases().stream()
+                    .filter(each -> charted.exact().containsKey(each.version()))
+                    .toList());
+    return known.size() > LATEST
+        ? known.stream().limit(LATEST).map(Release::version).toList()
+        : List.of();
   }
 
-  private Optional<Headline> latest(List<Release> releases, String words) {
-    var latest = releases.stream().limit(LATEST).toList();
-    var names = Words.or(latest.stream().map(Release::version).toList());
-    return Optional.ofNullable(releases.size() > LATEST ? percent(latest) : null)
-        .map(percent -> new Headline("versions.latest", percent, "%", words + names));
+  /** Without candidates, and without those that are only planned. */
+  private List<Release> released(List<Release> all) {
+    return all.stream()
+        .filter(each -> !VersionOrder.isPreview(each.version()))
+        .filter(each -> each.date() == null || !each.date().isAfter(charted.day()))
+        .toList();
   }
 
   /**
@@ -96,47 +93,31 @@ public final class VersionHeadlines {
    * 9.4.
    */
   private boolean listIsCurrent() {
-    var latest = versions.listed().stream().limit(LATEST).map(Release::version).toList();
+    var latest = released(versions.listed()).stream().limit(LATEST).map(Release::version).toList();
     var order = new VersionOrder();
-    return inUse.groups().labels().stream()
+    return charted.groups().labels().stream()
         .filter(VersionCounts::isVersion)
         .filter(name -> !versions.isListed(name) && !VersionOrder.isPreview(name))
         .noneMatch(name -> latest.stream().anyMatch(listed -> order.compare(name, listed) > 0));
   }
 
-  private Optional<Headline> unsupported() {
-    var ended = percent(with(Support.ENDED, day));
-    var soon = percent(with(Support.ENDED, day.plusDays(SOON)));
-    if (ended == null || soon == null || soon.isZero()) {
-      return Optional.empty();
-    }
-    var known = inUse.nodes(with(Support.ENDED, day)) + inUse.nodes(with(Support.SUPPORTED, day));
-    var unknown = threshold.roundedPercent(nodes - known, nodes);
-    var words =
-        "run a version without support. It will be %s%% in %d days if nobody updates"
-                .formatted(soon, SOON)
-            + (unknown == null || unknown.isZero()
-                ? ""
-                : ". It is unknown for %s%%".formatted(unknown));
-    return Optional.of(new Headline("versions.unsupported", ended, "%", words));
-  }
-
-  private List<Release> with(Support support, LocalDate on) {
-    return running.stream().filter(release -> release.supportOn(on) == support).toList();
-  }
-
-  private @Nullable Figure percent(List<Release> of) {
-    return threshold.roundedPercent(inUse.nodes(of), nodes);
-  }
-
-  /** How old the version is that half of the nodes are newer than; null if it is not known. */
+  /** Half of the nodes run a version that is at most this old; null if too few have a date. */
   private @Nullable Figure medianAge() {
-    var ages = new ArrayList<Threshold.Frequency>();
+    // A patch of an old line may be younger than a higher version.
+    var byAge = new TreeMap<Long, Long>();
     for (var release : versions.listed()) {
       var date = release.date();
-      var age = date == null ? null : Long.valueOf(ChronoUnit.DAYS.between(date, day));
-      ages.add(new Threshold.Frequency(age, inUse.nodes(List.of(release))));
+      if (date != null) {
+        byAge.merge(
+            Math.max(0, ChronoUnit.DAYS.between(date, charted.day())),
+            charted.exact().getOrDefault(release.version(), 0L),
+            Long::sum);
+      }
     }
-    return threshold.median(ages, nodes);
+    var ages =
+        byAge.entrySet().stream()
+            .map(each -> new Threshold.Frequency(each.getKey(), each.getValue()))
+            .toList();
+    return policy.threshold().median(ages, charted.nodes());
   }
 }

@@ -1,15 +1,17 @@
 package dev.usagetelemetry.collector.figures.versions;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
-import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +57,16 @@ public record VersionsInUse(
     return exact.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** The nodes with any of these versions; too exact to be shown. */
-  long nodes(List<Release> releases) {
-    return releases.stream().mapToLong(each -> exact.getOrDefault(each.version(), 0L)).sum();
+  /** The nodes with some of the versions; too exact to be shown. */
+  Map<String, Long> having(Predicate<String> version) {
+    var some = new HashMap<>(exact);
+    some.keySet().removeIf(version.negate());
+    return some;
+  }
+
+  /** The same as it agrees with the chart. */
+  Proportion share(Predicate<String> version) {
+    return requireNonNull(
+        groups.share(having(version)), "a product is shown only with enough nodes");
   }
 }

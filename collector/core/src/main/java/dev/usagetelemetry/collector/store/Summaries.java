@@ -1,0 +1,129 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Keeps results of queries over the packed days of a product, in a file for each day. A result
+ * counts only while its query and the files that it was read from are the same. If a file here is
+ * missing, damaged or cannot be written, that costs only time.
+ */
+public final class Summaries {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Summaries.class);
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  private final DataFolder data;
+  private final String product;
+  private final NavigableMap<LocalDate, Path> files;
+  private final Map<Path, String> stamps = new HashMap<>();
+  private final Map<LocalDate, ObjectNode> days = new HashMap<>();
+  private final Set<LocalDate> changed = new HashSet<>();
+
+  /** Notes the state of the files before any is read, so that a later change is never missed. */
+  public Summaries(DataFolder data, String product, NavigableMap<LocalDate, Path> files) {
+    this.data = data;
+    this.product = product;
+    this.files = files;
+    for (var file : files.values()) {
+      stamps.put(
+          file,
+          file.getFileName() + " " + file.toFile().length() + " " + file.toFile().lastModified());
+    }
+  }
+
+  /**
+   * Names a result. It is kept with the first of its days, and so expires with that.
+   *
+   * @param query changes whenever the same files may give other rows
+   */
+  public record Key<T>(Class<T> type, UUID query, LocalDate from, LocalDate to) {}
+
+  /** The rows that were kept, if they are still right. */
+  public <T> Optional<List<T>> find(Key<T> key) {
+    var kept = days.computeIfAbsent(key.from(), this::read).path(key.type().getSimpleName());
+    if (!kept.path("of").stringValue("").equals(digest(key, kept.path("rows")))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        kept.path("rows").valueStream().map(row -> JSON.treeToValue(row, key.type())).toList());
+  }
+
+  /** Replaces the rows of this type. */
+  public <T> void put(Key<T> key, List<T> rows) {
+    JsonNode tree = JSON.valueToTree(rows);
+    days.computeIfAbsent(key.from(), this::read)
+        .putObject(key.type().getSimpleName())
+        .put("of", digest(key, tree))
+        .set("rows", tree);
+    changed.add(key.from());
+  }
+
+  /** It covers the rows too, so damage cannot change a figure. */
+  private String digest(Key<?> key, JsonNode rows) {
+    var read =
+        files.subMap(key.from(), true, key.to(), true).values().stream().map(stamps::get).toList();
+    return UUID.nameUUIDFromBytes(
+            (key.query() + " " + read + rows).getBytes(StandardCharsets.UTF_8))
+        .toString();
+  }
+
+  private ObjectNode read(LocalDate day) {
+    try {
+      return JSON.readTree(Files.readAllBytes(data.summary(product, day)))
+              instanceof ObjectNode kept
+          ? kept
+          : JSON.createObjectNode();
+    } catch (IOException | JacksonException unusable) {
+      return JSON.createObjectNode();
+    }
+  }
+
+  /** Writes what is new. */
+  public void save() {
+    try {
+      for (var day : changed) {
+        if (data.packedDay(product, day).equals(files.get(day))) {
+          write(day);
+        }
+      }
+    } catch (IOException failure) {
+      LOG.debug("The summaries of {} are not kept: {}", product, failure.toString());
+    }
+  }
+
+  private void write(LocalDate day) throws IOException {
+    var incomplete = data.scratch().resolve("summary.json");
+    Files.write(incomplete, JSON.writeValueAsBytes(days.get(day)));
+    try {
+      // The collector has to remove the file in time, and could not if it were root's.
+      if (Files.getOwner(incomplete).equals(Files.getOwner(data.packedDay(product, day)))) {
+        var file = data.summary(product, day);
+        Files.createDirectories(requireNonNull(file.getParent()));
+        Files.move(incomplete, file, StandardCopyOption.ATOMIC_MOVE);
+      }
+    } finally {
+      Files.deleteIfExists(incomplete);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.usagetelemetry.collector.it;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A tab of a {@link Browser}, driven over the DevTools protocol, so that its keys are real ones.
+ */
+final class Tab implements AutoCloseable {
+
+  private static final Map<String, Integer> KEYS =
+      Map.of("Tab", 9, "Enter", 13, "Escape", 27, "ArrowDown", 40);
+
+  private final Process browser;
+  private final WebSocket socket;
+  private final BlockingQueue<JsonNode> answers = new LinkedBlockingQueue<>();
+  private final Map<String, Object> session = new HashMap<>();
+
+  Tab(Process browser, URI address) throws Exception {
+    this.browser = browser;
+    this.socket =
+        HttpClient.newHttpClient()
+            .newWebSocketBuilder()
+            .buildAsync(address, new Replies())
+            .get(1, TimeUnit.MINUTES);
+    var tab = call("Target.createTarget", Map.of("url", "about:blank")).path("targetId");
+    session.put(
+        "sessionId",
+        call("Target.attachToTarget", Map.of("targetId", tab, "flatten", true)).path("sessionId"));
+  }
+
+  private final class Replies implements WebSocket.Listener {
+    private final StringBuilder text = new StringBuilder();
+
+    @Override
+    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean isLast) {
+      text.append(part);
+      if (isLast) {
+        Optional.of(JsonMapper.shared().readTree(text.toString()))
+            .filter(message -> message.has("id"))
+            .ifPresent(answers::add);
+        text.setLength(0);
+      }
+      return WebSocket.Listener.super.onText(from, part, isLast);
+    }
+  }
+
+  void emulate(int width, String colors) throws Exception {
+    call(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 1000, "deviceScaleFactor", 1, "mobile", false));
+    call(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colors))));
+  }
+
+  /** Loads a page anew, as for somebody who was sent its address. */
+  void load(String address) throws Exception {
+    call("Page.navigate", Map.of("url", "about:blank"));
+    call("Page.navigate", Map.of("url", address));
+    expect("document.title !== '' && document.readyState", "complete");
+  }
+
+  void press(String... keys) throws Exception {
+    for (var key : keys) {
+      for (var type : List.of("keyDown", "keyUp")) {
+        call(
+            "Input.dispatchKeyEvent",
+            Map.of(
+                "type",
+                type,
+                "key",
+                key,
+                "windowsVirtualKeyCode",
+                KEYS.getOrDefault(key, 0),
+                "text",
+                key.equals("Enter") ? "\r" : key.length() == 1 ? key : ""));
+      }
+    }
+  }
+
+  /** Presses Tab until an element has the focus. */
+  void tabTo(String selector) throws Exception {
+    for (var presses = 0;
+        !Boolean.parseBoolean(evaluate("document.activeElement.matches(`" + selector + "`)"));
+        presses++) {
+      assertThat(presses).as("presses of Tab to reach %s", selector).isLessThan(60);
+      press("Tab");
+    }
+  }
+
+  String evaluate(String script) throws Exception {
+    var result = call("Runtime.evaluate", Map.of("expression", script, "awaitPromise", true));
+    assertThat(result.path("exceptionDetails").toString()).isEmpty();
+    return result.at("/result/value").asString("");
+  }
+
+  void expect(String script, String value) {
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> assertThat(evaluate(script)).as(script).isEqualTo(value));
+  }
+
+  void screenshot(Path to) throws Exception {
+    Files.write(
+        to,
+        Base64.getDecoder()
+            .decode(call("Page.captureScreenshot", Map.of()).path("data").asString()));
+  }
+
+  private JsonNode call(String method, Map<String, ?> parameters) throws Exception {
+    var request = new HashMap<>(session);
+    request.putAll(Map.of("id", 1, "method", method, "params", parameters));
+    socket.sendText(JsonMapper.shared().writeValueAsString(request), true).get();
+    var answer = requireNonNull(answers.poll(3, TimeUnit.MINUTES), method);
+    assertThat(answer.path("error").toString()).as(method).isEmpty();
+    return answer.path("result");
+  }
+
+  /** Its helpers would write into the profile while the test removes it. */
+  @Override
+  public void close() {
+    var helpers = browser.descendants().toList();
+    browser.destroyForcibly().onExit().join();
+    helpers.forEach(ProcessHandle::destroyForcibly);
+  }
+}
