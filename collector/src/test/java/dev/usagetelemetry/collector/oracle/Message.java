@@ -1,0 +1,84 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Server.DAY;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What a server has sent at some time. */
+record Message(Server server, String version, long time, long uptime) {
+
+  LocalDate day() {
+    return LocalDate.ofEpochDay(time / DAY);
+  }
+
+  /** All ids change every 90 days. */
+  long period() {
+    return time / DAY / 90;
+  }
+
+  boolean isYoung() {
+    return uptime < DAY;
+  }
+
+  long countedFor() {
+    return Math.min(uptime, DAY);
+  }
+
+  /** The part of its installation that the server is. */
+  double share() {
+    return 1.0 / number("configuration.clusterSize");
+  }
+
+  /** Null if the message lacks the field. Older releases have smaller schemas. */
+  @Nullable Object value(String field) {
+    if (Releases.lacks(version, field)) {
+      return null;
+    }
+    var job = server.jobs().get(field);
+    return switch (field) {
+      case "version" -> version;
+      case "uptime" -> uptime;
+      case "countedFor" -> countedFor();
+      default ->
+          job == null
+              ? server.settings().get(field)
+              : Long.valueOf(job.uses(time - countedFor(), time));
+    };
+  }
+
+  long number(String field) {
+    return value(field) instanceof Number number ? number.longValue() : 0;
+  }
+
+  boolean uses(String field) {
+    return number(field) > 0 || Boolean.TRUE.equals(value(field));
+  }
+
+  double usesADay(String field) {
+    return (double) number(field) * DAY / countedFor();
+  }
+
+  /** Whether it is in a group of a chart: a word, a number, or a range such as "2 to 4". */
+  static Predicate<Message> inGroup(String field, String label) {
+    var ends = Pattern.compile("(\\d+)(?: to (\\d+))?(?: days)?").matcher(label);
+    if (!ends.matches()) {
+      var word = Map.of("yes", "true", "no", "false", "absent", "null").getOrDefault(label, label);
+      return message -> word.equals(String.valueOf(message.value(field)));
+    }
+    var from = Long.parseLong(ends.group(1));
+    var to = ends.group(2) == null ? from : Long.parseLong(ends.group(2));
+    return message -> {
+      var number =
+          field.equals("uptime")
+              ? Math.floor((double) message.uptime / DAY)
+              : message.server.jobs().containsKey(field)
+                  ? Math.ceil(message.usesADay(field))
+                  : (double) message.number(field);
+      return message.value(field) != null && from <= number && number <= to;
+    };
+  }
+}

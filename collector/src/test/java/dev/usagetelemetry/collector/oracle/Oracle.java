@@ -1,0 +1,187 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.installations;
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Holds each figure of a product against plain counts of its world. What it does not know is a
+ * fault.
+ */
+final class Oracle {
+
+  final World world;
+  final Verdict verdict;
+  final JsonNode product;
+  final List<Message> everybody;
+  final Predicate<Message> isShortLived;
+
+  /**
+   * The nodes in the charts of the last day: of each version all, or all but the short-lived ones.
+   */
+  final List<Message> charted = new ArrayList<>();
+
+  private Oracle(World world, Verdict verdict, JsonNode product) {
+    this.world = world;
+    this.verdict = verdict;
+    this.product = product;
+    this.everybody = world.on(world.last());
+    this.isShortLived = world.isShortLived(world.today());
+    for (var row : chart("version").path("rows")) {
+      var all =
+          everybody.stream()
+              .filter(group("version", row.get(0).asString(), labels(chart("version"))))
+              .toList();
+      all.stream()
+          .filter(each -> row.get(1).asInt() == all.size() || !isShortLived.test(each))
+          .forEach(charted::add);
+    }
+  }
+
+  static Verdict judge(World world, Published published) {
+    var verdict = new Verdict(world.minGroup());
+    var figures = published.figures();
+    var product = figures.at("/products/0");
+    verdict.keys(figures, "made minGroup fleet products inventory notes");
+    for (var note : figures.path("notes")) {
+      verdict.require(
+          Set.of("RELEASES_DIFFER", "EARLIER_OPT_IN")
+                  .contains(text(note, "cause").toUpperCase(Locale.ROOT))
+              && Releases.lacks(Releases.OLDEST, text(note, "field")),
+          "a note without a cause",
+          note);
+    }
+    verdict.require(
+        product.isObject() == (world.on(world.last()).size() >= world.minGroup()),
+        "the product is shown",
+        product.isObject());
+    if (product.isObject()) {
+      var oracle = new Oracle(world, verdict, product);
+      oracle.judgeProduct();
+      new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
+      product
+          .path("deprecations")
+          .forEach(feature -> new UseChecks(oracle).deprecated(feature, published.page()));
+      published.alerts().forEach(new ChangeChecks(oracle)::alert);
+    }
+    new OtherOutputs(figures, verdict).judge(published);
+    return verdict;
+  }
+
+  private void judgeProduct() {
+    verdict.keys(
+        product,
+        "id name day nodes tests headlines changes charts crosses uses totals versions sections tallies deprecations exposure counted today trends");
+    verdict.require(
+        text(product, "day").equals(world.last().toString()), "the day", product.path("day"));
+    verdict.require(
+        text(product, "counted").equals(world.hasIds() ? "servers" : "starts"),
+        "what is counted",
+        product.path("counted"));
+    verdict.exact("nodes", product.path("nodes"), everybody.size());
+    verdict.exact(
+        "the nodes that are left out", product.path("tests"), everybody.size() - charted.size());
+    var groups = new GroupChecks(this);
+    var risks = new RiskChecks(this);
+    var uses = new UseChecks(this);
+    var installations = new InstallationChecks(this);
+    for (var headline : product.path("headlines")) {
+      verdict.keys(headline, "id number atMost fewerThan unit words");
+      switch (text(headline, "id")) {
+        case "installations" -> installations.headline(headline);
+        case "tests" -> installations.shortLived(headline);
+        case "versions.latest" -> groups.latest(headline);
+        case "versions.age" -> groups.age(headline);
+        case "versions.unsupported" -> risks.unsupported(headline);
+        case "versions.affected" -> risks.affected(headline);
+        default -> verdict.unknown(headline);
+      }
+    }
+    for (var chart : product.path("charts")) {
+      verdict.keys(chart, "id title words kind columns rows installations labels");
+      switch (text(chart, "id")) {
+        case "nodes" ->
+            eachDay(
+                chart,
+                (day, series, shown) ->
+                    verdict.exact("nodes on " + day, shown, world.on(day).size()));
+        case "versions" -> groups.overTime("version", chart);
+        case "versions.spread" -> groups.spread(chart);
+        case "advisories.spread" -> eachDay(chart, risks::fix);
+        case "installations" -> eachDay(chart, installations::day);
+        case "installations.weeks", "installations.months" -> installations.spans(chart);
+        case "uses:all" -> uses.chart(chart, "");
+        case "uses-of:commands" -> uses.chart(chart, "commands.");
+        case "daily:deliveries" -> eachDay(chart, uses::rate);
+        case "daily:commands" ->
+            eachDay(chart, (day, token, shown) -> uses.rate(day, "commands." + token, shown));
+        case "jobs" -> groups.tally(chart);
+        default -> groups.bars(chart);
+      }
+    }
+    product
+        .path("trends")
+        .forEach(chart -> groups.overTime(text(chart, "id").replace("trend:", ""), chart));
+    product.path("crosses").forEach(groups::cross);
+    product.path("totals").forEach(groups::total);
+    product.path("uses").forEach(uses::use);
+    product.path("tallies").forEach(uses::unused);
+    product.path("changes").forEach(new ChangeChecks(this)::sentence);
+    risks.exposure(product.path("exposure"));
+    groups.mostUsedVersion();
+  }
+
+  /** Judges one number of a chart over time. */
+  interface DayCheck {
+    void judge(LocalDate day, String series, JsonNode shown);
+  }
+
+  /** No day is skipped, and one without a message, or one that must not be shown, has no figure. */
+  void eachDay(JsonNode chart, DayCheck check) {
+    var day = LocalDate.parse(chart.at("/rows/0/0").asString());
+    for (var row : chart.path("rows")) {
+      verdict.require(row.get(0).asString().equals(day.toString()), "a skipped day before", row);
+      for (var at = 1; at < row.size(); at++) {
+        if (row.get(at).isNumber()) {
+          verdict.require(!world.on(day).isEmpty(), "a figure in a gap", row);
+          check.judge(day, chart.path("columns").get(at).asString(), row.get(at));
+        }
+      }
+      day = day.plusDays(1);
+    }
+  }
+
+  JsonNode chart(String id) {
+    return find(product.path("charts"), "id", id);
+  }
+
+  /** Missing if there is none. */
+  static JsonNode find(JsonNode several, String key, String value) {
+    return several
+        .valueStream()
+        .filter(each -> text(each, key).equals(value))
+        .findAny()
+        .orElse(several.path(-1));
+  }
+
+  static List<String> labels(JsonNode chart) {
+    return chart.path("rows").valueStream().map(row -> row.get(0).asString()).toList();
+  }
+
+  /** "Other" has those who are in none of the groups beside it. */
+  static Predicate<Message> group(String field, String label, List<String> beside) {
+    return label.equals("other")
+        ? beside.stream()
+            .map(each -> Message.inGroup(field, each))
+            .reduce(each -> false, Predicate::or)
+            .negate()
+        : Message.inGroup(field, label);
+  }
+}
