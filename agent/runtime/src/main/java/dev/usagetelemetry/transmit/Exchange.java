@@ -4,7 +4,9 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.notice.NoticeReader;
 import dev.usagetelemetry.transmit.Failure.Kind;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.time.Clock;
 import java.util.OptionalLong;
@@ -55,11 +57,13 @@ final class Exchange implements Runnable {
 
   private Outcome post() throws IOException {
     Socket connected = connector.connect(this::keep);
-    ResponseHead answer = exchange(connected);
+    // The head is read byte by byte, and each read of a socket is a system call.
+    InputStream in = new BufferedInputStream(connected.getInputStream());
+    ResponseHead answer = exchange(connected, in);
     Outcome result = judge(answer);
     if (result instanceof Outcome.Delivered
         && (request.format() == Format.OTLP || request.asksForNotices())) {
-      result = withBody(answer, connected);
+      result = withBody(answer, in);
     }
     if (connected instanceof SSLSocket tls) {
       closeGracefully(tls);
@@ -68,26 +72,26 @@ final class Exchange implements Runnable {
   }
 
   /** An endpoint may answer and close before it has read everything, such as with a status 413. */
-  private ResponseHead exchange(Socket connected) throws IOException {
+  private ResponseHead exchange(Socket connected, InputStream in) throws IOException {
     try {
       connected.getOutputStream().write(request.request(connector.endpoint()));
     } catch (IOException notRead) {
       try {
-        return ResponseHead.read(connected.getInputStream());
+        return ResponseHead.read(in);
       } catch (IOException noAnswer) {
         throw notRead;
       }
     }
-    return ResponseHead.read(connected.getInputStream());
+    return ResponseHead.read(in);
   }
 
   /** Reads what the endpoint says besides. If that never comes or is broken, the status counts. */
-  private Outcome withBody(ResponseHead answer, Socket connected) {
+  private Outcome withBody(ResponseHead answer, InputStream in) {
     Outcome delivered = new Outcome.Delivered();
     conclude(delivered);
     try {
       int longest = request.asksForNotices() ? NoticeReader.LONGEST + 1 : OtlpResponse.LONGEST;
-      byte[] body = ResponseBody.read(answer, connected.getInputStream(), longest);
+      byte[] body = ResponseBody.read(answer, in, longest);
       if (request.format() == Format.OTLP && OtlpResponse.isRejection(body)) {
         return replace(
             new Outcome.Failed(Failure.of(Kind.RECORD_REJECTED), OptionalLong.empty(), true));
