@@ -16,7 +16,7 @@
     <File name="CUT_AT_200" fileName="@folder@/cut200.log">
       <PatternLayout pattern="%-5.200m%n"/>
     </File>
-    <File name="DEVICE" fileName="/dev/null"/>
+    <File name="DEVICE" fileName="@device@"/>
     <Null name="NOTHING"/>
     <Console name="CONSOLE" target="SYSTEM_ERR"><PatternLayout pattern="%m%n"/></Console>
     <Console name="FOLLOWING" target="SYSTEM_ERR" follow="true">

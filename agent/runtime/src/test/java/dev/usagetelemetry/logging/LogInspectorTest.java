@@ -2,11 +2,13 @@ package dev.usagetelemetry.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.file.OpenFiles;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.FileHandler;
@@ -101,7 +103,6 @@ class LogInspectorTest {
             <AppenderRef ref="FILE"><ThresholdFilter level="WARN"/></AppenderRef> | NOBODY
             <ThresholdFilter level="WARN"/><AppenderRef ref="FILE"/>      | NOBODY
             <AppenderRef ref="NOTHING"/>                                  | NOBODY
-            <AppenderRef ref="DEVICE"/>                                   | NOBODY
             <AppenderRef ref="CUT_AT_20"/>                                | UNKNOWN
             <AppenderRef ref="CUT_AT_200"/>                               | LOG
             # an appender that forwards a text counts like those behind it
@@ -118,15 +119,28 @@ class LogInspectorTest {
             <AppenderRef ref="ROUTING_TO_NOTHING"/>                       | NOBODY
             """)
     void a_text_gets_as_far_as_the_appenders_write_it(String root, Reach reach) throws Exception {
+      assertThat(reachWith(root)).isEqualTo(reach);
+      assertThat(reach(logger(log4j, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);
+    }
+
+    /** Only Linux can be sure of it. */
+    @Test
+    void the_null_device_is_no_log() throws Exception {
+      assertThat(reachWith("<AppenderRef ref='DEVICE'/>"))
+          .isIn(
+              OpenFiles.isSupported()
+                  ? List.of(Reach.NOBODY)
+                  : List.of(Reach.NOBODY, Reach.UNKNOWN));
+    }
+
+    private Reach reachWith(String root) throws Exception {
       var logger = logger(log4j, LogRoute.LOGGER);
       var context = Reflected.call(Reflected.field(logger, "logger"), "getContext");
       log4j.writeConfigurations("INFO", root);
       Reflected.call(
           context, "setConfigLocation", log4j.file().resolveSibling("log4j2.xml").toUri());
       log4j.fillLogs();
-
-      assertThat(reach(logger)).isEqualTo(reach);
-      assertThat(reach(logger(log4j, "alone"))).as("not additive").isEqualTo(Reach.NOBODY);
+      return reach(logger);
     }
   }
 

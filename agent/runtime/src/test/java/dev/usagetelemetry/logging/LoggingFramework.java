@@ -6,6 +6,7 @@ import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.wiring.InstrumentedClasses;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -77,7 +78,11 @@ final class LoggingFramework implements AutoCloseable {
   void writeConfigurations(String level, String root) throws IOException {
     try (var files = Files.newDirectoryStream(Path.of("src/test/resources/logging"))) {
       for (var file : files) {
-        var text = Files.readString(file).replace("@folder@", folder.toString());
+        // A file of properties would take the backslashes of Windows for escapes.
+        var text =
+            Files.readString(file)
+                .replace("@folder@", folder.toString().replace('\\', '/'))
+                .replace("@device@", Redirect.DISCARD.file().getPath());
         Files.writeString(
             folder.resolve(file.getFileName()),
             text.replace("@level@", level).replace("@root@", root));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.SetSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,7 +49,9 @@ class CommandLineTest {
         .isEqualTo("Some of the output is lost: standard output is full or closed.\n");
   }
 
+  /** On Windows, picocli takes a variable of Git Bash for a terminal, and adds colors. */
   @Test
+  @SetSystemProperty(key = "picocli.ansi", value = "false")
   void the_help_of_every_command_lists_its_exit_codes() {
     for (var command : Commands.all().keySet()) {
       var help = run(command + " --help");
