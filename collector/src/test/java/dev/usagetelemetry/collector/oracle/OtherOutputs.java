@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.DoubleNode;
 
 /**
  * Once figures.json is judged, the metrics, the tables of {@code query} and the page must repeat
@@ -91,6 +93,8 @@ final class OtherOutputs {
   private static final Pattern SAMPLE = Pattern.compile("usage_telemetry_(\\w+)\\{(.*)} (\\S+)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
   private static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,-]\\d+)*");
+
+  private static final Pattern BAR = Pattern.compile("</td><td>([\\d,]+)</td><td>([\\d.]+)</td>");
 
   private record Value(String key, double number) {}
 
@@ -202,21 +206,22 @@ final class OtherOutputs {
         labels);
   }
 
-  /** It may compute only lengths of time, the number of unused tokens, and the shares of Java. */
+  /**
+   * It may compute only lengths of time, the number of unused tokens, and percentages that add up.
+   */
   private void page(Published published) {
-    var inventory = published.figures().path("inventory");
-    inventory
-        .path("java")
-        .forEach(
-            java ->
-                written.add(
-                    String.valueOf(
-                        Math.round(
-                                1000
-                                    * java.path("nodes").asDouble()
-                                    / inventory.path("nodes").asDouble())
-                            / 10.0)));
     var page = published.page();
+    var tables =
+        published
+            .figures()
+            .at("/products/0/charts")
+            .valueStream()
+            .filter(chart -> text(chart, "kind").equals("BARS"))
+            .map(chart -> "data-table=\"" + text(chart, "id") + '"');
+    Stream.concat(tables, Stream.of("data-inventory=\"java\""))
+        .mapToInt(page::indexOf)
+        .filter(at -> at >= 0)
+        .forEach(at -> addsUp(page.substring(at, page.indexOf("</table>", at))));
     var text =
         page.substring(page.indexOf("<body>"), page.indexOf("<script"))
             .replaceAll("<[^>]*>|\\d+ (days?|weeks|with no use)", " ");
@@ -229,5 +234,23 @@ final class OtherOutputs {
                     written.contains(each.group().replace(",", "")),
                     "only on the page",
                     each.group()));
+  }
+
+  private void addsUp(String table) {
+    var bars = BAR.matcher(table).results().toList();
+    var nodes = bars.stream().mapToDouble(bar -> number(bar.group(1)).asDouble()).sum();
+    var sum = 0.0;
+    for (var bar : bars) {
+      var percent = Double.parseDouble(bar.group(2));
+      verdict.percent(
+          "a bar on the page",
+          DoubleNode.valueOf(percent),
+          number(bar.group(1)).asDouble(),
+          nodes,
+          0);
+      written.add(bar.group(2));
+      sum += percent;
+    }
+    verdict.require(Math.abs(sum - 100) < 1e-6, "a table adds up to " + sum, table);
   }
 }

@@ -61,7 +61,7 @@ final class RiskChecks {
         isWhole &= group.path("percent").isNumber();
       }
     }
-    verdict.require(isWhole ? Math.abs(sum - 100) < 0.11 : sum < 100, "exposure adds up to", sum);
+    verdict.require(isWhole ? Math.abs(sum - 100) < 1e-6 : sum < 100, "exposure adds up to", sum);
     for (var advisory : exposure.path("advisories")) {
       verdict.keys(advisory, "id severity count percent fixed summary");
       share(

@@ -80,7 +80,7 @@ final class Judge {
           assertThat(number).isEqualTo(minGroup);
       case "versions.affected" ->
           enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
-      case "versions.age" -> enough(id, count(on(LAST).and(isInUse)));
+      case "versions.age" -> enough(id, count(isCharted));
       default -> fail("unknown headline " + id);
     }
   }

@@ -206,7 +206,13 @@ final class Outputs {
         assertThat(chart.path("installations"))
             .isEqualTo(original.orElseThrow().path("installations"));
         for (var row : chart.path("rows")) {
-          var cells = row.valueStream().skip(1).toList();
+          // The page moves the last digit of a bar's percentage, which follows from the counts.
+          var cells =
+              row.valueStream()
+                  .skip(1)
+                  .filter(
+                      cell -> !cell.isFloatingPointNumber() || !text(chart, "kind").equals("BARS"))
+                  .toList();
           assertThat(rows).anyMatch(whole -> whole.valueStream().toList().containsAll(cells));
         }
       }

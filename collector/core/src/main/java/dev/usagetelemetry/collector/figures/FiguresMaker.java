@@ -1,8 +1,5 @@
 package dev.usagetelemetry.collector.figures;
 
-import static java.util.Objects.requireNonNullElse;
-
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
@@ -12,6 +9,7 @@ import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
 import dev.usagetelemetry.collector.figures.losses.FieldNotes;
 import dev.usagetelemetry.collector.figures.losses.Note;
+import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -21,6 +19,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Computes the figures from Parquet files, with DuckDB. */
 public final class FiguresMaker {
@@ -60,22 +59,11 @@ public final class FiguresMaker {
           try (var connection = database.duplicate();
               var archived = new ArchivedDays(connection, data, product.get(), days)) {
             DuckDb.expectColumns(connection, product.get().fields().size());
-            var last = requireNonNullElse(days.lowerKey(today), days.lastKey());
-            var stored =
-                StoredDays.of(
-                    archived,
-                    new DaySpan(days.firstKey(), last),
-                    new DaySpan(days.firstKey(), days.lastKey()));
+            var stored = archived.until(today);
             var shown = ProductMaker.make(product.get(), stored, policy, answers);
             if (shown.isPresent()) {
               made.add(shown.get());
-              var until = days.lastKey().isBefore(today) ? today.minusDays(1) : days.lastKey();
-              DayNotes.refused(product.get(), stored, files, until).ifPresent(notes::add);
-              notes.addAll(
-                  FieldNotes.of(
-                      product.get(),
-                      archived.during(stored.lately(StoredDays.RECENT)),
-                      days.lastKey()));
+              notes.addAll(notes(product.get(), stored, files, today));
             }
           }
         }
@@ -92,5 +80,15 @@ public final class FiguresMaker {
         made.stream().map(ProductMaker.Made::figures).toList(),
         inventory,
         List.copyOf(notes));
+  }
+
+  private static List<Note> notes(
+      Product product, StoredDays days, Map<String, List<Path>> files, LocalDate today)
+      throws SQLException {
+    var last = days.shown().to();
+    var refused =
+        DayNotes.refused(product, days, files, last.isBefore(today) ? today.minusDays(1) : last);
+    var recent = days.source().during(days.lately(StoredDays.RECENT));
+    return Stream.concat(refused.stream(), FieldNotes.of(product, recent, last).stream()).toList();
   }
 }

@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.identity;
 import dev.usagetelemetry.collector.store.Relation;
 
 /**
- * Which nodes are tests, as SQL: those that were seen on one day only, and never up for a day. A
- * node without an id is never seen again, so its uptime alone decides.
+ * Which nodes are short-lived and so may be tests, as SQL: those that were seen on one day only,
+ * and never up for a day. A node without an id is never seen again, so its uptime alone decides.
  */
 public final class TestRuns {
 

@@ -115,13 +115,15 @@ record AllProducts(Figures figures, Inventory inventory) {
   }
 
   List<JavaLine> javas() {
+    var percents =
+        figures.threshold().percents(inventory.java().stream().map(Inventory.Java::nodes).toList());
     return inventory.java().stream()
         .map(
             java ->
                 new JavaLine(
                     Cell.of(java.version()),
                     java.nodes(),
-                    java.nodes().percentOf(inventory.nodes()),
+                    percents.get(inventory.java().indexOf(java)),
                     Cell.of(java.support(), java.supportEnds())))
         .toList();
   }

@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,12 @@ final class PageCharts {
   private PageCharts() {}
 
   static Figures of(Figures all) {
-    var products = all.products().stream().map(PageCharts::of).toList();
+    var products = all.products().stream().map(product -> of(product, all.threshold())).toList();
     return new Figures(
         all.made(), all.threshold(), all.fleet(), products, all.inventory(), all.notes());
   }
 
-  private static ProductFigures of(ProductFigures product) {
+  private static ProductFigures of(ProductFigures product, Threshold threshold) {
     var charts = new ArrayList<Chart>();
     for (var chart : product.charts()) {
       var overTime = tallyOverTime(chart, product);
@@ -41,7 +42,7 @@ final class PageCharts {
             .filter(lines -> lines.columns().size() > 1)
             .ifPresent(charts::add);
       } else if (!isToken(chart.id(), product)) {
-        charts.add(chart);
+        charts.add(chart.addingUp(threshold));
       }
     }
     return product.withCharts(List.copyOf(charts));

@@ -154,4 +154,9 @@ public final class PackedDays {
         : "CASE WHEN %s THEN %s ELSE %s END"
             .formatted(Eras.among(product, ERA, isWanted), value, otherwise);
   }
+
+  /** The type of the column of a field. */
+  public static String typeOf(SchemaField field) {
+    return StoredColumn.of(field.sentAs(), field.kind()).type();
+  }
 }

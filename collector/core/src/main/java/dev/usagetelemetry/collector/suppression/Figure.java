@@ -26,7 +26,11 @@ public final class Figure implements Comparable<Figure> {
   }
 
   private Figure percentOf(long total) {
-    return new Figure(parts(number.longValue(), total, 1000) / 10.0);
+    return ofTenths(parts(number.longValue(), total, 1000));
+  }
+
+  static Figure ofTenths(long tenths) {
+    return new Figure(tenths / 10.0);
   }
 
   /** Without a decimal, for a sentence, or for a count that is rounded. */

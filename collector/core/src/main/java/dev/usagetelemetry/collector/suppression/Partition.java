@@ -15,6 +15,8 @@ public final class Partition {
   private final List<Long> counts;
   private final long total;
   private final List<Long> rounded;
+
+  /** In tenths, if the counts are exact. */
   private final long[] percents;
 
   Partition(Rounder rounder, List<Long> counts, long total, long percent) {
@@ -25,11 +27,16 @@ public final class Partition {
     this.percents = apportion(rounded, percent);
   }
 
-  /** Sainte-Lague's method, after a first point for each group that is not empty. */
-  private static long[] apportion(List<Long> counts, long points) {
-    var given = counts.stream().mapToLong(Long::signum).toArray();
+  /** By the largest remainders, after a first point for each group that is not empty. */
+  static long[] apportion(List<Long> counts, long points) {
+    var scale = (double) points / Math.max(1, counts.stream().mapToLong(Long::longValue).sum());
+    var given =
+        counts.stream()
+            .mapToLong(
+                count -> Math.max(Long.signum(count), (long) (count * scale) - counts.size()))
+            .toArray();
     Comparator<Integer> byClaim =
-        Comparator.comparingDouble(at -> counts.get(at) / (given[at] + 0.5));
+        Comparator.comparingDouble(at -> counts.get(at) * scale - given[at]);
     for (var left = points - LongStream.of(given).sum(); left > 0; left--) {
       IntStream.range(0, given.length).boxed().max(byClaim).ifPresent(at -> given[at]++);
     }
@@ -56,8 +63,9 @@ public final class Partition {
     if (rounder.isSmall(count)) {
       return rounder.hidden();
     }
-    return rounder.minGroup() <= 1
-        ? rounder.of(count, total)
-        : new Proportion(new Figure(rounder.part(count, total)), new Figure(percent), null);
+    return new Proportion(
+        new Figure(rounder.part(count, total)),
+        rounder.minGroup() <= 1 ? Figure.ofTenths(percent) : new Figure(percent),
+        null);
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,7 +187,19 @@ public final class Threshold {
    * charts.
    */
   public Partition partition(List<Long> counts) {
-    return new Partition(rounder, counts, counts.stream().mapToLong(Long::longValue).sum(), 100);
+    return new Partition(
+        rounder,
+        counts,
+        counts.stream().mapToLong(Long::longValue).sum(),
+        isOwnFleet() ? 1000 : 100);
+  }
+
+  /**
+   * The percentages of counts that are shown anyway, with one decimal, so that they add up to 100.
+   */
+  public List<Figure> percents(List<Figure> shown) {
+    var counts = shown.stream().map(each -> each.number().longValue()).toList();
+    return LongStream.of(Partition.apportion(counts, 1000)).mapToObj(Figure::ofTenths).toList();
   }
 
   /**

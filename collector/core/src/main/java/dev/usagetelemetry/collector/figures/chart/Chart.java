@@ -1,9 +1,13 @@
 package dev.usagetelemetry.collector.figures.chart;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,20 @@ public record Chart(
     var isSame = ofRows.equals(rows.stream().map(Row::name).toList());
     return new Chart(
         id, title, words, kind, columns, rows, installations, isSame ? List.of() : ofRows);
+  }
+
+  /** The same with percentages that add up to 100, if its bars have each node once. */
+  public Chart addingUp(Threshold threshold) {
+    if (kind != Kind.BARS || id.equals("components")) {
+      return this;
+    }
+    var percents =
+        threshold.percents(rows.stream().map(row -> requireNonNull(row.figure(1))).toList());
+    var bars =
+        IntStream.range(0, rows.size())
+            .mapToObj(at -> rows.get(at).withPercent(percents.get(at)))
+            .toList();
+    return new Chart(id, title, words, kind, columns, bars, installations, labels);
   }
 
   /** For a product whose installations cannot be counted. */

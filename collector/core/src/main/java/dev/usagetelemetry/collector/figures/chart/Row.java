@@ -51,6 +51,13 @@ public final class Row {
     return new Row(renamed);
   }
 
+  /** A bar with another percentage. */
+  Row withPercent(Figure percent) {
+    var changed = new ArrayList<@Nullable Object>(cells);
+    changed.set(2, percent);
+    return new Row(changed);
+  }
+
   private Row append(@Nullable Object cell) {
     var longer = new ArrayList<@Nullable Object>(cells);
     longer.add(cell);

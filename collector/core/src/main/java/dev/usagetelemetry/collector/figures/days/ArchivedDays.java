@@ -1,14 +1,15 @@
 package dev.usagetelemetry.collector.figures.days;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.estimate.Days;
 import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.PackedDays;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Summaries;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +63,13 @@ public final class ArchivedDays implements Days, AutoCloseable {
     return days;
   }
 
+  /** These days, of which those before today are over. */
+  public StoredDays until(LocalDate today) throws SQLException {
+    var last = requireNonNullElse(files.lowerKey(today), files.lastKey());
+    return StoredDays.of(
+        this, new DaySpan(files.firstKey(), last), new DaySpan(files.firstKey(), files.lastKey()));
+  }
+
   /** It has a column for each field of the product, so the same SQL fits any days. */
   @Override
   public Relation during(DaySpan span) throws SQLException {
@@ -72,6 +80,11 @@ public final class ArchivedDays implements Days, AutoCloseable {
     var view = views.get(wanted);
     if (view == null) {
       view = withAllFields(MessageView.of(connection, product, wanted));
+      // Queries count days from the first one, and somebody may have renamed an older file.
+      view =
+          view.where(
+              "day BETWEEN DATE '%s' AND DATE '%s'"
+                  .formatted(in(span).firstKey(), in(span).lastKey()));
       if (wanted.size() == 1
           && wanted.get(0).toFile().length() < SMALL_BYTES
           && product.fields().size() <= DuckDb.MANY_COLUMNS) {
@@ -90,15 +103,10 @@ public final class ArchivedDays implements Days, AutoCloseable {
             .map(
                 field ->
                     ", NULL::%s AS %s"
-                        .formatted(type(field), DuckDb.quoteIdentifier(field.column())))
+                        .formatted(
+                            PackedDays.typeOf(field), DuckDb.quoteIdentifier(field.column())))
             .collect(Collectors.joining());
     return missing.isEmpty() ? view : view.derive("SELECT *%s FROM %s".formatted(missing, view));
-  }
-
-  private static String type(SchemaField field) {
-    return field.kind() == SchemaField.Kind.TIME_SPAN
-        ? "BIGINT"
-        : field.column().equals("gossip") ? "MAP(UUID, VARCHAR)" : field.kind().type();
   }
 
   @Override

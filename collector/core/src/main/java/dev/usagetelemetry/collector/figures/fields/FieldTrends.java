@@ -120,8 +120,8 @@ public final class FieldTrends {
             new Lines(
                 field.column(),
                 headings.of(field),
-                "Nodes for which it is so",
-                Map.of(Division.YES, column + "::VARCHAR = 'true'"),
+                "Nodes that say yes",
+                Map.of(Division.YES, column),
                 false));
       } else if (field.kind() == SchemaField.Kind.WORD && field.isListed()) {
         all.add(
@@ -133,9 +133,7 @@ public final class FieldTrends {
                 false));
       } else if (field.kind() == SchemaField.Kind.WORD && !field.words().isEmpty()) {
         var words = new TreeMap<String, String>();
-        field
-            .words()
-            .forEach(word -> words.put(word, column + "::VARCHAR = " + DuckDb.quoteLiteral(word)));
+        field.words().forEach(word -> words.put(word, column + " = " + DuckDb.quoteLiteral(word)));
         all.add(
             new Lines(field.column(), headings.of(field), "Nodes with each value", words, true));
       }
