@@ -19,6 +19,7 @@ public final class DaysInMemory {
         days ->
             whole.where("day BETWEEN DATE '%s' AND DATE '%s'".formatted(days.from(), days.to())),
         span,
-        span);
+        span,
+        true);
   }
 }

@@ -50,6 +50,7 @@ public final class FiguresMaker {
     }
     var answers = new Answers(products, policy);
     try (var database = DuckDb.inMemory(data.scratch())) {
+      DuckDb.keepFileHeaders(database);
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
         var all = ArchivedDays.byDay(entry.getValue());
@@ -88,7 +89,7 @@ public final class FiguresMaker {
     var last = days.shown().to();
     var refused =
         DayNotes.refused(product, days, files, last.isBefore(today) ? today.minusDays(1) : last);
-    var recent = days.source().during(days.lately(StoredDays.RECENT));
-    return Stream.concat(refused.stream(), FieldNotes.of(product, recent, last).stream()).toList();
+
+    return Stream.concat(refused.stream(), FieldNotes.of(product, days).stream()).toList();
   }
 }

@@ -163,7 +163,9 @@ final class ProductMaker {
   }
 
   private void addVersions() throws SQLException {
-    changes.addAll(VanishedNodes.words(days, versions, reporters.identity(), threshold));
+    if (product.hasNodes() && product.idsOutliveProcess()) {
+      changes.addAll(VanishedNodes.words(days, versions, reporters.identity(), threshold));
+    }
     charts.add(VersionCharts.overTime(versions));
     charts.addAll(new VersionCharts(versions, day.versions(), threshold).charts());
     // The versions of servers without a profile are of different products.

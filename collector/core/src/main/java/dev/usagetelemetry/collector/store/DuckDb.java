@@ -59,6 +59,13 @@ public final class DuckDb {
     }
   }
 
+  /** For a database whose queries open the same files again and again. */
+  public static void keepFileHeaders(Connection connection) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute("SET GLOBAL parquet_metadata_cache = true");
+    }
+  }
+
   /** The messages in some Parquet files, as SQL. Older ones may lack a column. */
   public static String messages(List<Path> files) {
     return files.stream()

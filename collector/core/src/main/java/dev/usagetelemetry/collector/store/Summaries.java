@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,6 +38,7 @@ public final class Summaries {
   private final NavigableMap<LocalDate, Path> files;
   private final Map<Path, String> stamps = new HashMap<>();
   private final Map<LocalDate, ObjectNode> days = new HashMap<>();
+  private final Map<Class<?>, ObjectReader> readers = new HashMap<>();
   private final Set<LocalDate> changed = new HashSet<>();
 
   /** Notes the state of the files before any is read, so that a later change is never missed. */
@@ -62,25 +63,25 @@ public final class Summaries {
   /** The rows that were kept, if they are still right. */
   public <T> Optional<List<T>> find(Key<T> key) {
     var kept = days.computeIfAbsent(key.from(), this::read).path(key.type().getSimpleName());
-    if (!kept.path("of").stringValue("").equals(digest(key, kept.path("rows")))) {
+    var rows = kept.path("rows").stringValue("");
+    if (!kept.path("of").stringValue("").equals(digest(key, rows))) {
       return Optional.empty();
     }
-    return Optional.of(
-        kept.path("rows").valueStream().map(row -> JSON.treeToValue(row, key.type())).toList());
+    return Optional.of(readers.computeIfAbsent(key.type(), JSON::readerForListOf).readValue(rows));
   }
 
   /** Replaces the rows of this type. */
   public <T> void put(Key<T> key, List<T> rows) {
-    JsonNode tree = JSON.valueToTree(rows);
+    var text = JSON.writeValueAsString(rows);
     days.computeIfAbsent(key.from(), this::read)
         .putObject(key.type().getSimpleName())
-        .put("of", digest(key, tree))
-        .set("rows", tree);
+        .put("of", digest(key, text))
+        .put("rows", text);
     changed.add(key.from());
   }
 
   /** It covers the rows too, so damage cannot change a figure. */
-  private String digest(Key<?> key, JsonNode rows) {
+  private String digest(Key<?> key, String rows) {
     var read =
         files.subMap(key.from(), true, key.to(), true).values().stream().map(stamps::get).toList();
     return UUID.nameUUIDFromBytes(

@@ -69,7 +69,9 @@ public final class Figure implements Comparable<Figure> {
   /** As people read it: "1,200", "12.5". */
   @Override
   public String toString() {
-    return number instanceof Long whole ? "%,d".formatted(whole) : number.toString();
+    return number instanceof Long whole && Math.abs(whole) >= 1000
+        ? "%,d".formatted(whole)
+        : number.toString();
   }
 
   @Override

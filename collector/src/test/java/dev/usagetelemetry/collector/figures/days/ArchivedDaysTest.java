@@ -40,10 +40,9 @@ class ArchivedDaysTest {
     var first = Page.json(figures(product, 1));
     var summary = folder.resolve(".summaries/job-mq/" + OLD + ".json");
     var kept = Files.readString(summary);
-    assertThat(kept).contains("\"nodes\":3");
+    assertThat(kept).contains(":3}");
 
-    for (var damaged :
-        List.of("", kept.substring(0, 50), kept.replace("\"nodes\":3", "\"nodes\":4"))) {
+    for (var damaged : List.of("", kept.substring(0, 50), kept.replace(":3}", ":4}"))) {
       Files.writeString(summary, damaged);
       assertThat(Page.json(figures(product, 1))).isEqualTo(first);
     }

@@ -67,7 +67,10 @@ public final class ArchivedDays implements Days, AutoCloseable {
   public StoredDays until(LocalDate today) throws SQLException {
     var last = requireNonNullElse(files.lowerKey(today), files.lastKey());
     return StoredDays.of(
-        this, new DaySpan(files.firstKey(), last), new DaySpan(files.firstKey(), files.lastKey()));
+        this,
+        new DaySpan(files.firstKey(), last),
+        new DaySpan(files.firstKey(), files.lastKey()),
+        product.hasNodes());
   }
 
   /** It has a column for each field of the product, so the same SQL fits any days. */

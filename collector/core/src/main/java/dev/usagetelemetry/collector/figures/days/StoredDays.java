@@ -22,8 +22,12 @@ public record StoredDays(Days source, DaySpan span, DaySpan shown, String isShor
   /** How far back any figure reads the messages themselves. */
   public static final int RECENT = 90;
 
-  /** Finds the nodes that were seen again. */
-  public static StoredDays of(Days source, DaySpan span, DaySpan shown) throws SQLException {
+  /** Finds the nodes that were seen again, as none without an id can be. */
+  public static StoredDays of(Days source, DaySpan span, DaySpan shown, boolean hasIds)
+      throws SQLException {
+    if (!hasIds) {
+      return new StoredDays(source, span, shown, TestRuns.IS_YOUNG);
+    }
     var recent = source.during(new DaySpan(span.last(RECENT).from(), shown.to()));
     var seenAgain = recent.derive(TestRuns.seenAgain(recent)).materialized();
     return new StoredDays(

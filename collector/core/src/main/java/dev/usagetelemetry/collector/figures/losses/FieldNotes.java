@@ -2,15 +2,14 @@ package dev.usagetelemetry.collector.figures.losses;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.usagetelemetry.collector.estimate.Days;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
 import dev.usagetelemetry.collector.schema.Era;
 import dev.usagetelemetry.collector.schema.History;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Eras;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -20,12 +19,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** The fields whose figures lack values, or depend on which releases have reported. */
 public final class FieldNotes {
-  /** As far as the users of a feature are counted. */
-  private static final int DAYS = 90;
+  /** The empty name keeps a row for an era that has lost nothing. */
+  private static final String SQL =
+      """
+      SELECT DISTINCT day, %s, unnest(list_append(lost, ''))
+      FROM (SELECT DISTINCT day, version, %s AS lost FROM messages)
+      """;
+
+  private record LostOnDay(LocalDate day, int era, String field) implements Days.Daily {}
 
   private final Product product;
   private final History history;
@@ -38,15 +44,10 @@ public final class FieldNotes {
     this.history = product.history();
   }
 
-  /** For the days up to the last one that is shown. */
-  public static List<Note> of(Product product, Relation messages, LocalDate last)
-      throws SQLException {
+  /** For the days in which the users of a feature are counted. */
+  public static List<Note> of(Product product, StoredDays days) throws SQLException {
     var made = new FieldNotes(product);
-    made.read(
-        messages.where(
-            "day BETWEEN DATE %s AND DATE %s"
-                .formatted(
-                    DuckDb.quoteLiteral(last.minusDays(DAYS - 1)), DuckDb.quoteLiteral(last))));
+    made.read(days);
     product.fields().forEach(made::add);
     var byKey =
         product.fields().stream()
@@ -62,22 +63,14 @@ public final class FieldNotes {
     return List.copyOf(made.notes);
   }
 
-  private void read(Relation recent) throws SQLException {
-    var distinct =
-        recent
-            .derive(
-                "SELECT version, %s AS lost, max(day) AS day FROM %s GROUP BY ALL"
-                    .formatted(SchemaField.UNKNOWN, recent))
-            .materialized();
-    for (var row : distinct.select("DISTINCT " + Eras.number(product, "version"), "")) {
-      eras.add(history.eras().get((int) Rows.number(row.get(0))));
-    }
-    for (var row :
-        distinct
-            .derive("SELECT day, unnest(lost) AS field FROM " + distinct)
-            .select("field, max(day)", "GROUP BY 1")) {
-      lastDropped.put(String.valueOf(row.get(0)), String.valueOf(row.get(1)));
-    }
+  private void read(StoredDays days) throws SQLException {
+    var sql = SQL.formatted(Eras.number(product, "version"), SchemaField.UNKNOWN);
+    var rows = days.source().daily(LostOnDay.class, days.lately(StoredDays.RECENT), sql);
+    rows.stream().map(LostOnDay::era).distinct().map(history.eras()::get).forEach(eras::add);
+    rows.forEach(
+        row ->
+            lastDropped.merge(
+                row.field(), row.day().toString(), BinaryOperator.maxBy(String::compareTo)));
   }
 
   private void add(SchemaField field) {
