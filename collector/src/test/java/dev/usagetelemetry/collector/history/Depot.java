@@ -118,8 +118,12 @@ final class Depot {
     }
   }
 
-  void packUpTo(int day) throws IOException {
+  void tryToPackUpTo(int day) throws IOException {
     new Archive(data, products).tidy(FIRST_DAY.plusDays(day + 1), Period.ofYears(1));
+  }
+
+  void packUpTo(int day) throws IOException {
+    tryToPackUpTo(day);
     assertThat(folder.resolve("data/" + FIRST_DAY.plusDays(day) + ".duckdb")).doesNotExist();
   }
 

@@ -156,4 +156,16 @@ class NextReleaseTest {
         .map(SchemaField::column)
         .containsExactly("commands.Xml", "wait_flag");
   }
+
+  @Test
+  void late_messages_do_not_replace_a_packed_day_that_cannot_be_read() throws Exception {
+    depot.start(depot.schema("1.0", SECONDS));
+    var packed = Files.writeString(folder.resolve("data/depot/2026-11-20.parquet"), "damaged");
+    depot.post(0, message("1.0", 0, "'wait':1"));
+
+    depot.tryToPackUpTo(0);
+
+    assertThat(packed).hasContent("damaged");
+    assertThat(folder.resolve("data/2026-11-20.duckdb")).exists();
+  }
 }

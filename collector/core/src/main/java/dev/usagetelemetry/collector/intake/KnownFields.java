@@ -73,7 +73,8 @@ final class KnownFields {
   }
 
   private static boolean fits(JsonNode value, Allowed allowed) {
-    return allowed.accepts(value) && PlainValues.isPlain(value);
+    // In this order, so that the validator never computes with a huge number.
+    return PlainValues.isPlain(value) && allowed.accepts(value);
   }
 
   private boolean keepsAPart(ObjectNode parent, String key, Allowed allowed, String name) {

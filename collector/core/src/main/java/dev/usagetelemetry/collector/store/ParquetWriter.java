@@ -112,8 +112,7 @@ final class ParquetWriter {
     var incomplete = Files.createTempFile(data.scratch(), product.id(), ".parquet");
     try {
       var existing = data.packedDay(product.id(), day);
-      // A damaged file beside the day's messages is what an interrupted copy leaves.
-      var hasOlder = Files.exists(existing) && DamagedFiles.isIntact(connection, existing);
+      var hasOlder = Files.exists(existing);
       var older = hasOlder ? OLDER.formatted(DuckDb.quoteLiteral(existing)) : "";
       var columns = new Columns(Shape.of(connection, product));
       // Rows with many columns are too large to sort, so their messages are sorted instead.
