@@ -50,7 +50,7 @@ public final class FiguresMaker {
     }
     var answers = new Answers(products, policy);
     try (var database = DuckDb.inMemory(data.scratch())) {
-      DuckDb.keepFileHeaders(database);
+
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
         var all = ArchivedDays.byDay(entry.getValue());

@@ -56,13 +56,8 @@ public final class DuckDb {
     try (var statement = connection.createStatement()) {
       statement.execute(
           "SET disabled_optimizers = " + quoteLiteral(columns > MANY_COLUMNS ? "join_order" : ""));
-    }
-  }
-
-  /** For a database whose queries open the same files again and again. */
-  public static void keepFileHeaders(Connection connection) throws SQLException {
-    try (var statement = connection.createStatement()) {
-      statement.execute("SET GLOBAL parquet_metadata_cache = true");
+      // Many queries open the same files. The headers of wide ones would take too much memory.
+      statement.execute("SET GLOBAL parquet_metadata_cache = " + (columns <= MANY_COLUMNS));
     }
   }
 
