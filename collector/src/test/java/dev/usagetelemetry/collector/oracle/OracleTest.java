@@ -28,6 +28,14 @@ class OracleTest {
     assertTrue(RandomWorld.of(seed));
   }
 
+  /** In 66 the outage ends today, and in 77 the ids change during it. */
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(ints = {66, 77})
+  void so_it_is_after_an_outage(int seed) throws Exception {
+    assertTrue(RandomWorld.of(seed));
+  }
+
   @Tag("full")
   @ParameterizedTest
   @EnumSource

@@ -79,7 +79,9 @@ public record Rule(Kind kind, int percent) {
   /** Nobody wants to hear for a year that a product is gone. */
   private static boolean isSilent(ProductFigures product, Figures figures) {
     var yesterday = figures.made().minusDays(1);
-    return product.day().isBefore(yesterday) && product.day().isAfter(yesterday.minusDays(WEEK));
+    return product.today() == null
+        && product.day().isBefore(yesterday)
+        && product.day().isAfter(yesterday.minusDays(WEEK));
   }
 
   private void fallen(ProductFigures product, Chart chart, Threshold threshold, List<String> to) {

@@ -19,7 +19,9 @@ final class Presence {
   /**
    * {@code young} has a bit for each day on which all nodes that reported had been up for less than
    * a day. {@code older} is true if a node was up before the ids changed. {@code test} is the rule
-   * of {@link TestRuns} for a whole installation.
+   * of {@link TestRuns} for a whole installation. If the ids changed during an outage, the first
+   * two days after it count as {@code at_once}, and nobody who was seen in the three days before it
+   * is {@code gone}.
    */
   private static final String SQL =
       """
@@ -31,9 +33,11 @@ final class Presence {
         GROUP BY %4$s HAVING %5$s),
       alike AS (
         SELECT days, older, count(*) AS n, days & ~old AS young, young & ~1::HUGEINT AS late,
-          young = days AND bit_count(days) = 1 AS test, (days & 1) <> 0 AS at_once,
+          young = days AND bit_count(days) = 1 AS test, min(days & -days) OVER () AS first_day,
+          (days & if(first_day = 1, 1, 3 * first_day)) <> 0 AS at_once,
           ((late & days & -days) <> 0)::INTEGER AS first_starts, bit_count(late) AS starts,
-          test OR (days & %6$s::HUGEINT) = 0 AS gone
+          bit_or(days) OVER () AS all_days,
+          test OR if((all_days & %6$s::HUGEINT) = %6$s::HUGEINT, (days & %6$s::HUGEINT) = 0, days <= all_days >> 3) AS gone
         FROM installations GROUP BY days, old, older)
       SELECT span, test, sum(n), sum(n) FILTER (is_first AND NOT older AND NOT at_once),
         sum(n) FILTER (is_first AND NOT older AND at_once), sum(n) FILTER (is_last AND gone),
