@@ -23,7 +23,7 @@ import tools.jackson.core.json.JsonFactory;
 /**
  * Answers a command line that attaches to this JVM: {@code preview} shows the message that would be
  * sent now, {@code explain} how it is made, {@code status} the outcome of the last one. An answer
- * contains no value that a message could not contain.
+ * contains no value that a request could not contain.
  */
 public final class Answers {
 
@@ -83,6 +83,10 @@ public final class Answers {
     }
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
+      context
+          .settings()
+          .service()
+          .ifPresent(label -> answer.writeStringProperty("service", label.text()));
       deprecated(status.reporting(), answer);
       notices(status, answer);
     }

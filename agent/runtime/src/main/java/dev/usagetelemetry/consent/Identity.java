@@ -69,7 +69,7 @@ public record Identity(
         header
             .optOutSetting()
             .orElse(header.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
-        settings.precision() == Precision.STRICT,
+        settings.precision() == Precision.STRICT && settings.service().isEmpty(),
         promise(settings),
         settings.asksForNotices());
   }
@@ -87,11 +87,19 @@ public record Identity(
    */
   private static String promise(Settings settings) {
     var promise = "";
-    if (settings.precision() != Precision.STRICT) {
+    var service = settings.service();
+    if (settings.precision() != Precision.STRICT || service.isPresent()) {
+      var names =
+          service.isEmpty()
+              ? "It holds no names"
+              : "It is labeled with the service name \""
+                  + service.get().text()
+                  + "\". It holds no other names";
       promise =
           settings.ids() == Ids.NONE
-              ? "It holds no names, no addresses and no ids."
-              : "It holds no names and no addresses, and its ids change "
+              ? names + ", no addresses and no ids."
+              : names
+                  + " and no addresses, and its ids change "
                   + (settings.ids() == Ids.PERIOD ? "every 90 days." : "at each start.");
     }
     return settings.until().isPresent()

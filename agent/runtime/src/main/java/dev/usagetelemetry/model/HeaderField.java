@@ -16,12 +16,16 @@ public record HeaderField(String name, String value) {
   /** The field in which each request names its product, by the id of its profile. */
   public static final String PRODUCT = "Usage-Telemetry-Product";
 
+  /** The field with the label that a policy asks for. No list of {@code headers} can name it. */
+  public static final String SERVICE = "Usage-Telemetry-Service";
+
   /** Fields that only the agent may set, since they control the request. */
   private static final List<String> OURS =
       List.of(
           "host",
           "user-agent",
           "usage-telemetry-product",
+          "usage-telemetry-service",
           "content-type",
           "content-length",
           "content-encoding",

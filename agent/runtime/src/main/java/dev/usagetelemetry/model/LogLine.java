@@ -11,6 +11,9 @@ public enum LogLine {
   SENDING(Form.PLAIN, "Sending usage telemetry to {URL}:"),
   SENDING_WITH_HEADERS(
       Form.PLAIN, "Sending usage telemetry to {URL}, with the header fields {NAMES}:"),
+  SENDING_LABELED(
+      Form.PLAIN,
+      "Sending usage telemetry to {URL}, as the service \"{LABEL}\", with the header fields {NAMES}:"),
   OPTED_OUT(Form.NOT_SENT, "since you have opted out by setting {SOURCE}"),
   MAY_HAVE_OPTED_OUT(Form.NOT_SENT, "since {CAUSE}, which counts as opted out"),
   NOT_DISCLOSED(Form.NOT_SENT, "since it could not be disclosed"),
@@ -54,6 +57,9 @@ public enum LogLine {
       Form.NOTE, "setting {KEY} in {PLACE} lists \"{ITEM}\", which cannot be {WHAT}"),
   UNTRUSTED_POLICY(
       Form.NOTE, "any local user could have written the policy, so it cannot redirect or opt in"),
+  NO_SERVICE_LABEL(
+      Form.NOTE,
+      "no service label is sent, since {VARIABLE} is not set to a name of at most 64 letters, digits and ._:/- that begins with a letter or a digit"),
   ENDPOINT_NOT_IN_POLICY(Form.NOTE, "the policy lists other endpoints than {URL}"),
   UNKNOWN_SECTION(Form.NOTE, "the policy lists the section \"{NAME}\", which no product has"),
   START_NOT_SEEN(

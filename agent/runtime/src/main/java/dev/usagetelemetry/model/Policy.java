@@ -1,5 +1,6 @@
 package dev.usagetelemetry.model;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param endpoints with {@link Mode#ALLOW}, where they may send; empty: anywhere
  * @param sections with {@link Mode#ALLOW}, the sections of a message that may be sent; empty: all
  * @param optsIn whether the organization opts in for its operators if a product asks for consent
+ * @param headers the header fields that the organization's own collector asks for
+ * @param serviceFrom the variable whose value labels what goes to that collector; empty if none
  */
 public record Policy(
     Mode mode,
@@ -22,7 +25,9 @@ public record Policy(
     Set<String> products,
     Set<Endpoint> endpoints,
     Set<String> sections,
-    boolean optsIn) {
+    boolean optsIn,
+    List<HeaderField> headers,
+    String serviceFrom) {
 
   /** Strictest first. */
   public enum Mode {
@@ -38,21 +43,24 @@ public record Policy(
     OPT_IN
   }
 
-  /** Copies the sets. */
+  /** Copies the collections. */
   public Policy {
     products = Set.copyOf(products);
     endpoints = Set.copyOf(endpoints);
     sections = Set.copyOf(sections);
+    headers = List.copyOf(headers);
   }
 
   /** Creates a policy without lists. */
   public Policy(Mode mode, @Nullable Endpoint endpointOrNull) {
-    this(mode, endpointOrNull, Format.JSON, Set.of(), Set.of(), Set.of(), false);
+    this(mode, endpointOrNull, Format.JSON, Set.of(), Set.of(), Set.of(), false, List.of(), "");
   }
 
   /** Creates a policy that redirects. */
-  public static Policy redirect(Endpoint endpoint, Format format) {
-    return new Policy(Mode.REDIRECT, endpoint, format, Set.of(), Set.of(), Set.of(), false);
+  public static Policy redirect(
+      Endpoint endpoint, Format format, List<HeaderField> headers, String serviceFrom) {
+    return new Policy(
+        Mode.REDIRECT, endpoint, format, Set.of(), Set.of(), Set.of(), false, headers, serviceFrom);
   }
 
   /** Whether the agent is to do nothing. */
@@ -69,7 +77,7 @@ public record Policy(
   public Policy restrictions() {
     return mode == Mode.REDIRECT
         ? new Policy(Mode.LOG_ONLY, null)
-        : new Policy(mode, null, format, products, endpoints, sections, false);
+        : new Policy(mode, null, format, products, endpoints, sections, false, List.of(), "");
   }
 
   /** Whether every product needs explicit consent, even if its vendor does not require it. */

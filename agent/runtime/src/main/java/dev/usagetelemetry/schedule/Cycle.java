@@ -13,6 +13,7 @@ import dev.usagetelemetry.schedule.CycleOutcome.Kind;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -167,6 +168,12 @@ final class Cycle {
     var url = granted.endpoint().toString();
     // Only the names: the values are secret keys.
     var names = payload.headers().stream().map(HeaderField::name).toList();
+    var service = payload.service();
+    if (service != null) {
+      var all = new ArrayList<>(names);
+      all.add(HeaderField.SERVICE);
+      return LogLine.SENDING_LABELED.with(url, service.text(), String.join(", ", all));
+    }
     return names.isEmpty()
         ? LogLine.SENDING.with(url)
         : LogLine.SENDING_WITH_HEADERS.with(url, String.join(", ", names));

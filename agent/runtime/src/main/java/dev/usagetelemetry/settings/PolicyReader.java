@@ -30,8 +30,17 @@ final class PolicyReader {
   private static final String PRODUCTS = "products";
   private static final String ENDPOINTS = "endpoints";
   private static final String SECTIONS = "sections";
+  private static final String SERVICE_FROM = "service-from";
   private static final String[] KEYS = {
-    MODE, Key.ENDPOINT, Key.FORMAT, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN
+    MODE,
+    Key.ENDPOINT,
+    Key.FORMAT,
+    Key.HEADERS,
+    SERVICE_FROM,
+    PRODUCTS,
+    ENDPOINTS,
+    SECTIONS,
+    Key.OPTIN
   };
 
   private final Map<String, Statement> statements;
@@ -70,7 +79,7 @@ final class PolicyReader {
     var valid =
         switch (mode) {
           case OFF, LOG_ONLY, OPT_IN -> List.of(MODE);
-          case REDIRECT -> List.of(MODE, Key.ENDPOINT, Key.FORMAT);
+          case REDIRECT -> List.of(MODE, Key.ENDPOINT, Key.FORMAT, Key.HEADERS, SERVICE_FROM);
           case ALLOW -> List.of(MODE, PRODUCTS, ENDPOINTS, SECTIONS, Key.OPTIN);
         };
     for (var each : statements.values()) {
@@ -83,9 +92,18 @@ final class PolicyReader {
     } else if (mode == Mode.REDIRECT) {
       var own = given(Key.ENDPOINT);
       var format = SettingsReader.format(statements.get(Key.FORMAT)).orElse(Format.JSON);
-      return Policy.redirect(own.endpoint(own.value()), format);
+      var headers = SettingsReader.headers(statements.get(Key.HEADERS));
+      return Policy.redirect(own.endpoint(own.value()), format, headers, serviceVariable());
     }
     return new Policy(mode, null);
+  }
+
+  private String serviceVariable() throws BadSetting {
+    var given = statements.get(SERVICE_FROM);
+    if (given != null && !given.value().matches(SettingsReader.VARIABLE)) {
+      throw given.bad("is not the name of an environment variable, such as OTEL_SERVICE_NAME");
+    }
+    return given == null ? "" : given.value();
   }
 
   private Policy allowed(Statement mode) throws BadSetting {
@@ -106,7 +124,8 @@ final class PolicyReader {
       // A no could mean that nobody may send, or that everybody decides for themselves.
       throw optIn.bad("can only be true; to send nothing, set mode=log-only");
     }
-    return new Policy(Mode.ALLOW, null, Format.JSON, products, endpoints, sections, optIn != null);
+    return new Policy(
+        Mode.ALLOW, null, Format.JSON, products, endpoints, sections, optIn != null, List.of(), "");
   }
 
   /** The items of a list. Notes each that cannot match anything. */

@@ -8,6 +8,7 @@ import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Precision;
+import dev.usagetelemetry.model.ServiceLabel;
 import java.io.File;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -36,6 +37,7 @@ public final class Settings {
   private final @Nullable String rotation;
   private final @Nullable File ledger;
   private final @Nullable Policy policy;
+  private final @Nullable String service;
   private final List<File> policyFiles = new ArrayList<>(0);
   private @Nullable Boolean isPolicyUntrusted;
   private final ConsoleMode console;
@@ -70,6 +72,10 @@ public final class Settings {
     rotation = reader.text(Key.ROTATION).orElse(null);
     ledger = reader.file(Key.LEDGER).orElse(null);
     policy = PolicyFile.read(process, statements.notes(), policyFiles).orElse(null);
+    service =
+        policy == null || policy.serviceFrom().isEmpty()
+            ? null
+            : process.variable(policy.serviceFrom());
     console = reader.console();
     debug = reader.file(Key.DEBUG).orElse(null);
     ids = reader.ids();
@@ -192,6 +198,11 @@ public final class Settings {
       }
     }
     return isPolicyUntrusted;
+  }
+
+  /** The label that a trusted policy asks for. Not to be asked before a server has started. */
+  public Optional<ServiceLabel> service() {
+    return service == null || hasUntrustedPolicy() ? Optional.empty() : ServiceLabel.in(service);
   }
 
   /** Whether lines go to the console as well. */

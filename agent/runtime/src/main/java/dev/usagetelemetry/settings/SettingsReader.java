@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SettingsReader {
 
+  /** The names that every shell can set. */
+  static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
+
   private final Statements all;
 
   SettingsReader(Statements all) {
@@ -98,7 +101,7 @@ public final class SettingsReader {
     Statement statement = all.inEffect(Key.OPT_OUT_VARIABLE);
     if (statement == null) {
       return Optional.empty();
-    } else if (!statement.value().matches("[A-Za-z_][A-Za-z0-9_]*")) {
+    } else if (!statement.value().matches(VARIABLE)) {
       throw statement.bad("is not the name of an environment variable");
     } else if (statement.value().contains("TELEMETRY_OPTIN")) {
       throw statement.bad("is the name of a variable that opts in");

@@ -6,6 +6,8 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.model.HeaderField;
+import dev.usagetelemetry.model.Policy;
+import dev.usagetelemetry.model.ServiceLabel;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.settings.Settings;
 import java.io.StringWriter;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
@@ -26,6 +29,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param product the id of the profile; empty in a message that is only logged
  * @param json without white space
  * @param key random for each message, so that a receiver counts a repeated attempt once
+ * @param service goes beside the message, in a header field; null if there is none
  */
 public record Payload(
     Format format,
@@ -33,7 +37,8 @@ public record Payload(
     String json,
     List<HeaderField> headers,
     UUID key,
-    boolean asksForNotices)
+    boolean asksForNotices,
+    @Nullable ServiceLabel service)
     implements Request {
 
   private static final String EVENT = "dev.usagetelemetry.message";
@@ -46,7 +51,7 @@ public record Payload(
 
   /** With a new key, and of no product. */
   public Payload(Format format, String json, List<HeaderField> headers) {
-    this(format, "", json, headers, UUID.randomUUID(), false);
+    this(format, "", json, headers, UUID.randomUUID(), false, null);
   }
 
   /** A message as it is. */
@@ -56,7 +61,7 @@ public record Payload(
 
   /**
    * Wraps a message as the settings say. If a policy has replaced the endpoint, the message is sent
-   * in the policy's format and without additional header fields: these are for the original
+   * in the policy's format and with its header fields: those of the settings are for the original
    * endpoint and may include a vendor's key.
    *
    * @param profile the id of its profile
@@ -69,7 +74,10 @@ public record Payload(
       throw new IllegalArgumentException("not the id of a profile");
     }
     var format = consent.policyFormat().orElse(settings.format());
-    var headers = consent.hasPolicyEndpoint() ? List.<HeaderField>of() : settings.headers();
+    var headers =
+        consent.hasPolicyEndpoint()
+            ? settings.policy().map(Policy::headers).orElse(List.of())
+            : settings.headers();
     var key = UUID.randomUUID();
     var json =
         switch (format) {
@@ -77,12 +85,21 @@ public record Payload(
           case OTLP -> written(out -> OtlpRecord.write(EVENT, profile, key, time, message, out));
           case CLOUDEVENTS -> written(out -> writeCloudEvent(profile, message, out));
         };
-    return new Payload(format, profile, json, headers, key, false);
+    return new Payload(format, profile, json, headers, key, false, null);
   }
 
   /** The same message, which asks for notices in return. */
   public Payload askingForNotices() {
-    return new Payload(format, product, json, headers, key, true);
+    return new Payload(format, product, json, headers, key, true, service);
+  }
+
+  /**
+   * The same with the label of this process, if it goes to the policy's endpoint. A message from a
+   * ledger gets none, since another process has made it.
+   */
+  public Payload labeled(Settings settings, Consent.Granted consent) {
+    var label = consent.hasPolicyEndpoint() ? settings.service().orElse(null) : null;
+    return new Payload(format, product, json, headers, key, asksForNotices, label);
   }
 
   private static String written(Consumer<JsonGenerator> content) {
@@ -126,6 +143,9 @@ public record Payload(
     }
     for (var field : headers) {
       head.append(field.name()).append(": ").append(field.value()).append("\r\n");
+    }
+    if (service != null) {
+      head.append(HeaderField.SERVICE).append(": ").append(service.text()).append("\r\n");
     }
     return (head + "\r\n" + json).getBytes(UTF_8);
   }

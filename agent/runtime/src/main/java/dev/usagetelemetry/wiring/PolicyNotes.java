@@ -18,6 +18,9 @@ final class PolicyNotes {
     if (context.settings().hasUntrustedPolicy()) {
       notes.add(LogLine.UNTRUSTED_POLICY.with());
     }
+    if (!policy.serviceFrom().isEmpty() && context.settings().service().isEmpty()) {
+      notes.add(LogLine.NO_SERVICE_LABEL.with(policy.serviceFrom()));
+    }
     var endpoint = context.settings().endpoint();
     if (endpoint.isPresent() && !policy.allows(endpoint.get())) {
       notes.add(LogLine.ENDPOINT_NOT_IN_POLICY.with(endpoint.get().toString()));

@@ -86,11 +86,12 @@ public final class Reporting implements MessageSender {
   public Payload payload(Consent.Granted consent, Report report) {
     var payload =
         Payload.of(
-            context.settings(),
-            consent,
-            server.profile(),
-            Instant.now(),
-            MessageJson.compact(report.message()));
+                context.settings(),
+                consent,
+                server.profile(),
+                Instant.now(),
+                MessageJson.compact(report.message()))
+            .labeled(context.settings(), consent);
     return context.settings().asksForNotices() ? payload.askingForNotices() : payload;
   }
 

@@ -96,6 +96,9 @@ class LogTableTest {
               "the disclosure, if a variable has answered a product that [asks "
                   + "first](consent.md)");
       case SENDING -> aboveMessage("the agent now sends this message, exactly as shown");
+      case SENDING_LABELED ->
+          aboveMessage(
+              "the same, if your policy asks for a [service label](policy.md#label-your-services)");
       case SENDING_WITH_HEADERS -> aboveMessage("the same, if the endpoint needs header fields");
       case OPTED_OUT ->
           aboveMessage(
@@ -169,6 +172,9 @@ class LogTableTest {
       case PROFILE_REPEATED -> onStandardError("the last profile counts; remove the other one");
       case USELESS_POLICY_ITEM ->
           onStandardError("this item of your organization's policy matches nothing");
+      case NO_SERVICE_LABEL ->
+          onStandardError(
+              "messages are sent without the [label](policy.md#label-your-services) that your policy asks for");
       case UNTRUSTED_POLICY ->
           onStandardError("let only administrators write the [policy](policy.md) and its folders");
       case ENDPOINT_NOT_IN_POLICY ->

@@ -71,16 +71,19 @@ class PolicyFileTest {
           mode=redirect;endpoint=http://a.b/     | setting endpoint in FILE, line 2) must be https, since its host is not localhost, 127.x.x.x or [::1]
           mode=log-only;mode=redirect;endpoint=http://127.0.0.1:1/ | setting mode in FILE, line 2) is given twice, with different values
           mode=\\u12                             | setting mode in FILE, line 1) has a malformed \\u escape
-          mode=redirect;endpoint=https://a.example/;products=kafka | setting products in FILE, line 3) is not valid in this mode, valid: mode, endpoint, format
+          mode=redirect;endpoint=https://a.example/;products=kafka | setting products in FILE, line 3) is not valid in this mode, valid: mode, endpoint, format, headers, service-from
           mode=allow                             | setting mode in FILE, line 1) allows nothing: list products, endpoints or sections
+          mode=log-only;service-from=NAME        | setting service-from in FILE, line 2) is not valid in this mode, valid: mode
+          mode=redirect;endpoint=https://a.example/;service-from=$NAME | setting service-from in FILE, line 3) is not the name of an environment variable, such as OTEL_SERVICE_NAME
+          mode=redirect;endpoint=https://a.example/;headers=Bearer secret | setting headers in FILE, line 3) is not NAME=VALUE,NAME=VALUE
           mode=allow;products=                   | setting products in FILE, line 2) has an empty item
           mode=allow;products=kafka,,tomcat      | setting products in FILE, line 2) has an empty item
           mode=allow;endpoints=http://a.b/       | setting endpoints in FILE, line 2) must be https, since its host is not localhost, 127.x.x.x or [::1]
           mode=allow;products=kafka;optin=maybe  | setting optin in FILE, line 3) can only be true; to send nothing, set mode=log-only
           mode=allow;products=kafka;optin=false  | setting optin in FILE, line 3) can only be true; to send nothing, set mode=log-only
           mode=opt-in;optin=true                 | setting optin in FILE, line 2) is not valid in this mode, valid: mode
-          mode=off;interval=PT1H                 | setting interval in FILE, line 2) is not known, valid here: mode, endpoint, format, products, endpoints, sections, optin
-          mode=off;[telemetry]                   | setting (not a name) in FILE, line 2) is not known, valid here: mode, endpoint, format, products, endpoints, sections, optin
+          mode=off;interval=PT1H                 | setting interval in FILE, line 2) is not known, valid here: mode, endpoint, format, headers, service-from, products, endpoints, sections, optin
+          mode=off;[telemetry]                   | setting (not a name) in FILE, line 2) is not known, valid here: mode, endpoint, format, headers, service-from, products, endpoints, sections, optin
           """)
   void rejects_an_invalid_policy(String content, String problem) {
     assertThatExceptionOfType(BadSetting.class)

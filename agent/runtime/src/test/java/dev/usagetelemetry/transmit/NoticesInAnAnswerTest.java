@@ -114,6 +114,6 @@ class NoticesInAnAnswerTest {
   }
 
   private static Payload message(Format format) {
-    return new Payload(format, "kafka", "{}", List.of(), UUID.randomUUID(), false);
+    return new Payload(format, "kafka", "{}", List.of(), UUID.randomUUID(), false, null);
   }
 }

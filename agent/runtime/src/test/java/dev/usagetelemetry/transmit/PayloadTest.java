@@ -168,7 +168,8 @@ class PayloadTest {
     assertThat(wrap(Format.OTLP, (Consent.Granted) redirected))
         .usingRecursiveComparison()
         .ignoringFields("key")
-        .isEqualTo(new Payload(Format.JSON, "kafka", MESSAGE, List.of(), UUID.randomUUID(), false));
+        .isEqualTo(
+            new Payload(Format.JSON, "kafka", MESSAGE, List.of(), UUID.randomUUID(), false, null));
   }
 
   @ParameterizedTest

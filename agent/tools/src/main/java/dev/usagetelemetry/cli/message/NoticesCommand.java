@@ -18,7 +18,6 @@ import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Transmission;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +95,9 @@ public final class NoticesCommand extends Command {
         && !policy.get().allowsSending(id, Optional.of(asked))) {
       throw new Failed("the policy of your organization forbids contacting " + asked);
     }
-    var request = new NoticeRequest(id, ofPolicy.isPresent() ? List.of() : settings.headers());
+    var request =
+        new NoticeRequest(
+            id, ofPolicy.isPresent() ? policy.orElseThrow().headers() : settings.headers());
     var outcome =
         new Transmission(System::getenv, SwallowedErrors.discarding()).fetch(asked, request);
     if (outcome instanceof Outcome.Failed failed) {

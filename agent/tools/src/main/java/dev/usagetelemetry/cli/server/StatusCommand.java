@@ -28,6 +28,10 @@ public final class StatusCommand extends AskingCommand {
     var isOptedOut = answer.at("/optedOut").asBoolean(false);
     var endpoint = answer.at("/endpoint").asString();
     line("Endpoint", isOptedOut && endpoint.isEmpty() ? "none in use" : orNone(endpoint));
+    var service = answer.at("/service").asString("");
+    if (!service.isEmpty()) {
+      line("Service", service);
+    }
     var last = answer.at("/lastReport").asString();
     line("Last", last.isEmpty() ? "none yet" : last + ", " + answer.at("/lastOutcome").asString());
     line("Next", orNone(answer.at("/nextReport").asString()));
