@@ -59,6 +59,7 @@
     <quick-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick-jvm>
     <!-- -DargLine=... adds JVM options. -->
     <argLine/>
+    <lint>-Xlint:all,-processing,-serial,-options,-removal,-classfile,-path</lint>
     <!-- A module's own options. -->
     <error-prone.options/>
     <!-- Spotless, Error Prone and NullAway take four fifths of a build's processor time, and change
@@ -66,6 +67,8 @@
     <checks.phase>process-sources</checks.phase>
     <checks.javac>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</checks.javac>
     <checks.mark>checked</checks.mark>
+    <!-- See the profile "check-tests". -->
+    <checks.test-javac>-proc:none</checks.test-javac>
     <!-- See the profile "built". -->
     <skipBuild>false</skipBuild>
     <nullaway.version>0.12.10</nullaway.version>
@@ -236,6 +239,13 @@
               <!-- Tests are checked for bugs, but not for null safety: without NullAway. -->
               <id>default-testCompile</id>
               <configuration>
+                <compilerArgs combine.self="override">
+                  <arg>${lint}</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>${checks.test-javac}</arg>
+                </compilerArgs>
                 <annotationProcessorPaths combine.self="override">
                   <path>
                     <groupId>com.google.errorprone</groupId>
@@ -251,10 +261,9 @@
             <!-- Nothing is generated, but the compiler creates this folder, and the profile
                  "check-again" sees from its name how the classes were compiled. -->
             <generatedSourcesDirectory>${project.build.directory}/${checks.mark}</generatedSourcesDirectory>
-            <generatedTestSourcesDirectory>${project.build.directory}/${checks.mark}</generatedTestSourcesDirectory>
             <!-- In Maven's own JVM, which .mvn/jvm.config opens for Error Prone. -->
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-options,-removal,-classfile,-path</arg>
+              <arg>${lint}</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -392,8 +401,49 @@
                       <directory>${project.build.directory}</directory>
                       <includes>
                         <include>classes/**/*.class</include>
-                        <include>test-classes/**/*.class</include>
                         <include>unchecked</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -DcheckTests: compiles the tests anew, with Error Prone. They are half of all sources, so
+           this is a step of .ci/run, and mvn verify does not wait for it. -->
+      <id>check-tests</id>
+      <activation>
+        <property>
+          <name>checkTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <checks.test-javac>${checks.javac}</checks.test-javac>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-tests</id>
+                <phase>process-test-sources</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                      <includes>
+                        <include>**/*.class</include>
                       </includes>
                     </fileset>
                   </filesets>
