@@ -196,6 +196,7 @@
               <compileSourceRoots>
                 <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/src/build/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/shared/java</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.children="append">
                 <!-- Without it, the first "a" + b of a JVM loads 30 classes, in premain of every tool. -->

@@ -45,10 +45,11 @@
       <version>${opentelemetry-proto.version}</version>
     </dependency>
     <dependency>
-      <!-- For its order of versions, which needs no other library. -->
+      <!-- The oracle for our order of versions. That class needs no other library. -->
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-artifact</artifactId>
       <version>${maven-artifact.version}</version>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -101,6 +102,22 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
+                <!-- One order of versions for the page and for the operator's log. -->
+                <compileSourceRoot>${project.basedir}/../../agent/runtime/src/shared/java</compileSourceRoot>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Extracts the script that draws charts from its package. -->
         <groupId>org.apache.maven.plugins</groupId>

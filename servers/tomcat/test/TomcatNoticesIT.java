@@ -60,7 +60,8 @@ class TomcatNoticesIT {
       var lines = OurLines.complaints(tomcat.log());
       System.out.println(String.join("\n", lines));
       assertThat(lines).hasSize(2);
-      assertThat(lines.get(0)).matches("Usage telemetry: " + AFFECTED);
+      assertThat(lines.get(0))
+          .matches("Usage telemetry: " + AFFECTED + "\\. A distributor's build may have fixes .*");
       assertThat(lines.get(1)).endsWith("Apache Tomcat 10.1.59 is available in place of 10.1.30.0");
       assertThat(tomcat.log()).contains("unless you set USAGE_TELEMETRY_NOTICES=false");
       assertThat(command("status", process.pidOfJvm()).out())

@@ -38,6 +38,7 @@ class HouseTest {
           "entry",
           "java8",
           "file",
+          "version",
           "model",
           "debug",
           "bytecode",

@@ -58,8 +58,7 @@ class DebianPackagesIT extends PackageTrial {
         """;
     try (var tomcat = start("tomcat10", script)) {
       var message = assertShownAndSent(tomcat, "journal");
-      assertThat(log("journal"))
-          .contains("Server version number: " + message.get("version").asString());
+      assertThat(log("journal")).contains("Server version number: " + upstreamVersion(message));
       assertThat(message.at("/configuration/insecure").asBoolean()).isTrue();
     }
   }
@@ -82,7 +81,7 @@ class DebianPackagesIT extends PackageTrial {
     try (var zookeeper = start("zookeeper", withLog + ZOOKEEPER)) {
       var message = assertShownAndSent(zookeeper, "zookeeper/zookeeper.log");
       assertThat(log("zookeeper/zookeeper.log"))
-          .contains("zookeeper.version=" + message.get("version").asString());
+          .contains("zookeeper.version=" + upstreamVersion(message));
       assertThat(message.at("/cluster/nodeState").asString()).isEqualTo("Single");
     }
   }
@@ -100,7 +99,7 @@ class DebianPackagesIT extends PackageTrial {
         """;
     try (var activemq = start("activemq", script)) {
       var message = assertShownAndSent(activemq, "activemq/main.out");
-      assertThat(debianVersion("activemq")).startsWith(message.get("version").asString());
+      assertThat(debianVersion("activemq")).startsWith(upstreamVersion(message));
     }
   }
 
@@ -134,6 +133,13 @@ class DebianPackagesIT extends PackageTrial {
   }
 
   /** Fails if the package is not installed. */
+  /** Debian adds fixes and keeps the number, so the message marks its builds. */
+  private static String upstreamVersion(JsonNode message) {
+    var version = message.get("version").asString();
+    assertThat(version).endsWith("+build");
+    return version.replace("+build", "");
+  }
+
   private String debianVersion(String name) throws IOException {
     return new JavaCommand(directory)
         .program(Path.of("dpkg-query"), "--showformat=${Version}", "--show", name)

@@ -53,6 +53,12 @@ final class ClassPathFacts {
     }
   }
 
+  /** The URL of the jar or the folder that a class came from; empty if it is not known. */
+  static String location(@Nullable Class<?> of) {
+    var source = of == null ? null : of.getProtectionDomain().getCodeSource();
+    return source == null || source.getLocation() == null ? "" : source.getLocation().toString();
+  }
+
   /** A main attribute in the manifest of the jar or the application that a class came from. */
   static @Nullable String manifest(Class<?> of, String key) {
     var source = of.getProtectionDomain().getCodeSource();

@@ -39,6 +39,7 @@ public final class Readings {
   private final Set<String> perElementLets;
   private final DerivedFromText derived;
   private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
+  private @Nullable Field upstreamVersion;
 
   /** For a profile without counters. */
   public Readings(
@@ -86,7 +87,17 @@ public final class Readings {
    *     made of a text, which can only be compared
    */
   public @Nullable Reading read(Field field) {
-    return new TypedReadings(this, elements).of(field);
+    var reading = new TypedReadings(this, elements).of(field);
+    if (reading instanceof Reading.Version version && field.equals(upstreamVersion)) {
+      var jar = ClassPathFacts.location(captured.hostClass());
+      return new Reading.Version(DistributorBuilds.marked(version.text(), jar));
+    }
+    return reading;
+  }
+
+  /** Names the version of a product that distributors build too. Call it before any reading. */
+  public void markDistributorsIn(Field version) {
+    upstreamVersion = version;
   }
 
   /** The time that the counts cover; empty if there are none. */

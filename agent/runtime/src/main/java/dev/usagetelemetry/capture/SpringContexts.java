@@ -5,7 +5,7 @@ import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
 /** Leads from an application context of Spring to its configuration. */
-final class SpringContexts {
+public final class SpringContexts {
 
   private static final String CONTEXT =
       "org.springframework.context.ConfigurableApplicationContext";
@@ -25,6 +25,16 @@ final class SpringContexts {
       }
     }
     return captured;
+  }
+
+  /** Whether an object is a context that has not closed or failed, as far as it tells. */
+  public static boolean isOpen(Object captured) {
+    try {
+      return Types.of(captured.getClass()).stream()
+          .anyMatch(type -> type.getName().equals(CONTEXT) && !hasEnded(captured, type));
+    } catch (ReadingFailed unknown) {
+      return false;
+    }
   }
 
   /** Not by reflection, which loads the types of all methods of a class. */

@@ -35,7 +35,7 @@ public interface TelemetryMXBean {
   /** The notices that hold now, one in a line; empty if there are none. */
   String getNotices();
 
-  /** How many advisories affect this version; null if that is not known. */
+  /** How many advisories affect this version or a component; null if that is not known. */
   @Nullable Integer getAdvisories();
 
   /** That of the most severe one, such as {@code critical}; empty if none is known. */

@@ -12,6 +12,7 @@ import java.util.Set;
  * that is not in {@link #message}.
  *
  * @param header what a start needs of it
+ * @param packages the URLs of the packages whose advisories are the product's
  * @param hooks where objects are captured
  * @param lets named intermediate values, each a list of alternative expressions, and each after
  *     those that it uses
@@ -27,6 +28,7 @@ import java.util.Set;
  */
 public record Profile(
     ProfileHeader header,
+    List<String> packages,
     List<Hook> hooks,
     Map<String, List<Expr>> lets,
     List<Expr> pseudonymKey,
@@ -120,6 +122,7 @@ public record Profile(
   private Profile with(ProfileHeader otherHeader, Map<String, Entry> otherMessage) {
     return new Profile(
         otherHeader,
+        packages,
         hooks,
         lets,
         pseudonymKey,

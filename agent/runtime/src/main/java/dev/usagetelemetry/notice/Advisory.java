@@ -1,7 +1,10 @@
 package dev.usagetelemetry.notice;
 
+import dev.usagetelemetry.version.PlacedVersion;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param id such as {@code CVE-2025-24813}; empty if it has none of a known shape
  */
 public record Advisory(String id, Severity severity, List<Range> ranges) {
+
+  static final Comparator<Advisory> WORST_FIRST =
+      Comparator.comparing(Advisory::severity).thenComparing(advisory -> advisory.id().isEmpty());
 
   /**
    * Affected versions without a gap. A bound is null if there is none.
@@ -29,21 +35,37 @@ public record Advisory(String id, Severity severity, List<Range> ranges) {
           && (lastAffected == null || !lastAffected.isBefore(version))
           && (limit == null || version.isBefore(limit));
     }
+
+    /** Whether it has only some of the releases that a version may stand for. */
+    boolean splits(PlacedVersion version) {
+      return version.isSplitBy(introduced, fixed, false)
+          || version.isSplitBy(introduced, limit, false)
+          || version.isSplitBy(introduced, lastAffected, true);
+    }
   }
 
-  boolean affects(PlacedVersion version) {
-    return ranges.stream().anyMatch(range -> range.has(version));
-  }
-
-  /** The next version that fixes it for an affected one; empty if none is known. */
-  public Optional<PlacedVersion> fixFor(PlacedVersion version) {
-    PlacedVersion latest = null;
+  boolean affects(PlacedVersion release) {
     for (var range : ranges) {
-      var fixed = range.fixed();
-      if (fixed != null && range.has(version) && (latest == null || latest.isBefore(fixed))) {
-        latest = fixed;
+      if (range.has(release)) {
+        return true;
       }
     }
-    return Optional.ofNullable(latest);
+    return false;
+  }
+
+  /** Whether that depends on numbers that a version lacks. */
+  boolean splits(PlacedVersion version) {
+    return ranges.stream().anyMatch(range -> range.splits(version));
+  }
+
+  /** The next version that fixes it, which may be in a later line; empty if none is known. */
+  public Optional<PlacedVersion> fixFor(PlacedVersion version) {
+    return fixes()
+        .filter(fix -> version.isBefore(fix) && !affects(fix))
+        .min(Comparator.naturalOrder());
+  }
+
+  Stream<PlacedVersion> fixes() {
+    return ranges.stream().flatMap(range -> Stream.ofNullable(range.fixed()));
   }
 }

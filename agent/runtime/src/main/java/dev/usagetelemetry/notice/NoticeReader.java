@@ -2,6 +2,7 @@ package dev.usagetelemetry.notice;
 
 import dev.usagetelemetry.notice.Advisory.Range;
 import dev.usagetelemetry.notice.Notices.Line;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -76,35 +77,48 @@ public final class NoticeReader {
     }
     var text = new String(body, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "");
     try (var json = JSON.createParser(ObjectReadContext.empty(), text)) {
-      return json.nextToken() == JsonToken.START_OBJECT
-          ? new NoticeReader(json).notices(product)
-          : Optional.empty();
+      if (json.nextToken() != JsonToken.START_OBJECT) {
+        return Optional.empty();
+      }
+      var read = new NoticeReader(json).notices();
+      var named = read.getKey();
+      var isOurs = named.equals(product) || (product.equals(NAMED_BY_SETTINGS) && !named.isEmpty());
+      return isOurs && json.nextToken() == null ? Optional.of(read.getValue()) : Optional.empty();
     } catch (JacksonException broken) {
       // Not noted anywhere: its message quotes the answer.
       return Optional.empty();
     }
   }
 
-  private Optional<Notices> notices(String product) {
+  /** The current object, with the product that it names. */
+  private Map.Entry<String, Notices> notices() {
     var values = new HashMap<String, String>();
     List<Line> lines = List.of();
     List<Advisory> advisories = null;
+    List<Range> unclear = List.of();
+    var components = new HashMap<String, Notices>();
     for (var key = json.nextName(); key != null; key = json.nextName()) {
       var isArray = json.nextToken() == JsonToken.START_ARRAY;
       if (isArray && key.equals("lines")) {
         lines = entries(this::line, false);
       } else if (isArray && key.equals("advisories")) {
         advisories = entries(this::advisory, true);
+      } else if (isArray && key.equals("unclear")) {
+        unclear = entries(this::range, true);
+      } else if (isArray && key.equals("components")) {
+        // With a reader of its own, each is complete or not by itself.
+        for (var each : entries(() -> Optional.of(new NoticeReader(json).notices()), false)) {
+          components.putIfAbsent(each.getKey(), each.getValue());
+        }
       } else {
         values.put(key, scalar());
       }
     }
-    var named = values.getOrDefault("product", "");
-    var isOurs = named.equals(product) || (product.equals(NAMED_BY_SETTINGS) && !named.isEmpty());
     isComplete &= !"true".equals(values.get("incomplete"));
-    return isOurs && json.nextToken() == null
-        ? Optional.of(new Notices(lines, advisories, isComplete))
-        : Optional.empty();
+    return Map.entry(
+        values.getOrDefault("product", ""),
+        new Notices(
+            lines, version(values, "endedBefore"), advisories, isComplete, unclear, components));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.usagetelemetry.notice;
 
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -19,33 +20,42 @@ public record Standing(
     @Nullable PlacedVersion newer,
     @Nullable Support support,
     @Nullable List<Advisory> advisories,
-    boolean isComplete) {
+    boolean isComplete,
+    @Nullable Advice advice) {
 
   /** Before the first answer, and for a version that cannot be placed. */
-  public static final Standing UNKNOWN = new Standing(null, null, null, null, false);
+  public static final Standing UNKNOWN = new Standing(null, null, null, null, false, null);
+
+  /** Not every patched build can be told from the original. */
+  public static final String BY_NUMBER =
+      "A distributor's build may have fixes that its number does not show";
 
   /** For how many days the end of support is announced. */
   private static final int SOON = 90;
 
-  /** How often a fix may lead into a line that has its own fixes. Real ones need two or three. */
-  private static final int MOST_STEPS = 20;
-
-  /** The same, with this end of support unless the endpoint knows better. */
-  Standing orSupportedUntil(@Nullable LocalDate day) {
-    return day == null || support != null
+  /** The same with this end of support, unless the endpoint has a date, or says that it is over. */
+  Standing orSupportedUntil(@Nullable LocalDate day, LocalDate today) {
+    return day == null
+            || (support != null
+                && (support.ends() != null || (support.hasEndedUndated() && day.isAfter(today))))
         ? this
-        : new Standing(version, newer, new Support(day, false), advisories, isComplete);
+        : new Standing(version, newer, new Support(day, false), advisories, isComplete, advice);
   }
 
-  /** At most three, the most urgent first. */
-  public List<LogText> lines(String product, LocalDate today) {
-    return List.of(aboutAdvisories(product), aboutSupport(product, today), aboutRelease(product))
+  /**
+   * At most three, the most urgent first.
+   *
+   * @param remark ends the line about advisories
+   */
+  public List<LogText> lines(String product, String remark, LocalDate today) {
+    return List.of(
+            aboutAdvisories(product, remark), aboutSupport(product, today), aboutRelease(product))
         .stream()
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<LogText> aboutAdvisories(String product) {
+  Optional<LogText> aboutAdvisories(String product, String remark) {
     if (version == null || advisories == null || advisories.isEmpty()) {
       return Optional.empty();
     }
@@ -58,35 +68,19 @@ public record Standing(
             (isComplete ? "" : "at least ") + size + (size == 1 ? " advisory" : " advisories"),
             worst.id().isEmpty() ? "one without an id" : worst.id(),
             worst.severity() == Severity.UNKNOWN ? "not rated" : worst.severity().word(),
-            remedy(version, advisories)));
+            remedy(size) + remark));
   }
 
-  private static String remedy(PlacedVersion version, List<Advisory> advisories) {
-    var fix = fix(version, advisories);
-    var fixed = advisories.stream().filter(advisory -> !advisory.affects(fix)).count();
-    if (fixed == 0) {
+  private String remedy(int size) {
+    if (advice == null) {
       return "No fix is known";
     }
-    var all = advisories.size() == 1 ? "it" : "them";
-    return "Version " + fix + " fixes " + (fixed == advisories.size() ? all : fixed + " of them");
-  }
-
-  /**
-   * The first version from which no known fix leads further. The fix of one advisory may be in a
-   * later line, where another one has a later fix.
-   */
-  private static PlacedVersion fix(PlacedVersion version, List<Advisory> advisories) {
-    var reached = version;
-    for (var step = 0; step < MOST_STEPS; step++) {
-      var from = reached;
-      for (var advisory : advisories) {
-        reached = advisory.fixFor(from).filter(reached::isBefore).orElse(reached);
-      }
-      if (!from.isBefore(reached)) {
-        break;
-      }
-    }
-    return reached;
+    var all = size == 1 ? "it" : "them";
+    return "Version "
+        + advice.version()
+        + " fixes "
+        + (advice.fixed() == size ? all : advice.fixed() + " of them")
+        + (advice.added() == 0 ? "" : ", but has " + advice.added() + " of its own");
   }
 
   /** Whether support has ended, or ends so soon that the log says it. */
@@ -94,7 +88,7 @@ public record Standing(
     return support != null && support.hasEnded(today.plusDays(SOON));
   }
 
-  private Optional<LogText> aboutSupport(String product, LocalDate today) {
+  Optional<LogText> aboutSupport(String product, LocalDate today) {
     if (support == null || !losesSupportSoon(today)) {
       return Optional.empty();
     }

@@ -30,6 +30,7 @@ public final class ProfileReader {
           "optOut",
           "rank",
           "parts",
+          "packages",
           "ownCode",
           "ownProperties",
           "sandbox",
@@ -74,7 +75,7 @@ public final class ProfileReader {
   public static Profile readBuiltInForItsSwitch(String text) throws IOException {
     try {
       var parts = new LinkedHashMap<>(Keys.object(JsoncReader.read(text)));
-      parts.keySet().removeAll(List.of("leaders", "facts", "slow", "why"));
+      parts.keySet().removeAll(List.of("packages", "leaders", "facts", "slow", "why"));
       parts.put("message", new Jsonc.Obj(1, Map.of()));
       var profile = read(new Jsonc.Obj(1, parts));
       return profile.hasCounters() ? read(text) : profile;
@@ -127,6 +128,7 @@ public final class ProfileReader {
             keys.isTrue("logReachesConsole"));
     return new Profile(
         header,
+        keys.get("packages") == null ? List.of() : packages(keys),
         CountedTexts.addTo(hooks, message),
         lets,
         pseudonymKey(keys, fields),
@@ -273,6 +275,18 @@ public final class ProfileReader {
       throw json.error("an environment variable has capital letters, digits and underscores");
     }
     return name;
+  }
+
+  private static List<String> packages(Keys keys) throws ProfileException {
+    // No constant, since a start would then compile it.
+    var url =
+        Pattern.compile(
+            "pkg:(maven/[\\w.-]+/|(?!maven/)[a-z][a-z0-9.-]*/([\\w.%~-]+/){0,9})([\\w.%~-]+\\*?|\\*)");
+    return names(
+        keys,
+        "packages",
+        url,
+        "a package URL without a version, such as pkg:maven/com.example/server");
   }
 
   private static List<String> parts(Keys keys) throws ProfileException {

@@ -12,6 +12,7 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class Reporter {
   private final Map<String, DeprecatedUse> deprecated = new ConcurrentSkipListMap<>();
 
   private volatile String version = "";
+  private volatile List<RunningVersion> components = List.of();
 
   /**
    * A reporter for the server that a profile has recognized.
@@ -158,6 +160,7 @@ public final class Reporter {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
       version = parts.get("version") instanceof Value.Version exact ? exact.text() : "";
+      components = running(others, parts.get("components"));
       var report = new Report(detail.of(new Message(parts)), leftOut, absent);
       return occasion == Occasion.MESSAGE ? report.naming(newlyDeprecated(parts, others)) : report;
     }
@@ -166,6 +169,24 @@ public final class Reporter {
   /** That of the last report, exact even if messages are coarse; empty if it had none. */
   public String version() {
     return version;
+  }
+
+  /** The components of the last report that have a version. */
+  public List<RunningVersion> components() {
+    return components;
+  }
+
+  private static List<RunningVersion> running(
+      List<Embedded> others, @Nullable MessagePart versions) {
+    var running = new ArrayList<RunningVersion>();
+    for (var other : others) {
+      var of = other.profile();
+      if (versions instanceof MessagePart.Section all
+          && all.fields().get(key(of.id())) instanceof Value.Version exact) {
+        running.add(new RunningVersion(of.id(), of.product(), exact.text()));
+      }
+    }
+    return List.copyOf(running);
   }
 
   /** The deprecated features that any message so far has found in use. */

@@ -10,6 +10,7 @@ import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
+import dev.usagetelemetry.report.RunningVersion;
 import dev.usagetelemetry.schedule.MessageSender;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
@@ -104,9 +105,13 @@ public final class Reporting implements MessageSender {
     }
     var outcome = ready.send(consent, payload);
     if (payload.asksForNotices() && outcome instanceof Outcome.Delivered delivered) {
-      notices().answered(delivered.notices(), version());
+      notices().answered(delivered.notices(), version(), components());
     }
     return outcome;
+  }
+
+  private synchronized List<RunningVersion> components() {
+    return reporter == null ? List.of() : reporter.components();
   }
 
   private synchronized String version() {

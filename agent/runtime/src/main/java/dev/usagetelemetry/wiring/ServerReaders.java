@@ -2,7 +2,9 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Counts;
 import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.capture.SpringContexts;
 import dev.usagetelemetry.instrument.Modules;
+import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.CountedPlaces;
 import dev.usagetelemetry.recognize.Server;
@@ -32,7 +34,7 @@ final class ServerReaders {
     var settings = context.settings();
     return new Reporter(
         profile,
-        occasion -> readings(profile, occasion == Occasion.MESSAGE),
+        occasion -> forReport(profile, occasion),
         this::embedded,
         server::uptimeNanos,
         Clock.systemUTC(),
@@ -70,6 +72,27 @@ final class ServerReaders {
         classes);
   }
 
+  /** Whoever has written a profile or branded a jar for a product may also package it. */
+  private Readings forReport(Profile profile, Occasion occasion) {
+    var readings = readings(profile, occasion == Occasion.MESSAGE);
+    if (!context.profiles().customIds().contains(profile.id())
+        && !context.settings().brandedFor().contains(profile.id())
+        && profile.message().get("version") instanceof Field version) {
+      readings.markDistributorsIn(version);
+    }
+    return readings;
+  }
+
+  /** An application in somebody else's server never starts as a server, but its context is open. */
+  private static boolean isDeployed(Server framework) {
+    for (var hook : framework.configurationHooks()) {
+      if (framework.captured().all(hook.slot()).stream().anyMatch(SpringContexts::isOpen)) {
+        return !framework.hasEverStarted();
+      }
+    }
+    return false;
+  }
+
   /**
    * The other products that run in this JVM, in the same order for each message. Leaves out those
    * that somebody has opted out of, and profiles that cannot be read any more.
@@ -77,7 +100,7 @@ final class ServerReaders {
   private List<Embedded> embedded(Occasion occasion) {
     var embedded = new ArrayList<Embedded>();
     for (var other : new TreeMap<>(context.servers()).values()) {
-      if (other != server && other.isRunning()) {
+      if (other != server && (other.isRunning() || isDeployed(other))) {
         try {
           var profile = context.profiles().get(other.profile());
           if (profile.rank() != Profile.Rank.UNKNOWN
@@ -85,7 +108,7 @@ final class ServerReaders {
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {
             var readers = new ServerReaders(context, other);
-            var readings = readers.readings(profile, occasion == Occasion.MESSAGE);
+            var readings = readers.forReport(profile, occasion);
             embedded.add(new Embedded(profile, readings, context.addsSections(profile)));
           }
         } catch (IOException gone) {

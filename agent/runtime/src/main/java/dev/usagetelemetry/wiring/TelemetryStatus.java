@@ -157,13 +157,13 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public @Nullable Integer getAdvisories() {
-    var advisories = reporting.notices().standing().advisories();
+    var advisories = reporting.notices().advisories();
     return advisories == null ? null : Integer.valueOf(advisories.size());
   }
 
   @Override
   public String getSeverity() {
-    var advisories = reporting.notices().standing().advisories();
+    var advisories = reporting.notices().advisories();
     return advisories == null || advisories.isEmpty() ? "" : advisories.get(0).severity().word();
   }
 

@@ -24,6 +24,20 @@ public final class Answer {
           {"introduced": "1.0.0", "lastAffected": "1.4.0"}, {"introduced": "5.0", "limit": "6.0"}]}]}
       """;
 
+  /** The same with two components. */
+  static final String WITH_COMPONENTS =
+      TEXT.substring(0, TEXT.lastIndexOf('}'))
+          + """
+          , "components": [
+           {"product": "jetty", "endedBefore": "9.4",
+            "lines": [{"line": "12.0", "latest": "12.0.16", "supported": true}, {"line": "9.4", "supportEnds": "2025-02-19"}],
+            "advisories": [{"id": "CVE-2024-8184", "severity": "high", "ranges": [
+              {"introduced": "9.3.12", "fixed": "9.4.56"}, {"introduced": "12.0.0", "fixed": "12.0.9"}]}],
+            "unclear": [{"introduced": "6.1.0-rc1", "limit": "6.1.1"}]},
+           {"product": "netty", "advisories": [{"id": "CVE-2019-20444", "severity": "critical", "ranges": [
+              {"introduced": "4.0.0", "fixed": "4.1.44"}]}]}]}
+          """;
+
   private Answer() {}
 
   static Optional<Notices> read(String text) {

@@ -2,6 +2,7 @@ package dev.usagetelemetry.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.report.RunningVersion;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -9,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +28,8 @@ class NoticeBoardTest {
     assertThat(said(Answer.TEXT, "3.8.0"))
         .containsExactly(
             "Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg"
-                + " (critical). Version 4.1.4 fixes them",
+                + " (critical). Version 4.1.4 fixes them. A distributor's build may have fixes that its"
+                + " number does not show",
             "support for this version of Kafka ended on 2025-06-30",
             "Kafka 3.9.2 is available in place of 3.8.0");
   }
@@ -41,7 +44,7 @@ class NoticeBoardTest {
           4.1.2.Final | support for this version of Kafka ends on 2026-03-01
           4.1.2       | Kafka 4.1.9 is available
           2.8.0       | ended on an unknown day
-          1.4.0       | by 2 advisories; the most severe is CVE-2025-1111 (medium). Version 3.9.1 fixes them
+          1.4.0       | by 2 advisories; the most severe is CVE-2025-1111 (medium). Version 4.1.4 fixes them
           5.9         | the most severe is ACME-SA-2026-7 (low). No fix is known
           """)
   void says_what_holds_for_the_version(String version, String words) {
@@ -56,7 +59,16 @@ class NoticeBoardTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "2091bb932", "3.8.0-ccs", "3.8.0.redhat-1", "3.8.0-91-g2091bb932"})
+  @ValueSource(
+      strings = {
+        "",
+        "0.0.0.0",
+        "3.8.0+build",
+        "2091bb932",
+        "3.8.0-ccs",
+        "3.8.0.redhat-1",
+        "3.8.0-91-g2091bb932"
+      })
   void knows_nothing_about_a_version_that_it_cannot_place(String version) {
     assertThat(said(Answer.TEXT, version)).isEmpty();
     assertThat(board.standing()).isEqualTo(Standing.UNKNOWN);
@@ -65,7 +77,7 @@ class NoticeBoardTest {
   @Test
   void says_how_many_a_fix_leaves() {
     var unfixed = Answer.TEXT.replace(", \"lastAffected\": \"1.4.0\"", "");
-    assertThat(said(unfixed, "4.1.3").get(0)).endsWith("Version 4.1.4 fixes 1 of them");
+    assertThat(said(unfixed, "4.1.3").get(0)).contains("Version 4.1.4 fixes 1 of them. ");
   }
 
   @Test
@@ -88,7 +100,7 @@ class NoticeBoardTest {
 
   @Test
   void says_a_line_again_if_nobody_could_read_it() {
-    board.answered(Answer.read(Answer.TEXT), "4.1.8");
+    board.answered(Answer.read(Answer.TEXT), "4.1.8", List.of());
     board.sayChanges(line -> false);
     assertThat(changes(board)).hasSize(1);
   }
@@ -108,12 +120,83 @@ class NoticeBoardTest {
   @Test
   void an_answer_can_extend_the_support_that_the_jar_states() {
     var ofAVendor = new NoticeBoard("Kafka", LocalDate.of(2025, 1, 1), NEW_YEAR);
-    ofAVendor.answered(Answer.read(Answer.TEXT), "4.1.9");
+    ofAVendor.answered(Answer.read(Answer.TEXT), "4.1.9", List.of());
     assertThat(changes(ofAVendor)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, 2026-02-01, ends on 2026-02-01",
+    "false, 2025-02-01, ended on 2025-02-01",
+    "false, 2026-02-01, ended on an unknown day"
+  })
+  void an_answer_without_a_date_does_not_erase_that_of_the_jar(
+      String supported, LocalDate day, String words) {
+    var ofAVendor = new NoticeBoard("Kafka", day, NEW_YEAR);
+    ofAVendor.answered(Answer.read(Answer.TEXT.replace("false", supported)), "2.8.0", List.of());
+
+    assertThat(changes(ofAVendor)).last().asString().endsWith(words);
+  }
+
+  @Test
+  void a_version_that_is_cut_short_has_only_what_all_its_releases_have() {
+    assertThat(said(Answer.TEXT, "4.1")).isEmpty();
+    assertThat(board.advisories()).isNull();
+    assertThat(said(Answer.TEXT, "3.9").get(0)).contains("by at least 1 advisory;");
+    assertThat(said(Answer.TEXT, "3.8").get(0)).contains("by 2 advisories;");
+  }
+
+  @Test
+  void a_component_gets_its_advisories_and_its_end_of_support_once() {
+    assertThat(saidOfJetty("9.4.50"))
+        .satisfiesExactly(
+            line ->
+                assertThat(line)
+                    .startsWith(
+                        "Jetty 9.4.50 is affected by 1 advisory; the most severe is CVE-2024-8184 (high). Version 12.0.9 fixes it."),
+            line ->
+                assertThat(line)
+                    .isEqualTo("support for this version of Jetty ended on 2025-02-19"));
+    assertThat(board.advisories()).extracting(Advisory::id).containsExactly("CVE-2024-8184");
+    assertThat(saidOfJetty("9.4.50")).isEmpty();
+  }
+
+  @Test
+  void an_unclear_range_puts_only_its_own_versions_in_doubt() {
+    assertThat(saidOfJetty("12.0.9")).isEmpty();
+    assertThat(board.advisories()).isEmpty();
+
+    assertThat(saidOfJetty("6.1.0"))
+        .containsExactly("support for this version of Jetty ended on an unknown day");
+    assertThat(board.advisories()).isNull();
+  }
+
+  @Test
+  void many_components_get_four_lines_and_the_most_severe_comes_first() {
+    var inside =
+        new ArrayList<>(
+            IntStream.range(0, 9)
+                .mapToObj(at -> new RunningVersion("jetty", "Jetty" + at, "9.4.50"))
+                .toList());
+    inside.add(new RunningVersion("netty", "Netty", "4.1.43.Final"));
+    board.answered(Answer.read(Answer.WITH_COMPONENTS), "", inside);
+
+    assertThat(changes(board)).hasSize(4).first().asString().startsWith("Netty 4.1.43.Final is");
+    assertThat(board.advisories())
+        .extracting(Advisory::severity)
+        .containsExactly(Severity.CRITICAL, Severity.HIGH);
+  }
+
+  private List<String> saidOfJetty(String version) {
+    board.answered(
+        Answer.read(Answer.WITH_COMPONENTS),
+        "4.1.9",
+        List.of(new RunningVersion("jetty", "Jetty", version)));
+    return changes(board);
+  }
+
   private List<String> said(String answer, String version) {
-    board.answered(Answer.read(answer), version);
+    board.answered(Answer.read(answer), version, List.of());
     return changes(board);
   }
 

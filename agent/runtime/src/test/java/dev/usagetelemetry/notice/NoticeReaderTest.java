@@ -3,7 +3,10 @@ package dev.usagetelemetry.notice;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.report.RunningVersion;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -16,18 +19,20 @@ class NoticeReaderTest {
   /** All that a log may get. No space, line end, slash, colon or brace can be in a value. */
   private static final Pattern TYPED =
       Pattern.compile(
-          ("Usage telemetry: (Kafka V is affected by (at least )?\\d+ advisor(y|ies); the most severe"
+          ("Usage telemetry: ((Kafka|Jetty|Netty) V is affected by (at least )?\\d+ advisor(y|ies); the most severe"
                   + " is ([A-Z-]{3,16}\\d{4}-\\d+|GHSA(-[a-z2-9]{4}){3}|one without an id)"
                   + " \\((critical|high|medium|low|not rated)\\)\\."
-                  + " (No fix is known|Version V fixes (it|them|\\d+ of them))"
-                  + "|support for this version of Kafka end(s|ed) on (\\d{4}-\\d\\d-\\d\\d|an unknown day)"
+                  + " (No fix is known|Version V fixes (it|them|\\d+ of them)(, but has \\d+ of its own)?)"
+                  + "\\. A distributor's build may have fixes that its number does not show"
+                  + "|support for this version of (Kafka|Jetty|Netty) end(s|ed) on (\\d{4}-\\d\\d-\\d\\d|an unknown day)"
                   + "|Kafka V is available in place of V)")
               .replaceAll(
                   "\\bV\\b", "[vV]?[0-9][0-9.]*([-.]?(?i:rc|cr|m|sp|ga)[-.]?[0-9]*)?([+][0-9]+)?"));
 
   private static final List<String> TEXTS =
       List.of(
-          "PLANTED",
+          // Too long for the beginning of an id, which may be any ten capitals.
+          "PLANTEDTEXT",
           " see https://example.com/",
           "\\nERROR forged",
           "\\u001b[2J",
@@ -59,23 +64,33 @@ class NoticeReaderTest {
   void whatever_an_answer_holds_only_typed_values_reach_the_log() {
     var random = new Random(52);
     var lines = 0;
+    var ofComponents = 0;
     var dropped = 0;
+    var inside =
+        List.of(
+            new RunningVersion("jetty", "Jetty", "9.4.50"),
+            new RunningVersion("netty", "Netty", "4.1.43"));
     for (var round = 0; round < 4_000; round++) {
-      var answer = Answer.TEXT;
+      var answer = Answer.WITH_COMPONENTS;
       for (var changes = 1 + random.nextInt(3); changes > 0; changes--) {
         answer = changed(answer, random);
       }
       var notices = NoticeReader.read(answer.getBytes(ISO_8859_1), "kafka");
       var board = new NoticeBoard("Kafka", null, Clock.systemUTC());
-      board.answered(notices, List.of("3.8.0", "4.1.2", "1.2", "5.1").get(round % 4));
-      assertThat(board.lines()).hasSizeLessThanOrEqualTo(3);
+      board.answered(notices, List.of("3.8.0", "4.1.2", "1.2", "5.1").get(round % 4), inside);
+      assertThat(board.lines())
+          .hasSizeLessThanOrEqualTo(7)
+          .filteredOn(line -> line.body().contains("Kafka"))
+          .hasSizeLessThanOrEqualTo(3);
       for (var line : board.lines()) {
         assertThat(line.toString()).as(answer).matches(TYPED).doesNotContain("PLANTED", "CALL");
         lines++;
+        ofComponents += line.body().contains("Kafka") ? 0 : 1;
       }
       dropped += notices.isEmpty() ? 1 : 0;
     }
-    assertThat(lines).isGreaterThan(2_000);
+    assertThat(lines - ofComponents).isGreaterThan(2_000);
+    assertThat(ofComponents).isGreaterThan(2_000);
     assertThat(dropped).isGreaterThan(400);
   }
 
@@ -129,35 +144,20 @@ class NoticeReaderTest {
   @Test
   void a_range_whose_end_cannot_be_read_affects_nobody_and_makes_the_list_incomplete() {
     var notices = Answer.read(Answer.TEXT.replace("4.1.4", "soon")).orElseThrow();
-    assertThat(notices.about(PlacedVersion.of("4.1.3").orElseThrow()).advisories()).isNull();
+    assertThat(
+            notices
+                .about(PlacedVersion.of("4.1.3").orElseThrow(), LocalDate.of(2026, 1, 1))
+                .advisories())
+        .isNull();
   }
 
-  /** The collector's {@code AdvisoriesTest} has Maven's library order the same list. */
   @Test
-  void versions_are_in_mavens_order() {
-    var ascending =
-        List.of(
-            "1.9",
-            "2.0.0-alpha1",
-            "2.0.0.Beta2",
-            "2.0.0-M2",
-            "2.0.0.M10",
-            "2.0.0.CR1",
-            "2.0.0-rc.2",
-            "2.0.0-SNAPSHOT",
-            "2.0.0.Final",
-            "2.0.0.SP1",
-            "2.0.0.1",
-            "2.0.1.v20240101",
-            "2.10",
-            "483");
-    for (var one : ascending) {
-      for (var other : ascending) {
-        assertThat(
-                PlacedVersion.of(one).orElseThrow().isBefore(PlacedVersion.of(other).orElseThrow()))
-            .as("%s before %s", one, other)
-            .isEqualTo(ascending.indexOf(one) < ascending.indexOf(other));
-      }
-    }
+  void a_fault_in_a_component_costs_only_that_component() {
+    var notices = Answer.read(Answer.WITH_COMPONENTS.replace("9.4.56", "soon")).orElseThrow();
+
+    assertThat(
+            List.of(notices, notices.components().get("jetty"), notices.components().get("netty")))
+        .extracting(Notices::isComplete)
+        .containsExactly(true, false, true);
   }
 }

@@ -41,7 +41,7 @@ final class IntakeCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     var all = known.products();
     var products = choice.of(all);
-    var notices = releases.read(all).notices(products);
+    var notices = ReleaseOptions.notices(releases.read(all), products);
     var settings = kafka.settings(to);
     TopicCheck.start(settings);
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -106,7 +106,8 @@ final class PublishCommand implements Callable<Integer> {
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
             : figures(data, products, policy);
     Publication.write(figures, products, to);
-    Publication.writeNotices(ReleaseOptions.Lists.of(policy).notices(choice.of(products)), to);
+    Publication.writeNotices(
+        ReleaseOptions.notices(policy.catalog(), choice.of(products)).files(), to);
     System.out.println("Wrote " + to.resolve("index.html"));
     var met = alerts.stream().flatMap(rule -> rule.met(figures).stream()).toList();
     met.forEach(line -> System.err.println("Alert: " + line));

@@ -2,18 +2,17 @@ package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Advisories.Source;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.notice.NoticeDocuments;
-import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -32,9 +31,11 @@ final class ReleaseOptions {
 
   @Option(
       names = "--advisories",
-      paramLabel = "PRODUCT=PATH",
+      paramLabel = "[PRODUCT=]PATH",
       converter = AdvisorySource.class,
-      description = "A file or a folder with the product's advisories in OSV's format. Repeatable.")
+      description =
+          "Advisories in OSV's format: a file, a folder or a zip, such as OSV's export for Maven."
+              + " Name a product for records that name no package. Repeatable.")
   private List<Source> advisories = new ArrayList<>();
 
   /** Reads the value of {@code --advisories}. */
@@ -42,36 +43,24 @@ final class ReleaseOptions {
     @Override
     public Source convert(String typed) {
       var parts = typed.split("=", 2);
-      if (parts.length < 2 || parts[0].isBlank() || parts[1].isBlank()) {
-        throw new TypeConversionException("name the product and the path, as in tomcat=osv/tomcat");
+      if (Stream.of(parts).anyMatch(String::isBlank)) {
+        throw new TypeConversionException(
+            "name a path, or a product and a path, as in tomcat=osv/tomcat");
+      } else if (parts.length < 2 || new File(typed).exists()) {
+        return new Source(null, new TypedPath().convert(typed));
       }
       return new Source(parts[0], new TypedPath().convert(parts[1]));
     }
   }
 
-  /**
-   * What the files say.
-   *
-   * @param versions null if there is no list
-   */
-  record Lists(@Nullable ReleasedVersions versions, Advisories advisories) {
-
-    /** Those that a page is made with. */
-    static Lists of(PublicationPolicy policy) {
-      return new Lists(policy.versions(), policy.advisories());
-    }
-
-    /** The notices by the id of their product. */
-    Map<String, String> notices(Products products) {
-      var today = LocalDate.now(Clock.systemUTC());
-      return NoticeDocuments.of(products, versions, advisories, today, ReleaseOptions::warn);
-    }
+  static NoticeDocuments notices(Catalog catalog, Products products) {
+    return NoticeDocuments.of(
+        products, catalog, LocalDate.now(Clock.systemUTC()), ReleaseOptions::warn);
   }
 
-  Lists read(Products products) throws IOException {
-    return new Lists(
-        versions.isEmpty() ? null : ReleasedVersions.in(versions, products),
-        Advisories.in(advisories, products, Clock.systemUTC().instant(), ReleaseOptions::warn));
+  Catalog read(Products products) throws IOException {
+    return Catalog.read(
+        versions, advisories, products, Clock.systemUTC().instant(), ReleaseOptions::warn);
   }
 
   private static void warn(String line) {

@@ -54,7 +54,7 @@ final class RunCommand implements Callable<Integer> {
     var clock = Clock.systemUTC();
     var policy = figureOptions.policy(all);
     var maker = new FiguresMaker(data, products, policy);
-    var notices = ReleaseOptions.Lists.of(policy).notices(products);
+    var notices = ReleaseOptions.notices(policy.catalog(), products);
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     try (var stopping = new GracefulShutdown(() -> {});
         var store = MessageStore.open(data, clock)) {

@@ -81,43 +81,13 @@ class AdvisoriesTest {
           isOpen &= key != 1;
         }
         Collections.shuffle(events, random);
-        packages.add(Osv.affected("org.apache.tomcat:part" + more, String.join(" ", events)));
+        packages.add(Osv.affected("org.apache.tomcat.embed:part" + more, String.join(" ", events)));
       }
       var json = Osv.with("A", "", packages.toArray(String[]::new));
       assertThat(among(read(json).get(0), versions))
           .as(json)
           .isEqualTo(
               IntStream.range(1, 30).filter(at -> expected[at]).mapToObj(at -> at + ".0").toList());
-    }
-  }
-
-  /** The agent's {@code NoticeReaderTest} orders the same list. */
-  @Test
-  void versions_are_in_mavens_order() {
-    var ascending =
-        List.of(
-            "1.9",
-            "2.0.0-alpha1",
-            "2.0.0.Beta2",
-            "2.0.0-M2",
-            "2.0.0.M10",
-            "2.0.0.CR1",
-            "2.0.0-rc.2",
-            "2.0.0-SNAPSHOT",
-            "2.0.0.Final",
-            "2.0.0.SP1",
-            "2.0.0.1",
-            "2.0.1.v20240101",
-            "2.10",
-            "483");
-    for (var one : ascending) {
-      for (var other : ascending) {
-        var order =
-            PlacedVersion.of(one).orElseThrow().compareTo(PlacedVersion.of(other).orElseThrow());
-        assertThat(Integer.signum(order))
-            .as("%s and %s", one, other)
-            .isEqualTo(Integer.compare(ascending.indexOf(one), ascending.indexOf(other)));
-      }
     }
   }
 
@@ -129,8 +99,8 @@ class AdvisoriesTest {
 
     var all = read(Osv.with("A", "", listed) + Osv.with("B", "", commits));
 
-    assertThat(among(all.get(0), "1.2", "1.2.1", "1.3-acme", "1.3"))
-        .containsExactly("1.2", "1.3-acme");
+    assertThat(among(all.get(0), "1.2.0", "1.2.1", "1.3-acme", "1.3"))
+        .containsExactly("1.2.0", "1.3-acme");
     assertThat(all).extracting(Advisory::isComplete).containsExactly(true, false);
     assertThat(warnings).singleElement().asString().endsWith("which releases they affect: B");
   }

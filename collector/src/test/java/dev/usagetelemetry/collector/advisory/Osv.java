@@ -15,15 +15,20 @@ public final class Osv {
   private Osv() {}
 
   /**
-   * A record about one package.
+   * A record that names no package.
    *
    * @param events such as {@code introduced=0 fixed=1.2}
    */
   public static String record(String id, String severity, String events) {
+    return about(id, severity, "", events);
+  }
+
+  /** The same about a package of Maven. */
+  public static String about(String id, String severity, String name, String events) {
     return with(
         id,
         "\"database_specific\": {\"severity\": \"%s\"}".formatted(severity),
-        affected("", events));
+        affected(name, events));
   }
 
   /** A record with some more keys, and some packages. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
@@ -107,8 +108,10 @@ class NoticeDocumentsTest {
   }
 
   private JsonNode document(ReleasedVersions versions, Advisories advisories) {
-    var documents = NoticeDocuments.of(products, versions, advisories, JobMq.TODAY, warnings::add);
-    assertThat(documents).containsOnlyKeys("tomcat");
+    var documents =
+        NoticeDocuments.of(products, new Catalog(versions, advisories), JobMq.TODAY, warnings::add)
+            .files();
+    assertThat(documents).doesNotContainKey("kafka");
     return JsonMapper.shared().readTree(documents.get("tomcat"));
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.oracle;
 import static dev.usagetelemetry.collector.oracle.Server.DAY;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -15,7 +16,9 @@ enum KnownWorld {
   NINE_OF_100_LACK_SUPPORT(100, 3, 20),
   NODES_LEAVE_WHATEVER_THEY_RUN(2_000, 60, 20),
   MOST_RUN_THE_LATEST_PATCH_OF_AN_OLD_LINE(300, 60, 20),
-  HALF_OF_102_ARE_AFFECTED(102, 3, 20);
+  HALF_OF_102_ARE_AFFECTED(102, 3, 20),
+  NINE_OF_TEN_HAVE_AN_OLD_TOMCAT_INSIDE(10, 3, 1),
+  NINE_OF_100_HAVE_AN_OLD_TOMCAT_INSIDE(100, 3, 20);
 
   private final int nodes;
   private final int days;
@@ -63,14 +66,30 @@ enum KnownWorld {
         node,
         starts,
         until,
-        Map.of("configuration.clusterSize", 1, "environment.javaVersion", 17),
+        Map.of(
+            "configuration.clusterSize",
+            1,
+            "environment.javaVersion",
+            17,
+            Component.FIELD,
+            components(node)),
         Map.of("commands.Monthly", monthly));
+  }
+
+  private List<Component> components(int node) {
+    return this == NINE_OF_TEN_HAVE_AN_OLD_TOMCAT_INSIDE
+            || this == NINE_OF_100_HAVE_AN_OLD_TOMCAT_INSIDE
+        ? List.of(node < 9 ? Component.OLD_TOMCAT : Component.PATCHED_TOMCAT)
+        : List.of();
   }
 
   private String version(int node, int day) {
     return switch (this) {
       case VULNERABLE_SERVERS_ARE_DEPLOYED_DAILY -> node < 27 ? "3.9.0" : "4.0.0";
-      case ALL_USE_A_FEATURE_MONTHLY -> "4.0.0";
+      case ALL_USE_A_FEATURE_MONTHLY,
+          NINE_OF_TEN_HAVE_AN_OLD_TOMCAT_INSIDE,
+          NINE_OF_100_HAVE_AN_OLD_TOMCAT_INSIDE ->
+          "4.0.0";
       case HALF_LACK_SUPPORT_AND_THE_OTHERS_RESTART_DAILY -> node < 30 ? Releases.OLDEST : "4.0.0";
       case NINE_OF_100_LACK_SUPPORT -> node < 9 ? Releases.OLDEST : node < 40 ? "3.9.2" : "4.0.0";
       case NODES_LEAVE_WHATEVER_THEY_RUN ->

@@ -3,7 +3,9 @@ package dev.usagetelemetry.collector.oracle;
 import static dev.usagetelemetry.collector.oracle.Server.DAY;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,34 @@ record Message(Server server, String version, long time, long uptime) {
               ? server.settings().get(field)
               : Long.valueOf(job.uses(time - countedFor(), time));
     };
+  }
+
+  List<Component> components() {
+    return value(Component.FIELD) instanceof List<?> all
+        ? all.stream().map(Component.class::cast).toList()
+        : List.of();
+  }
+
+  boolean isAffectedBy(String advisory) {
+    return Releases.AFFECTED.getOrDefault(advisory, Set.of()).contains(version)
+        || components().stream().anyMatch(each -> each.advisory.equals(advisory));
+  }
+
+  /** Of the worst advisory of its version and its components; empty if it has none. */
+  String severity() {
+    return isAffectedBy("CVE-2026-1")
+        ? "critical"
+        : isAffectedBy("CVE-2026-3") ? "high" : isAffectedBy("CVE-2026-2") ? "low" : "";
+  }
+
+  String exposure() {
+    return !severity().isEmpty()
+        ? "affected"
+        : components().contains(Component.MASKED_TOMCAT) ? "unknown" : "unaffected";
+  }
+
+  boolean hasEndedComponent() {
+    return components().stream().anyMatch(each -> each.hasEnded);
   }
 
   long number(String field) {

@@ -100,6 +100,8 @@ final class Oracle {
         case "versions.latest" -> groups.latest(headline);
         case "versions.age" -> groups.age(headline);
         case "versions.unsupported" -> risks.unsupported(headline);
+        case "versions.unsupported_with_components" ->
+            new ComponentChecks(this).unsupported(headline);
         case "versions.affected" -> risks.affected(headline);
         default -> verdict.unknown(headline);
       }
@@ -122,6 +124,7 @@ final class Oracle {
         case "daily:deliveries" -> eachDay(chart, uses::rate);
         case "daily:commands" ->
             eachDay(chart, (day, token, shown) -> uses.rate(day, "commands." + token, shown));
+        case "components" -> new ComponentChecks(this).chart(chart);
         case "jobs" -> groups.tally(chart);
         default -> groups.bars(chart);
       }

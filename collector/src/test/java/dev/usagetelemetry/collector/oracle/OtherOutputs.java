@@ -50,6 +50,7 @@ final class OtherOutputs {
       exposure_short_lived shortLived
       advisory_affected count
       fleet_nodes nodes yes no unknown
+      fleet_nodes_fewer_than fewerThan
       fleet_version_nodes nodes
       fleet_insecure_nodes insecure securityUnknown
       fleet_java_nodes nodes
@@ -217,6 +218,8 @@ final class OtherOutputs {
             .at("/products/0/charts")
             .valueStream()
             .filter(chart -> text(chart, "kind").equals("BARS"))
+            // A node may have several components, or none.
+            .filter(chart -> !text(chart, "id").equals(Component.FIELD))
             .map(chart -> "data-table=\"" + text(chart, "id") + '"');
     Stream.concat(tables, Stream.of("data-inventory=\"java\""))
         .mapToInt(page::indexOf)

@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
@@ -16,6 +16,7 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,6 +67,11 @@ record Published(
       PRODUCTS.put(world.hasIds(), Products.with(schemas));
     }
     var products = PRODUCTS.get(world.hasIds());
+    var sources =
+        List.of(
+            new Advisories.Source("world", osv),
+            new Advisories.Source(
+                null, Files.writeString(folder.resolve("export.json"), Component.EXPORT)));
     var policy =
         PublicationPolicy.of(
                 new Threshold(world.minGroup()),
@@ -73,7 +79,7 @@ record Published(
                 products,
                 List.of(CROSSED),
                 world.withTests())
-            .with(Osv.read("world", osv, products, warning -> {}));
+            .with(Advisories.in(sources, products, Instant.EPOCH, warning -> {}));
     var stored = DataFolder.in(data);
     var figures =
         new Archive(stored, products)

@@ -45,6 +45,7 @@ final class RandomWorld {
   private final Supplier<Restarts> restarts;
   private final Supplier<String> versions;
   private final Supplier<Boolean> hasJobs;
+  private final Supplier<List<Component>> components;
   private final List<Server> servers = new ArrayList<>();
 
   private RandomWorld(int seed) {
@@ -71,6 +72,9 @@ final class RandomWorld {
     settings.put("environment.javaVersion", skewed(List.of(8, 17, 21)));
     settings.put("queues.count", skewed(List.of(0, 3, 40)));
     settings.put("jobs.Running", skewed(List.of(0, 2)));
+    // With numbers of their own, so that they do not change what else a seed stands for.
+    this.components =
+        seed % 3 == 0 ? List::of : skewed(Component.combinations(), new SplittableRandom(-seed));
   }
 
   static World of(int seed) {
@@ -130,6 +134,7 @@ final class RandomWorld {
   private void install(long from, long until) {
     var values = new HashMap<String, Object>();
     settings.forEach((field, value) -> values.put(field, value.get()));
+    values.put(Component.FIELD, components.get());
     var jobs =
         Map.of(
             "deliveries",
@@ -192,6 +197,10 @@ final class RandomWorld {
 
   /** Some values are common, some are rare, and some never occur. */
   private <T> Supplier<T> skewed(List<T> values) {
+    return skewed(values, random);
+  }
+
+  private static <T> Supplier<T> skewed(List<T> values, SplittableRandom random) {
     var urn = new ArrayList<>(List.of(values.get(random.nextInt(values.size()))));
     values.forEach(
         value ->

@@ -47,13 +47,6 @@ record Releases(LocalDate today) {
       Osv.record("CVE-2026-1", "CRITICAL", "introduced=0 fixed=3.0.0")
           + Osv.record("CVE-2026-2", "LOW", "introduced=0 fixed=3.9.2");
 
-  /** Of its worst advisory; empty if it has none. */
-  static String severity(String version) {
-    return version.equals(OLDEST)
-        ? "critical"
-        : AFFECTED.get("CVE-2026-2").contains(version) ? "low" : "";
-  }
-
   LocalDate date(String version) {
     return today.minusDays(AGES.get(version));
   }
@@ -69,6 +62,7 @@ record Releases(LocalDate today) {
     AGES.keySet()
         .forEach(
             each -> lines.add("world %s %s %s".formatted(each, date(each), supportEnds(each))));
+    lines.addAll(Component.LINES);
     return lines;
   }
 

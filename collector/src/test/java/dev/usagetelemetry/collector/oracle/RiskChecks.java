@@ -28,11 +28,13 @@ final class RiskChecks {
   private final Oracle oracle;
   private final World world;
   private final Verdict verdict;
+  private final ComponentChecks components;
 
   RiskChecks(Oracle oracle) {
     this.oracle = oracle;
     this.world = oracle.world;
     this.verdict = oracle.verdict;
+    this.components = new ComponentChecks(oracle);
   }
 
   void exposure(JsonNode exposure) {
@@ -44,11 +46,9 @@ final class RiskChecks {
       var state = text(group, "state");
       var severity = text(group, "severity");
       Predicate<Message> who =
-          each -> {
-            var worst = Releases.severity(each.version());
-            return state.equals(worst.isEmpty() ? "unaffected" : "affected")
-                && (severity.isEmpty() || severity.equals(worst));
-          };
+          each ->
+              state.equals(each.exposure())
+                  && (severity.isEmpty() || severity.equals(each.severity()));
       share((state + " " + severity).strip(), group, who);
       verdict.fewerThan(state, group.path("count"), group.path("fewerThan"), exposed(who), 0.5);
       verdict.between(
@@ -63,13 +63,12 @@ final class RiskChecks {
     }
     verdict.require(isWhole ? Math.abs(sum - 100) < 1e-6 : sum < 100, "exposure adds up to", sum);
     for (var advisory : exposure.path("advisories")) {
-      verdict.keys(advisory, "id severity count percent fixed summary");
-      share(
-          text(advisory, "id"),
-          advisory,
-          each -> Releases.AFFECTED.get(text(advisory, "id")).contains(each.version()));
+      verdict.keys(advisory, "id severity count percent fixed summary affects");
+      components.affects(advisory);
+      share(text(advisory, "id"), advisory, each -> each.isAffectedBy(text(advisory, "id")));
     }
-    warns("versions.affected", each -> !Releases.severity(each.version()).isEmpty());
+    warns("versions.affected", each -> !each.severity().isEmpty());
+    warns("versions.unsupported_with_components", components::lacksSupportOnlyInside);
     warns("versions.unsupported", hasEndedIn(0));
   }
 
@@ -171,11 +170,19 @@ final class RiskChecks {
     verdict.exact("all nodes", inventory.path("nodes"), nodes.size());
     verdict.exact("unrecognized nodes", inventory.path("unrecognized"), 0);
     inventory.path("answers").forEach(answer -> answer(answer, nodes));
+    verdict.require(
+        Oracle.find(inventory.path("answers"), "question", "exposed").isObject(),
+        "an answer is missing",
+        "exposed");
     var versions = inventory.path("versions").findValuesAsString("version");
     for (var item : inventory.path("versions")) {
       verdict.keys(
           item,
           "product name inside version java nodes insecure securityUnknown support supportEnds");
+      if (item.hasNonNull("inside")) {
+        components.item(item);
+        continue;
+      }
       var who =
           Oracle.group("version", text(item, "version"), versions)
               .and(world.isOwnFleet() ? Message.inGroup(JAVA, text(item, "java")) : each -> true);
@@ -205,14 +212,34 @@ final class RiskChecks {
     fleet.path("rows").forEach(row -> row(row, nodes));
   }
 
-  /** The truth is between "yes" and that with all that are unknown. */
   private void answer(JsonNode answer, List<Message> nodes) {
+    var question = text(answer, "question");
+    verdict.keys(answer, "question yes no unknown fewerThan");
+    if (question.equals("exposed")) {
+      components.answer(
+          answer,
+          each -> each.exposure().equals("affected"),
+          each -> each.exposure().equals("unaffected"));
+    } else if (question.equals("unsupported")
+        && nodes.stream().anyMatch(components::lacksSupportOnlyInside)) {
+      components.answer(answer, components::lacksSupport, each -> !components.lacksSupport(each));
+    } else if (question.equals("unsupported_component")) {
+      sum(answer, nodes.stream().filter(each -> !each.components().isEmpty()).toList());
+    } else {
+      sum(answer, nodes);
+    }
+  }
+
+  /** The truth is between "yes" and that with all that are unknown. */
+  private void sum(JsonNode answer, List<Message> nodes) {
     Map<String, Predicate<Message>> questions =
         Map.of(
             "insecure",
             each -> each.uses(INSECURE),
             "unsupported",
             hasEndedIn(0),
+            "unsupported_component",
+            Message::hasEndedComponent,
             "unsupported_java",
             each -> each.number(JAVA) == 8);
     var yes =
@@ -250,7 +277,7 @@ final class RiskChecks {
     verdict.between("stopped reporting", row.get(6), 0, (double) silent);
     verdict.exact(
         "security unknown", row.get(7), count(nodes, each -> each.value(INSECURE) == null));
-    verdict.exact("out of support", row.get(8), count(nodes, hasEndedIn(0)));
+    verdict.exact("out of support", row.get(8), count(nodes, components::lacksSupport));
     verdict.exact("support unknown", row.get(9), 0);
   }
 }

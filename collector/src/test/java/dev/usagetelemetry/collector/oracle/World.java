@@ -104,6 +104,7 @@ record World(
                 ? List.of(each.server().number())
                 : Arrays.asList(
                     each.version(),
+                    each.components(),
                     each.value("environment.javaVersion"),
                     each.value("configuration.insecure"));
     var groups = new HashMap<>(on(last()).stream().collect(groupingBy(alike)));

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.oracle;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.store.DuckDb;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class WorldFiles {
     }
     var columns = new StringBuilder("day: 'DATE', node: 'UUID', 'cluster.clusterId': 'UUID'");
     TYPES.forEach((field, type) -> columns.append(", '%s': '%s'".formatted(field, type)));
+    columns.append(", components: 'MAP(VARCHAR, VARCHAR)'");
     try (var connection = DuckDb.inMemory(folder.resolveSibling(".spill"));
         var statement = connection.createStatement()) {
       statement.execute("SET threads = 1");
@@ -81,6 +83,10 @@ final class WorldFiles {
                     .append(
                         requireNonNullElse(
                             message.value(field), field.startsWith("commands.") ? noToken : "")));
-    return line.toString();
+    var components =
+        message.components().stream()
+            .map(each -> each.id + "=" + each.version)
+            .collect(joining(", "));
+    return line + (components.isEmpty() ? "," : ",\"{" + components + "}\"");
   }
 }

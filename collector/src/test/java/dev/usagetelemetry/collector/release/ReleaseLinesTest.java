@@ -109,7 +109,7 @@ class ReleaseLinesTest {
     "tomcat, 11.0.14, SUPPORTED",
     "tomcat, 10.1.1, UNKNOWN",
     "kafka, 2.8.2, ENDED",
-    "kafka-connect, 2.8.2, UNKNOWN",
+    "kafka-connect, 2.8.2, ENDED",
     "jetty, 12.0.14, SUPPORTED",
     "quarkus, 3.15.1, ENDED",
     "spring-boot, 2.3.12.RELEASE, ENDED",

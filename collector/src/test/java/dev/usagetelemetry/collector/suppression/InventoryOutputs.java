@@ -62,7 +62,23 @@ final class InventoryOutputs {
         var ended = hasList ? Map.of("8", "yes", "17", "no") : Map.<String, String>of();
         sum(JAVA, value -> answer.equals(ended.getOrDefault(value, "unknown")), nodes);
       }
+      case "exposed" -> exposed(answer, nodes);
       default -> fail("unknown question " + question);
+    }
+  }
+
+  /** Rounded, and all or most are as exact as the total. "Unknown" also has what is hidden. */
+  private void exposed(String answer, long nodes) {
+    var all = product.path("nodes").asLong();
+    var most = Math.max(judge.minGroup(), all - judge.minGroup() / 2);
+    if (answer.equals("unknown")) {
+      assertThat(nodes == 0 || nodes >= judge.minGroup()).as("%d are unknown", nodes).isTrue();
+      assertThat(List.of(0L, all, most)).anyMatch(known -> (nodes - known) % judge.minGroup() == 0);
+    } else {
+      judge.exposed(
+          ExposureOutputs.VERSIONS.get(answer.equals("yes") ? "affected" : "unaffected"),
+          nodes,
+          nodes == all || nodes == most);
     }
   }
 

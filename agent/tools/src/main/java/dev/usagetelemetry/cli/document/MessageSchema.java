@@ -57,6 +57,10 @@ public final class MessageSchema {
     }
     // A collector may know the schema under another name than the one in the requests.
     note(document, "profile=" + profile.id());
+    if (!profile.packages().isEmpty()) {
+      var urls = document.withObjectProperty("$defs").putObject("packages").putArray("const");
+      profile.packages().forEach(urls::add);
+    }
     closed(document, schema.properties);
     return printed(document);
   }

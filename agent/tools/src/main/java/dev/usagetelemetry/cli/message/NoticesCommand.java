@@ -7,7 +7,6 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.notice.Notices;
-import dev.usagetelemetry.notice.PlacedVersion;
 import dev.usagetelemetry.notice.Standing;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
@@ -16,6 +15,7 @@ import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.transmit.NoticeRequest;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Transmission;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
@@ -53,12 +53,12 @@ public final class NoticesCommand extends Command {
       throw usageError("PRODUCT is not an id, such as tomcat");
     }
     var placed =
-        PlacedVersion.of(version.strip())
+        PlacedVersion.ofServer(version.strip())
             .orElseThrow(() -> usageError("VERSION is not that of a release, such as 10.1.30"));
     var settings = Settings.read(null, process(), Brand.read());
-    var standing = fetch(id, settings).about(placed);
-    var name = settings.product().orElseGet(() -> nameOf(id));
     var today = LocalDate.now(ZoneOffset.UTC);
+    var standing = fetch(id, settings).about(placed, today);
+    var name = settings.product().orElseGet(() -> nameOf(id));
     print(standing, name, placed, today);
     var support = standing.support();
     var advisories = standing.advisories();
@@ -115,7 +115,7 @@ public final class NoticesCommand extends Command {
     } else if (advisories.isEmpty()) {
       out().printf("No known advisory affects %s %s.%n", name, placed);
     }
-    for (var line : standing.lines(name, today)) {
+    for (var line : standing.lines(name, "", today)) {
       out().println(Character.toUpperCase(line.body().charAt(0)) + line.body().substring(1) + ".");
     }
     var support = standing.support();
@@ -123,6 +123,7 @@ public final class NoticesCommand extends Command {
       out().println("Its support ends on " + support.ends() + ".");
     }
     if (advisories != null && !advisories.isEmpty()) {
+      out().println(Standing.BY_NUMBER + ".");
       out().printf("%n%-22s%-10s%s%n", "advisory", "severity", "fixed in");
       for (var each : advisories) {
         var fix = each.fixFor(placed).map(String::valueOf).orElse("-");

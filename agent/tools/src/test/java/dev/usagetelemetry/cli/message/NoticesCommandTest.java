@@ -21,6 +21,7 @@ class NoticesCommandTest {
             Apache Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg (critical). Version 4.1.4 fixes them.
             Support for this version of Apache Kafka ended on 2025-06-30.
             Apache Kafka 3.9.2 is available in place of 3.8.0.
+            A distributor's build may have fixes that its number does not show.
 
             advisory              severity  fixed in
             GHSA-83qj-6fr2-vhqg   critical  4.1.1

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.advisory;
 
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary any text; may be empty
  * @param ranges the oldest first; none touches another
  * @param otherVersions that are listed as affected, and cannot be placed
- * @param isComplete false if a version outside of these may be affected too
+ * @param unclear the versions that may be affected too, since a record could not be read there
  */
 public record Advisory(
     String id,
@@ -23,13 +24,23 @@ public record Advisory(
     @Nullable LocalDate published,
     List<VersionRange> ranges,
     Set<String> otherVersions,
-    boolean isComplete) {
+    List<VersionRange> unclear) {
 
   /** The latest first, and those without a date last. */
   public static final Comparator<Advisory> LATEST_FIRST =
       Comparator.comparing(
           (Advisory each) -> each.published == null ? LocalDate.MIN : each.published,
           Comparator.reverseOrder());
+
+  public static final Comparator<Advisory> MOST_SEVERE_FIRST =
+      Comparator.comparing(Advisory::severity)
+          .thenComparing(LATEST_FIRST)
+          .thenComparing(Advisory::id);
+
+  /** Whether it is known of every version if it is affected. */
+  public boolean isComplete() {
+    return unclear.isEmpty();
+  }
 
   /** The versions that fix it, the oldest first. */
   public List<PlacedVersion> fixes() {

@@ -8,8 +8,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -23,13 +27,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the records in a file, or in the JSON files below a folder. A file has a record, several in
- * a row or in an array, or an answer of OSV's API. A file that is broken stops the collector: a
- * missing record would show exposed installations as unaffected.
+ * Reads the records in a file, in a zip, or below a folder. A file has a record, several in a row
+ * or in an array, or an answer of OSV's API.
+ *
+ * <p>In an export, a broken record costs only itself. Any other broken file is refused, since its
+ * missing records would show exposed installations as unaffected.
  */
 final class OsvFiles {
 
-  private static final int MOST = 100_000;
+  static final int MOST = 100_000;
 
   /** In one file. As a tree, they take up to 200 MB. */
   private static final int MOST_TOKENS = 3_000_000;
@@ -47,39 +53,64 @@ final class OsvFiles {
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
+  private static final Pattern LIST =
+      Pattern.compile("\\s*+(\\[|\\{\\s*+\"(vulns|next_page_token)\")");
+  private static final Pattern HIDDEN = Pattern.compile("(^|/)\\.[^./]");
+
+  /** What was found at a source. */
+  record Contents(Advisories.Source source, List<OsvRecord> records, List<ApiPage> pages) {}
+
+  private final Advisories.Source source;
+  private final Predicate<OsvPackage> isWanted;
   private final List<OsvRecord> records = new ArrayList<>();
-  private final List<Path> skipped = new ArrayList<>();
+  private final List<ApiPage> pages = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
+  private final List<String> broken = new ArrayList<>();
   private final Set<Path> folders = new HashSet<>();
-  private final List<Path> unread = new ArrayList<>();
+  private final List<String> unread = new ArrayList<>();
   private boolean hasOtherFiles;
 
-  private OsvFiles() {}
+  private OsvFiles(Advisories.Source source, Predicate<OsvPackage> isWanted) {
+    this.source = source;
+    this.isWanted = isWanted;
+  }
 
   /**
-   * The records; none for an empty folder or an empty list.
+   * It has no records for an empty folder or an empty list.
    *
    * @throws IOException with one line that names the file and the cause
    */
-  static List<OsvRecord> read(Path path, Consumer<String> warnings) throws IOException {
-    var files = new OsvFiles();
-    if (Files.isDirectory(path)) {
-      files.folder(path);
+  static Contents read(
+      Advisories.Source source, Predicate<OsvPackage> isWanted, Consumer<String> warnings)
+      throws IOException {
+    var files = new OsvFiles(source, isWanted);
+    if (Files.isDirectory(source.path())) {
+      files.folder(source.path());
     } else {
-      files.file(path);
+      files.file(source.path(), false);
     }
-    if (files.records.isEmpty() && (files.hasOtherFiles || !files.skipped.isEmpty())) {
+    files.reportLosses(source.path(), warnings);
+    return new Contents(source, files.records, files.pages);
+  }
+
+  private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
+    if (records.isEmpty() && !broken.isEmpty()) {
+      throw new IOException(broken.get(0));
+    } else if (records.isEmpty() && (hasOtherFiles || !skipped.isEmpty())) {
       throw new IOException(path + " has no advisory in OSV's format, which is JSON");
-    } else if (!files.skipped.isEmpty()) {
+    }
+    if (!broken.isEmpty()) {
+      warnings.accept("These records are left out: " + Few.of(broken));
+    }
+    if (!skipped.isEmpty()) {
       warnings.accept(
           "%s has JSON that is no OSV record, in %d places, first in %s"
-              .formatted(path, files.skipped.size(), files.skipped.get(0)));
+              .formatted(path, skipped.size(), skipped.get(0)));
     }
-    if (!files.unread.isEmpty()) {
+    if (!unread.isEmpty()) {
       warnings.accept(
-          "%s has YAML or archives, which are not read, such as %s"
-              .formatted(path, files.unread.get(0)));
+          "%s has YAML or archives, which are not read, such as %s".formatted(path, unread.get(0)));
     }
-    return files.records;
   }
 
   private void folder(Path folder) throws IOException {
@@ -88,82 +119,113 @@ final class OsvFiles {
     }
     try (var entries = Files.list(folder)) {
       for (var entry : entries.sorted().toList()) {
-        var name = String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);
-        if (name.startsWith(".")) {
+        if (String.valueOf(entry.getFileName()).startsWith(".")) {
           continue;
         }
         if (Files.isDirectory(entry)) {
           folder(entry);
-        } else if (name.endsWith(".json") || name.endsWith(".jsonl")) {
-          file(entry);
-        } else {
-          hasOtherFiles = true;
-          if (isYaml(name) || isArchive(name)) {
-            unread.add(entry);
-          }
+        } else if (endsWith(entry.toString(), ".zip") || takes(entry.toString())) {
+          file(entry, source.product() == null);
         }
       }
     }
   }
 
-  private static boolean isYaml(String name) {
-    return name.endsWith(".yaml") || name.endsWith(".yml");
-  }
-
-  private static boolean isArchive(String name) {
-    return name.endsWith(".zip") || name.endsWith(".gz") || name.endsWith(".tgz");
-  }
-
-  private void file(Path file) throws IOException {
-    var name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-    if (isArchive(name)) {
-      throw new IOException(file + " is an archive: unpack it first");
-    } else if (isYaml(name)) {
-      throw new IOException(file + " is YAML: convert it to JSON");
+  /** Whether a file is JSON by its name. It notes any other one. */
+  private boolean takes(String name) {
+    var isJson = endsWith(name, ".json", ".jsonl");
+    hasOtherFiles |= !isJson;
+    if (endsWith(name, ".yaml", ".yml", ".zip", ".gz", ".tgz")) {
+      unread.add(OsvRecord.line(name));
     }
-    try (var json = MAPPER.createParser(TextFile.read(file))) {
+    return isJson;
+  }
+
+  private static boolean endsWith(String name, String... endings) {
+    return Stream.of(endings).anyMatch(name.toLowerCase(Locale.ROOT)::endsWith);
+  }
+
+  private void file(Path file, boolean isOfAnExport) throws IOException {
+    if (OsvZip.matches(file)) {
+      OsvZip.read(
+          file,
+          name -> !HIDDEN.matcher(name).find() && takes(name),
+          (name, text) -> text(name, text, true));
+    } else if (endsWith(file.toString(), ".gz", ".tgz")) {
+      throw new IOException(file + " is an archive, but no zip: unpack it first");
+    } else if (endsWith(file.toString(), ".yaml", ".yml")) {
+      throw new IOException(file + " is YAML: convert it to JSON");
+    } else {
+      text(file.toString(), TextFile.read(file), isOfAnExport);
+    }
+  }
+
+  private void text(String name, String text, boolean isOfAnExport) throws IOException {
+    var before = records.size();
+    var fault = parse(name, text).map(cause -> name + cause).orElse(null);
+    if (fault == null) {
+      return;
+    } else if (!isOfAnExport || records.size() > before || LIST.matcher(text).lookingAt()) {
+      throw new IOException(fault);
+    }
+    broken.add(fault);
+  }
+
+  /** Returns what is wrong with the text, as the rest of a sentence about its file. */
+  private Optional<String> parse(String name, String text) throws IOException {
+    try (var json = MAPPER.createParser(text)) {
       if (json.nextToken() == null) {
-        throw new IOException(file + " is empty: download it again");
+        return Optional.of(" is empty: download it again");
       }
       do {
-        value(json, file);
+        value(json, name);
       } while (json.nextToken() != null);
+      return Optional.empty();
     } catch (UnexpectedEndOfInputException cut) {
-      throw new IOException(file + " ends in the middle of its JSON: download it again", cut);
+      return Optional.of(" ends in the middle of its JSON: download it again");
     } catch (StreamConstraintsException excessive) {
-      throw new IOException(file + " is nested too deeply, or has too many values", excessive);
-    } catch (JacksonException broken) {
-      var at = broken.getLocation();
+      return Optional.of(" is nested too deeply, or has too many values");
+    } catch (JacksonException invalid) {
+      var at = invalid.getLocation();
       var place =
           at == null ? "" : ", line %d, column %d,".formatted(at.getLineNr(), at.getColumnNr());
-      throw new IOException(file + place + " is not valid JSON", broken);
+      return Optional.of(place + " is not valid JSON");
     }
   }
 
-  private void value(JsonParser json, Path file) throws IOException {
+  private void value(JsonParser json, String name) throws IOException {
     if (json.isExpectedStartArrayToken()) {
       while (json.nextToken() != JsonToken.END_ARRAY) {
-        add(MAPPER.readTree(json), file);
+        add(MAPPER.readTree(json), name);
       }
       return;
     }
     var value = MAPPER.readTree(json);
-    if (value.has("vulns") || (value.isObject() && value.isEmpty())) {
+    var isLast = value.path("next_page_token").stringValue("").isEmpty();
+    if (value.has("vulns") || !isLast) {
+      var first = records.size();
       for (var each : value.path("vulns")) {
-        add(each, file);
+        add(each, name);
       }
-    } else {
-      add(value, file);
+      requireRoom(name);
+      pages.add(ApiPage.of(name, records.subList(first, records.size()), isLast));
+    } else if (!value.isObject() || !value.isEmpty()) {
+      add(value, name);
     }
   }
 
-  private void add(JsonNode json, Path file) throws IOException {
-    if (records.size() + skipped.size() >= MOST) {
-      throw new IOException("%s makes it more than 100,000 records".formatted(file));
-    } else if (OsvRecord.matches(json)) {
-      records.add(OsvRecord.of(json));
+  private void add(JsonNode json, String name) throws IOException {
+    requireRoom(name);
+    if (OsvRecord.matches(json)) {
+      records.add(OsvRecord.of(json, isWanted));
     } else {
-      skipped.add(file);
+      skipped.add(name);
+    }
+  }
+
+  private void requireRoom(String name) throws IOException {
+    if (records.size() + skipped.size() + pages.size() >= MOST) {
+      throw new IOException("%s makes it more than 100,000 records".formatted(name));
     }
   }
 }

@@ -2,12 +2,12 @@ package dev.usagetelemetry.collector.advisory;
 
 import dev.usagetelemetry.collector.advisory.VersionRange.End;
 import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
+import dev.usagetelemetry.collector.release.VersionOrder;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -19,7 +19,8 @@ final class OsvRange {
 
   /** Numbers with a suffix of any kind, such as {@code 9.0.35-3.57.3}. */
   private static final Pattern SUFFIXED =
-      Pattern.compile("v?(\\d{1,9}(?:\\.\\d{1,9}){1,5})(?=[-+_~]|\\.[A-Za-z])([\\w.+~-]{1,64})");
+      Pattern.compile(
+          "v?(\\d{1,9}(?:\\.\\d{1,9}){1,5})(?=[-+_~]|\\.(?![xX]$)[A-Za-z])([\\w.+~-]{1,64})");
 
   /**
    * A change in the order of versions.
@@ -43,22 +44,48 @@ final class OsvRange {
     this.isSemver = isSemver;
   }
 
-  /** The affected versions; empty if the range has commits, or anything else without a place. */
-  static Optional<List<VersionRange>> read(JsonNode range) {
+  /**
+   * What a range says.
+   *
+   * @param unclear the versions that may be affected too
+   */
+  record Read(List<VersionRange> affected, List<VersionRange> unclear) {
+    static final Read UNREADABLE = new Read(List.of(), List.of(VersionRange.ALL));
+  }
+
+  static Read read(JsonNode range) {
     var type = range.path("type").stringValue("");
     if (!type.equalsIgnoreCase("SEMVER") && !type.equalsIgnoreCase("ECOSYSTEM")) {
-      return Optional.empty();
+      return Read.UNREADABLE;
     }
     var reader = new OsvRange(type.equalsIgnoreCase("SEMVER"));
     for (var event : range.path("events")) {
       for (var part : event.properties()) {
         if (!reader.add(part.getKey(), part.getValue().stringValue("").strip())) {
-          return Optional.empty();
+          return LooseRange.read(range.path("events"));
         }
       }
     }
-    var begins = reader.beginsAtZero || reader.events.stream().anyMatch(each -> each.kind == null);
-    return begins ? Optional.of(reader.limited(reader.ranges())) : Optional.empty();
+    return reader.result();
+  }
+
+  private Read result() {
+    if (!beginsAtZero && events.stream().allMatch(each -> each.kind != null)) {
+      return Read.UNREADABLE;
+    }
+    events.sort(ORDER);
+    if (isReversed()) {
+      var between =
+          new VersionRange(
+              events.get(0).version, new End(events.get(1).version, Kind.LAST_AFFECTED));
+      return new Read(List.of(), List.of(between));
+    }
+    return new Read(limited(ranges()), List.of());
+  }
+
+  /** It ends before it begins. OSV's evaluation would make every later version affected. */
+  private boolean isReversed() {
+    return !beginsAtZero && limits.isEmpty() && events.size() == 2 && events.get(0).kind != null;
   }
 
   /** False if the event is not understood. */
@@ -101,8 +128,7 @@ final class OsvRange {
     var side =
         isSemver && suffix.matches("[-+].*")
             ? (suffix.startsWith("-") ? -1 : 0)
-            : new ComparableVersion(release + suffix)
-                .compareTo(new ComparableVersion(release.toString()));
+            : (VersionOrder.isPreview(text) ? -1 : 1);
     if (side <= 0) {
       return new Event(release, side < 0 && kind == Kind.LAST_AFFECTED ? Kind.LIMIT : kind);
     }
@@ -117,7 +143,6 @@ final class OsvRange {
   }
 
   private List<VersionRange> ranges() {
-    events.sort(ORDER);
     var ranges = new ArrayList<VersionRange>();
     var open = beginsAtZero ? new VersionRange(null, null) : null;
     for (var event : events) {

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.advisory;
 
 import dev.usagetelemetry.collector.advisory.VersionRange.End;
 import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +27,8 @@ import tools.jackson.databind.JsonNode;
  * @param withdrawn from when on it does not count; null if it does
  * @param rated by its database, in a word
  * @param scored by CVSS, for all of its packages
+ * @param packages all that it names
+ * @param affected the versions of those that were wanted
  */
 record OsvRecord(
     String id,
@@ -35,6 +39,7 @@ record OsvRecord(
     @Nullable Instant withdrawn,
     Severity rated,
     Severity scored,
+    List<OsvPackage> packages,
     List<Affected> affected) {
 
   /** In characters: a row of a table. */
@@ -54,16 +59,14 @@ record OsvRecord(
   /**
    * The affected versions of one package.
    *
-   * @param ecosystem empty, like the name, if the record names no package
-   * @param isComplete whether all of them could be read
+   * @param unclear those that may be affected too
    */
   record Affected(
-      String ecosystem,
-      String name,
+      OsvPackage of,
       Severity scored,
       List<VersionRange> ranges,
       Set<String> otherVersions,
-      boolean isComplete) {}
+      List<VersionRange> unclear) {}
 
   /** Whether some JSON is a record at all. */
   static boolean matches(JsonNode json) {
@@ -71,7 +74,9 @@ record OsvRecord(
         && (json.has("affected") || json.has("modified"));
   }
 
-  static OsvRecord of(JsonNode json) {
+  /** Most of an export is about other packages, whose versions are not worth their memory. */
+  static OsvRecord of(JsonNode json, Predicate<OsvPackage> isWanted) {
+    var entries = json.path("affected").values();
     var summary = line(json.path("summary"));
     var published = time(json.path("published"), null);
     var modified = time(json.path("modified"), null);
@@ -88,16 +93,28 @@ record OsvRecord(
         time(json.path("withdrawn"), Instant.MIN),
         Severity.ofWord(json.at("/database_specific/severity").stringValue("")),
         score(json),
-        json.path("affected").valueStream().map(OsvRecord::affected).toList());
+        entries.stream().map(OsvRecord::packageOf).distinct().toList(),
+        entries.stream()
+            .filter(each -> isWanted.test(packageOf(each)))
+            .map(OsvRecord::affected)
+            .toList());
+  }
+
+  private static OsvPackage packageOf(JsonNode entry) {
+    var json = entry.path("package");
+    return new OsvPackage(
+        line(json.path("ecosystem")), line(json.path("name")), line(json.path("purl")));
   }
 
   private static Affected affected(JsonNode json) {
     var ranges = new ArrayList<VersionRange>();
-    var hasUnread = false;
+    var unclear = new ArrayList<VersionRange>();
     for (var range : json.path("ranges")) {
-      var read = OsvRange.read(range);
-      read.ifPresent(ranges::addAll);
-      hasUnread |= read.isEmpty() && !range.path("type").stringValue("").equals("GIT");
+      if (!range.path("type").stringValue("").equals("GIT")) {
+        var read = OsvRange.read(range);
+        ranges.addAll(read.affected());
+        unclear.addAll(read.unclear());
+      }
     }
     var others = new HashSet<String>();
     var listsReleases = false;
@@ -110,14 +127,16 @@ record OsvRecord(
         listsReleases = true;
       }
     }
+    if (ranges.isEmpty() && unclear.isEmpty()) {
+      unclear.add(VersionRange.ALL);
+    }
     // The specification asks for a list of all versions beside a range that not everybody can read.
     return new Affected(
-        line(json.at("/package/ecosystem")),
-        line(json.at("/package/name")),
+        packageOf(json),
         score(json),
         VersionRange.joined(ranges),
         Set.copyOf(others),
-        listsReleases || (!hasUnread && !ranges.isEmpty()));
+        listsReleases ? List.of() : VersionRange.joined(unclear));
   }
 
   private static Severity score(JsonNode owner) {
@@ -128,10 +147,14 @@ record OsvRecord(
         .reduce(Severity.UNKNOWN, Severity::orWorse);
   }
 
-  /** A text in one short line, without characters that steer a terminal or reorder a page. */
   private static String line(JsonNode json) {
+    return line(json.stringValue(""));
+  }
+
+  /** A text in one short line, without characters that steer a terminal or reorder a page. */
+  static String line(String text) {
     var line = new StringBuilder();
-    var all = json.stringValue("").strip();
+    var all = text.strip();
     all.codePoints()
         .limit(LONGEST_TEXT)
         .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.FORMAT ? ' ' : c)

@@ -1,92 +1,80 @@
 package dev.usagetelemetry.collector.advisory;
 
-import dev.usagetelemetry.collector.advisory.OsvRecord.Affected;
-import dev.usagetelemetry.collector.schema.Product;
-import java.io.IOException;
-import java.util.Collection;
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.schema.BuiltInProfile;
+import dev.usagetelemetry.collector.schema.Products;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/**
- * Picks the packages that have a product's version numbers. A record may also list a library that
- * embeds the product, or Debian's package of it, whose numbers mean something else.
- */
+/** Tells whose a package is, by the URLs that the products and components name. */
 final class Packages {
 
-  private static final Set<String> ECOSYSTEMS = Set.of("", "maven", "bitnami", "git");
-  private static final Pattern NO_LETTER = Pattern.compile("[^a-z0-9]|^(apache|eclipse)\\b");
-  private static final int NAMED_IN_A_WARNING = 5;
+  private final Map<String, Set<String>> byUrl = new HashMap<>();
 
-  private Packages() {}
+  /** For URLs that end with a star, by what is before it. */
+  private final Map<String, Set<String>> byBeginning = new HashMap<>();
 
-  /**
-   * Those of Maven and Bitnami that are named like the product, with the rest of their Maven
-   * groups; all of them if none is.
-   */
-  static Predicate<Affected> of(Product product, List<OsvRecord> records, Consumer<String> warnings)
-      throws IOException {
-    var all = records.stream().flatMap(each -> each.affected().stream()).toList();
-    var known = all.stream().filter(Packages::isOfKnownEcosystem).toList();
-    if (known.isEmpty() && !all.isEmpty()) {
-      throw new IOException(
-          "the advisories of %s have no package of Maven or Bitnami, only: %s"
-              .formatted(product.id(), names(all)));
+  private final Map<OsvPackage, Set<String>> found = new HashMap<>();
+  private final Set<String> named = new HashSet<>();
+  private final List<String> lacking = new ArrayList<>();
+
+  Packages(Products products) {
+    var builtIn = BuiltInProfile.all();
+    for (var id : products.components().keySet()) {
+      add(id, requireNonNull(builtIn.get(id)).packages());
+      named.add(id);
     }
-    var names = List.of(letters(product.id()), letters(product.name()));
-    var groups =
-        known.stream()
-            .map(Affected::name)
-            .distinct()
-            .filter(name -> names.stream().anyMatch(own -> isIn(own, letters(name))))
-            .map(Packages::group)
-            .collect(Collectors.toSet());
-    Predicate<Affected> counts =
-        each ->
-            isOfKnownEcosystem(each)
-                && (groups.isEmpty()
-                    || each.name().isEmpty()
-                    || groups.contains(group(each.name())));
-    var others = all.stream().filter(counts.negate()).toList();
-    if (!others.isEmpty()) {
-      warnings.accept(
-          "These packages are not %s, and are left out: %s".formatted(product.id(), names(others)));
+    for (var product : products.all()) {
+      var stock = builtIn.get(product.profile().orElse(product.id()));
+      if (!product.packages().isEmpty()) {
+        add(product.id(), product.packages());
+        named.add(product.id());
+      } else if (stock != null) {
+        // A schema of a built-in profile that an earlier release has written.
+        add(product.id(), stock.packages());
+      } else {
+        lacking.add(product.id());
+      }
     }
-    if (groups.isEmpty() && known.stream().anyMatch(each -> !each.name().isEmpty())) {
-      warnings.accept(
-          "No package is named like %s, so all count as it: %s"
-              .formatted(product.id(), names(known)));
+  }
+
+  private void add(String id, List<String> urls) {
+    for (var url : urls) {
+      (url.endsWith("*") ? byBeginning : byUrl)
+          .computeIfAbsent(url.toLowerCase(Locale.ROOT).replace("*", ""), none -> new HashSet<>())
+          .add(id);
     }
-    return counts;
   }
 
-  private static boolean isIn(String own, String name) {
-    return !own.isEmpty() && name.contains(own);
+  /** Whether a product's own schema names its packages. */
+  boolean areNamedBy(String id) {
+    return named.contains(id);
   }
 
-  /** Maven's may name a repository after a colon. */
-  private static boolean isOfKnownEcosystem(Affected affected) {
-    return ECOSYSTEMS.contains(group(affected.ecosystem()).toLowerCase(Locale.ROOT));
+  /** The products that the user has added, and that have no package. */
+  List<String> lacking() {
+    return lacking;
   }
 
-  private static String group(String name) {
-    return name.split(":", 2)[0];
+  /** The ids of those that name a package. */
+  Set<String> owners(OsvPackage of) {
+    return found.computeIfAbsent(of, this::search);
   }
 
-  private static String letters(String name) {
-    return NO_LETTER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
-  }
-
-  private static String names(Collection<Affected> packages) {
-    var names = new TreeSet<String>();
-    packages.forEach(each -> names.add("%s (%s)".formatted(each.name(), each.ecosystem())));
-    var first = names.stream().limit(NAMED_IN_A_WARNING).collect(Collectors.joining(", "));
-    var more = names.size() - NAMED_IN_A_WARNING;
-    return more > 0 ? "%s and %d more".formatted(first, more) : first;
+  private Set<String> search(OsvPackage of) {
+    var owners = new HashSet<String>();
+    for (var url : of.urls()) {
+      owners.addAll(byUrl.getOrDefault(url, Set.of()));
+      byBeginning.entrySet().stream()
+          .filter(each -> url.startsWith(each.getKey()))
+          .forEach(each -> owners.addAll(each.getValue()));
+    }
+    return Set.copyOf(owners);
   }
 }

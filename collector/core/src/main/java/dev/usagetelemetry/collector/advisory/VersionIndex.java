@@ -1,10 +1,11 @@
 package dev.usagetelemetry.collector.advisory;
 
+import dev.usagetelemetry.version.PlacedVersion;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -16,19 +17,22 @@ import java.util.function.Predicate;
 public final class VersionIndex {
 
   private final List<PlacedVersion> placed = new ArrayList<>();
-  private final Map<String, Integer> positions = new HashMap<>();
+  private final Map<String, Integer> positions = new LinkedHashMap<>();
+  private final List<String> texts;
 
   /** For these versions, as messages have them. */
   public VersionIndex(Collection<String> versions) {
-    versions.stream().distinct().forEach(text -> PlacedVersion.of(text).ifPresent(placed::add));
+    versions.stream()
+        .distinct()
+        .forEach(text -> PlacedVersion.ofServer(text).ifPresent(placed::add));
     placed.sort(Comparator.naturalOrder());
     placed.forEach(version -> positions.put(version.toString(), positions.size()));
     versions.forEach(text -> positions.putIfAbsent(text, positions.size()));
+    texts = List.copyOf(positions.keySet());
   }
 
-  /** How many positions there are. */
-  public int size() {
-    return positions.size();
+  String version(int position) {
+    return texts.get(position);
   }
 
   /** That of a version; -1 if it is none of these. */
@@ -37,7 +41,7 @@ public final class VersionIndex {
   }
 
   /** The positions of the versions that can be placed. */
-  public BitSet placed() {
+  BitSet placed() {
     var all = new BitSet();
     all.set(0, placed.size());
     return all;
@@ -45,19 +49,49 @@ public final class VersionIndex {
 
   /** The positions of the versions that an advisory is known to affect. */
   public BitSet affectedBy(Advisory advisory) {
-    var affected = new BitSet();
-    for (var range : advisory.ranges()) {
-      var introduced = range.introduced();
-      var end = range.end();
-      affected.set(
-          introduced == null ? 0 : firstNot(version -> version.compareTo(introduced) < 0),
-          end == null ? placed.size() : firstNot(end::isAfter));
-    }
+    var affected = within(advisory.ranges());
+    affected.andNot(splitBy(advisory.ranges()));
     advisory.otherVersions().stream()
         .mapToInt(this::position)
         .filter(at -> at >= 0)
         .forEach(affected::set);
     return affected;
+  }
+
+  /** The positions of the versions that are, or may stand for, a release in some ranges. */
+  BitSet touchedBy(List<VersionRange> ranges) {
+    var touched = within(ranges);
+    touched.or(splitBy(ranges));
+    return touched;
+  }
+
+  private BitSet within(List<VersionRange> ranges) {
+    var within = new BitSet();
+    for (var range : ranges) {
+      var introduced = range.introduced();
+      var end = range.end();
+      within.set(
+          introduced == null ? 0 : firstNot(version -> version.isBefore(introduced)),
+          end == null ? placed.size() : firstNot(end::isAfter));
+    }
+    return within;
+  }
+
+  /** Only a version that is the beginning of a bound can be on both sides of it. */
+  private BitSet splitBy(List<VersionRange> ranges) {
+    var split = new BitSet();
+    for (var range : ranges) {
+      for (var line : range.linesOfBounds()) {
+        for (var at = firstNot(version -> version.isBefore(line));
+            at < placed.size() && placed.get(at).equals(line);
+            at++) {
+          if (range.splits(placed.get(at))) {
+            split.set(at);
+          }
+        }
+      }
+    }
+    return split;
   }
 
   /** A binary search, for a condition that holds for the oldest versions only. */

@@ -1,9 +1,12 @@
 package dev.usagetelemetry.collector.advisory;
 
+import dev.usagetelemetry.version.PlacedVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param end null if all later versions are affected
  */
 public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end) {
+
+  static final VersionRange ALL = new VersionRange(null, null);
 
   /** How a range ends. Of two ends at one version, the later kind wins when ranges are joined. */
   public enum Kind {
@@ -63,6 +68,21 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
 
   private boolean reaches(VersionRange later) {
     return end == null || later.introduced == null || end.version.compareTo(later.introduced) >= 0;
+  }
+
+  /** Whether it has only some of the releases that a version may stand for. */
+  boolean splits(PlacedVersion version) {
+    return version.isSplitBy(
+        introduced,
+        end == null ? null : end.version,
+        end != null && end.kind == Kind.LAST_AFFECTED);
+  }
+
+  /** 10 and 10.1 for a bound 10.1.30. */
+  List<PlacedVersion> linesOfBounds() {
+    return Stream.concat(Stream.ofNullable(introduced), Stream.ofNullable(end).map(End::version))
+        .flatMap(bound -> IntStream.range(1, bound.length()).mapToObj(bound::line))
+        .toList();
   }
 
   /** The part before a limit. */

@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.figures;
 import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
-import dev.usagetelemetry.collector.figures.inventory.Answers;
 import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
@@ -48,7 +47,6 @@ public final class FiguresMaker {
       DayNotes.damaged(product, data, files.getOrDefault(product.id(), List.of()))
           .ifPresent(notes::add);
     }
-    var answers = new Answers(products, policy);
     try (var database = DuckDb.inMemory(data.scratch())) {
 
       for (var entry : files.entrySet()) {
@@ -61,7 +59,7 @@ public final class FiguresMaker {
               var archived = new ArchivedDays(connection, data, product.get(), days)) {
             DuckDb.expectColumns(connection, product.get().fields().size());
             var stored = archived.until(today);
-            var shown = ProductMaker.make(product.get(), stored, policy, answers);
+            var shown = ProductMaker.make(product.get(), stored, policy, products);
             if (shown.isPresent()) {
               made.add(shown.get());
               notes.addAll(notes(product.get(), stored, files, today));

@@ -11,9 +11,12 @@ import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.RunningNodes;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeatures;
+import dev.usagetelemetry.collector.figures.exposure.ComponentSupport;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.exposure.ExposureMaker;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
+import dev.usagetelemetry.collector.figures.exposure.Shares;
+import dev.usagetelemetry.collector.figures.exposure.Stacks;
 import dev.usagetelemetry.collector.figures.fields.Changes;
 import dev.usagetelemetry.collector.figures.fields.Crosses;
 import dev.usagetelemetry.collector.figures.fields.FieldTrends;
@@ -37,10 +40,12 @@ import dev.usagetelemetry.collector.figures.versions.VersionHeadlines;
 import dev.usagetelemetry.collector.figures.versions.VersionsInUse;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +80,7 @@ final class ProductMaker {
   private final List<Headline> headlines = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
+  private final Map<Inventory.Question, Shares> risks = new EnumMap<>(Inventory.Question.class);
 
   private ProductMaker(Product product, StoredDays days, PublicationPolicy policy)
       throws SQLException {
@@ -95,17 +101,17 @@ final class ProductMaker {
 
   /** Empty if too few nodes have reported. */
   static Optional<Made> make(
-      Product product, StoredDays days, PublicationPolicy policy, Answers answers)
+      Product product, StoredDays days, PublicationPolicy policy, Products products)
       throws SQLException {
     var nodes = policy.threshold().nonZeroCount(days.lastDay().messages().count());
     if (nodes == null) {
       return Optional.empty();
     }
     var maker = new ProductMaker(product, days, policy);
-    return Optional.of(maker.withCensus(maker.figures(nodes), answers));
+    return Optional.of(maker.withCensus(maker.figures(nodes, products), new Answers(policy)));
   }
 
-  private ProductFigures figures(Figure nodes) throws SQLException {
+  private ProductFigures figures(Figure nodes, Products products) throws SQLException {
     var counts = reporters.counts();
     var lately = new InstallationHeadlines(counts, threshold);
     var installations = new InstallationCharts(counts, threshold);
@@ -114,7 +120,7 @@ final class ProductMaker {
     if (product.field("version").isPresent()) {
       addVersions();
     }
-    var exposure = addExposure();
+    var exposure = addRisks(products);
     var uses = new UseCharts(reporters, day.fields(), headings, inUse.countsEverybody());
     var tallies =
         new VersionTallies(
@@ -185,25 +191,33 @@ final class ProductMaker {
     return VersionsInUse.of(nodes, versions, "0");
   }
 
-  private @Nullable Exposure addExposure() throws SQLException {
-    var advisories = policy.advisories().of(product.id()).orElse(null);
-    if (advisories == null) {
+  private @Nullable Exposure addRisks(Products products) throws SQLException {
+    if (policy.advisories().isEmpty() && policy.versions() == null) {
       return null;
     }
     var counts = reporters.counts();
     // How many starts were restarts is known only of all versions together.
     var share = counts.nodes() == Counted.STARTS ? reporters.identity().share().most() : weight;
     var known = Optional.of(share).filter(sql -> !counts.onLastDay().isRange());
-    var exposure =
-        new ExposureMaker(running, days.isShortLived(), known, advisories, threshold).exposure();
-    ExposureMaker.headline(exposure).ifPresent(headlines::add);
-    new FixSpread(versions).chart(advisories).ifPresent(charts::add);
-    return exposure;
+    var stacks = new Stacks(product, running, days.isShortLived(), known);
+    var ended = ComponentSupport.of(stacks, policy.catalog(), threshold);
+    ended.ifPresent(shares -> risks.put(Inventory.Question.UNSUPPORTED, shares));
+    ended.map(ComponentSupport::headline).ifPresent(headlines::add);
+    var maker = ExposureMaker.of(stacks, policy.advisories(), products, threshold);
+    maker.ifPresent(each -> risks.put(Inventory.Question.EXPOSED, each.nodes()));
+    var exposure = maker.map(ExposureMaker::exposure);
+    exposure.flatMap(ExposureMaker::headline).ifPresent(headlines::add);
+    policy
+        .advisories()
+        .of(product.id())
+        .flatMap(own -> new FixSpread(versions).chart(own))
+        .ifPresent(charts::add);
+    return exposure.orElse(null);
   }
 
   private Made withCensus(ProductFigures figures, Answers answers) throws SQLException {
     if (threshold.isOwnFleet()) {
-      var census = Census.ofMessages(product, running, policy);
+      var census = Census.ofMessages(product, running, policy, risks);
       return new Made(
           figures, census, Optional.of(FleetRow.of(census, running, days, answers, threshold)));
     }
@@ -215,7 +229,8 @@ final class ProductMaker {
             everybody.day(),
             byVersion,
             day.charts().divisions(),
-            requireNonNull(figures.tests())),
+            requireNonNull(figures.tests()),
+            risks),
         Optional.empty());
   }
 

@@ -1,134 +1,125 @@
 package dev.usagetelemetry.collector.notice;
 
-import dev.usagetelemetry.collector.advisory.Advisories;
-import dev.usagetelemetry.collector.advisory.Advisory;
-import dev.usagetelemetry.collector.advisory.PlacedVersion;
-import dev.usagetelemetry.collector.advisory.VersionRange;
-import dev.usagetelemetry.collector.release.ReleaseLine;
-import dev.usagetelemetry.collector.release.ReleasedVersions;
-import dev.usagetelemetry.collector.release.Support;
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.advisory.Catalog;
+import dev.usagetelemetry.collector.schema.BuiltInProfile;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the notices of each product, as docs/endpoint.md describes them. They come from the lists
- * alone and are the same for every reader, so they tell nothing about any message.
+ * The notices of all products and components. They come from the catalog alone, so they tell
+ * nothing about any stored message.
  */
 public final class NoticeDocuments {
 
-  /** In bytes, for the lines and for the advisories. The agent drops more than 256 KiB in all. */
-  private static final int ROOM_FOR_LINES = 50_000;
+  /** Of no product. */
+  public static final NoticeDocuments NONE = new NoticeDocuments();
 
-  private static final int ROOM_FOR_ADVISORIES = 200_000;
+  /** In bytes. The agent drops more than 256 KiB. */
+  private static final int ROOM = 258_000;
 
-  /** The ids that the agent shows. Any other one could be a sentence. */
-  private static final Pattern ID =
-      Pattern.compile(
-          "[A-Z]{2,10}(-[A-Z]{2,4})?-(19|20)\\d\\d-\\d{1,7}|GHSA(-[23456789cfghjmpqrvwx]{4}){3}");
+  private static final int MOST_COMPONENTS = 30;
 
-  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  /** Each is one JSON object. They are kept as text, since every answer is put together anew. */
+  private final Map<String, String> byId = new HashMap<>();
+
+  private final Map<String, String> profiles = new HashMap<>();
+  private final Map<String, String> files = new TreeMap<>();
 
   private NoticeDocuments() {}
 
   /**
-   * The documents by the id of their product; none for a product that no list has.
+   * Writes them.
    *
    * @param today releases of later days are not told yet
    */
-  public static Map<String, String> of(
-      Products products,
-      @Nullable ReleasedVersions versions,
-      Advisories advisories,
-      LocalDate today,
-      Consumer<String> warnings) {
-    var documents = new TreeMap<String, String>();
-    for (var product : products.all()) {
-      var document = NODES.objectNode().put("product", product.profile().orElse(product.id()));
-      var lines = versions == null ? List.<ReleaseLine>of() : versions.lines(product.id(), today);
-      if (!lines.isEmpty()) {
-        var all = lines.stream().map(NoticeDocuments::line).toList();
-        if (!fill(document.putArray("lines"), all, ROOM_FOR_LINES)) {
-          warnings.accept("The notices of " + product.id() + " have only its newest versions");
-        }
-      }
-      advisories.of(product.id()).ifPresent(all -> add(product, all, document, warnings));
-      if (document.size() > 1) {
-        documents.put(product.id(), document + "\n");
+  public static NoticeDocuments of(
+      Products products, Catalog catalog, LocalDate today, Consumer<String> warnings) {
+    var documents = new NoticeDocuments();
+    products.components().keySet().forEach(id -> documents.add(id, id, catalog, today, warnings));
+    for (var product : products.withUnchosen().all()) {
+      documents.add(product.id(), product.profile().orElse(product.id()), catalog, today, warnings);
+    }
+    if (!documents.byId.isEmpty()) {
+      var builtIn = BuiltInProfile.all();
+      for (var product : products.all()) {
+        documents
+            .about(product.id(), usualComponents(product, builtIn))
+            .ifPresent(text -> documents.files.put(product.id(), text));
       }
     }
     return documents;
   }
 
-  private static void add(
-      Product product, List<Advisory> advisories, ObjectNode document, Consumer<String> warnings) {
-    var all = advisories.stream().map(NoticeDocuments::advisory).toList();
-    var fits = fill(document.putArray("advisories"), all, ROOM_FOR_ADVISORIES);
-    if (!fits) {
-      warnings.accept("The notices of " + product.id() + " have only its most severe advisories");
-    }
-    if (!fits || !advisories.stream().allMatch(Advisory::isComplete)) {
-      document.put("incomplete", true);
+  private void add(
+      String id, String profile, Catalog catalog, LocalDate today, Consumer<String> warnings) {
+    var document = named(profile);
+    NoticeWriter.write(id, catalog, today, document, warnings);
+    profiles.put(id, profile);
+    if (document.size() > 1) {
+      byId.put(id, document.toString());
     }
   }
 
-  /** Adds the first entries, and tells whether all had room. */
-  private static boolean fill(ArrayNode array, List<ObjectNode> entries, int room) {
-    var left = room;
-    for (var entry : entries) {
-      left -= entry.toString().length() + 1;
-      if (left < 0) {
-        return false;
-      }
-      array.add(entry);
-    }
-    return true;
+  /** Any framework or container may be in another one, or in a vendor's product. */
+  private static List<String> usualComponents(
+      Product product, Map<String, BuiltInProfile> builtIn) {
+    var own = builtIn.get(product.profile().orElse(product.id()));
+    var platforms =
+        builtIn.entrySet().stream()
+            .filter(each -> each.getValue().isPlatform() && (own == null || own.isPlatform()))
+            .map(Map.Entry::getKey);
+    return Stream.concat(platforms, own == null ? Stream.of() : own.parts().stream())
+        .distinct()
+        .toList();
   }
 
-  private static ObjectNode line(ReleaseLine line) {
-    var json = NODES.objectNode().put("line", line.numbers());
-    var latest = line.latest();
-    if (latest != null && PlacedVersion.of(latest).isPresent()) {
-      json.put("latest", latest);
-    }
-    if (line.supportEnds() != null) {
-      json.put("supportEnds", line.supportEnds().toString());
-    } else if (line.undated() != Support.UNKNOWN) {
-      json.put("supported", line.undated() == Support.SUPPORTED);
-    }
-    return json;
+  /** For a backend that does not look at a message: by product, each with its usual components. */
+  public Map<String, String> files() {
+    return Collections.unmodifiableMap(files);
   }
 
-  private static ObjectNode advisory(Advisory advisory) {
-    var json = NODES.objectNode();
-    if (ID.matcher(advisory.id()).matches()) {
-      json.put("id", advisory.id());
+  /**
+   * The notices of a product and of some components; empty if none of them has any.
+   *
+   * @param components their ids
+   */
+  public Optional<String> about(String product, List<String> components) {
+    var known =
+        components.stream()
+            .filter(id -> byId.containsKey(id) && !id.equals(product))
+            .limit(MOST_COMPONENTS)
+            .toList();
+    if (known.isEmpty()) {
+      return Optional.ofNullable(byId.get(product)).map(text -> text + "\n");
     }
-    var ranges = json.put("severity", advisory.severity().word()).putArray("ranges");
-    advisory.ranges().forEach(range -> write(range, ranges.addObject()));
-    return json;
+    var own = byId.getOrDefault(product, named(profiles.getOrDefault(product, product)).toString());
+    var answer =
+        new StringJoiner(",", own.substring(0, own.length() - 1) + ",\"components\":[", "]}\n");
+    for (var id : known) {
+      var text = requireNonNull(byId.get(id));
+      answer.add(
+          answer.length() + text.length() <= ROOM
+              ? text
+              : named(id).put("incomplete", true).toString());
+    }
+    return Optional.of(answer.toString());
   }
 
-  private static void write(VersionRange range, ObjectNode json) {
-    json.put("introduced", range.introduced() == null ? "0" : range.introduced().toString());
-    var end = range.end();
-    if (end != null) {
-      var key =
-          switch (end.kind()) {
-            case FIXED -> "fixed";
-            case LAST_AFFECTED -> "lastAffected";
-            case LIMIT -> "limit";
-          };
-      json.put(key, end.version().toString());
-    }
+  private static ObjectNode named(String profile) {
+    return JsonNodeFactory.instance.objectNode().put("product", profile);
   }
 }

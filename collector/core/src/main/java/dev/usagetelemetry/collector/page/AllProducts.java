@@ -23,6 +23,7 @@ record AllProducts(Figures figures, Inventory inventory) {
 
     String words() {
       return switch (answer.question()) {
+        case EXPOSED -> "exposed to a known vulnerability";
         case INSECURE -> "insecure";
         case UNSUPPORTED -> "out of support";
         case UNSUPPORTED_COMPONENT -> "with a component out of support";
@@ -91,9 +92,19 @@ record AllProducts(Figures figures, Inventory inventory) {
     return requireNonNull(inventory.unrecognized()).percentOf(inventory.nodes());
   }
 
+  /** It comes before all others. Null without advisories. */
+  @Nullable Top exposed() {
+    return inventory.answers().stream()
+        .filter(answer -> answer.question() == Inventory.Question.EXPOSED)
+        .findAny()
+        .map(Top::new)
+        .orElse(null);
+  }
+
   List<Top> tops() {
     return inventory.answers().stream()
-        .filter(answer -> isOwnFleet() || answer.yes() != null)
+        .filter(answer -> answer.question() != Inventory.Question.EXPOSED)
+        .filter(answer -> isOwnFleet() || answer.yes() != null || answer.fewerThan() != null)
         .map(Top::new)
         .toList();
   }

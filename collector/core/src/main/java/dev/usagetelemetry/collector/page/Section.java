@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.page;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.exposure.ComponentSupport;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
@@ -60,7 +61,10 @@ record Section(Figures.ProductFigures product, PageNotes pageNotes) {
   /** The headlines that call for action. */
   List<Headline> warnings() {
     return product.headlines().stream()
-        .filter(each -> Set.of(Exposure.HEADLINE, SupportHeadline.ID).contains(each.id()))
+        .filter(
+            each ->
+                Set.of(Exposure.HEADLINE, SupportHeadline.ID, ComponentSupport.HEADLINE)
+                    .contains(each.id()))
         .filter(each -> each.number() == null || !each.number().isZero())
         .sorted(Comparator.comparing(Headline::id))
         .toList();

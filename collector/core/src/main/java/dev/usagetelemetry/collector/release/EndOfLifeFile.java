@@ -37,7 +37,13 @@ final class EndOfLifeFile {
 
   private static final String LATEST = "latest";
   private static final Set<String> KEYS =
-      Set.of("cycle", "eol", "name", "isEol", "eolFrom", LATEST);
+      Set.of("cycle", "eol", "name", "isEol", "eolFrom", "isEoes", "eoesFrom", LATEST);
+
+  /**
+   * A product labels its last phase itself. Most sell it, as "Extended Security Support" or the
+   * like; some give their fixes to everybody.
+   */
+  private static final Pattern FREE_FIXES = Pattern.compile("(?i)security (support|fixes|updates)");
 
   /** Messages name no distribution of Java, so this one counts if a file has several. */
   private static final String USUAL_JAVA = "eclipse-temurin";
@@ -122,7 +128,7 @@ final class EndOfLifeFile {
                   () ->
                       new IOException(
                           file + " names no product: give it the name of one, as in tomcat.json"));
-      add(subject, cycles);
+      add(subject, cycles, false);
     }
   }
 
@@ -143,11 +149,14 @@ final class EndOfLifeFile {
 
   private void product() throws IOException {
     var name = "";
+    var lastPhase = "";
     List<Map<String, String>> cycles = List.of();
     for (var key = json.nextName(); key != null; key = json.nextName()) {
       var value = json.nextToken();
       if (key.equals("name") && value == JsonToken.VALUE_STRING) {
         name = json.getString();
+      } else if (key.equals("labels") && value == JsonToken.START_OBJECT) {
+        lastPhase = textOf("eoes");
       } else if (key.equals("releases") && value == JsonToken.START_ARRAY) {
         cycles = releases();
       } else {
@@ -161,7 +170,7 @@ final class EndOfLifeFile {
     if (subject == null) {
       unknownProduct = name;
     } else if (!subject.isJava() || !lines.containsKey(subject.id()) || name.equals(USUAL_JAVA)) {
-      add(subject, cycles);
+      add(subject, cycles, FREE_FIXES.matcher(lastPhase).matches());
     }
   }
 
@@ -177,7 +186,7 @@ final class EndOfLifeFile {
           // As it is written: the number 3.10 is not 3.1.
           values.put(key, json.getString().strip());
         } else if (key.equals(LATEST) && value == JsonToken.START_OBJECT) {
-          values.put(LATEST, nameOfLatest());
+          values.put(LATEST, textOf("name"));
         }
         json.skipChildren();
       }
@@ -190,16 +199,16 @@ final class EndOfLifeFile {
     return all;
   }
 
-  /** The later API has an object for the newest release of a line. */
-  private String nameOfLatest() {
-    var name = "";
+  /** One text of the current object; empty if it has none under this key. */
+  private String textOf(String wanted) {
+    var text = "";
     for (var key = json.nextName(); key != null; key = json.nextName()) {
-      if (json.nextToken() == JsonToken.VALUE_STRING && key.equals("name")) {
-        name = json.getString().strip();
+      if (json.nextToken() == JsonToken.VALUE_STRING && key.equals(wanted)) {
+        text = json.getString().strip();
       }
       json.skipChildren();
     }
-    return name;
+    return text;
   }
 
   /** Moves to the next object of an array; false at its end. */
@@ -213,12 +222,16 @@ final class EndOfLifeFile {
     return false;
   }
 
-  private void add(Subject subject, List<Map<String, String>> cycles) throws IOException {
+  private void add(Subject subject, List<Map<String, String>> cycles, boolean isLastPhaseFree)
+      throws IOException {
     var read = new ArrayList<Release>();
     for (var cycle : cycles) {
       var name = cycle.getOrDefault("cycle", cycle.getOrDefault("name", ""));
       var end =
           cycle.getOrDefault("eolFrom", cycle.getOrDefault("isEol", cycle.getOrDefault("eol", "")));
+      if (isLastPhaseFree) {
+        end = cycle.getOrDefault("eoesFrom", cycle.getOrDefault("isEoes", end));
+      }
       read.add(line(subject, name, end).withLatest(cycle.get(LATEST)));
     }
     lines.put(subject.id(), read);

@@ -10,17 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param supportEnds the first day without support
  * @param undated what holds if there is no such day
  * @param latest the newest release of a line, if its entry names it
+ * @param endedBy a day without support, if the first such day is not known
  */
 public record Release(
     String version,
     @Nullable LocalDate date,
     @Nullable LocalDate supportEnds,
     Support undated,
-    @Nullable String latest) {
+    @Nullable String latest,
+    @Nullable LocalDate endedBy) {
 
   public Release(
       String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds, Support undated) {
-    this(version, date, supportEnds, undated, null);
+    this(version, date, supportEnds, undated, null, null);
   }
 
   public Release(String version, @Nullable LocalDate date, @Nullable LocalDate supportEnds) {
@@ -34,13 +36,28 @@ public record Release(
 
   public Support supportOn(LocalDate day) {
     if (supportEnds == null) {
-      return undated;
+      return endedBy == null || endedBy.isAfter(day) ? undated : Support.ENDED;
     }
     return supportEnds.isAfter(day) ? Support.SUPPORTED : Support.ENDED;
   }
 
   Release withLatest(@Nullable String newest) {
-    return new Release(version, date, supportEnds, undated, newest);
+    return new Release(version, date, supportEnds, undated, newest, endedBy);
+  }
+
+  Release named(String name) {
+    return new Release(name, date, supportEnds, undated, latest, endedBy);
+  }
+
+  /** A version from before this line: its support ends no later. */
+  Release older() {
+    return new Release(
+        version,
+        null,
+        null,
+        undated == Support.ENDED ? undated : Support.UNKNOWN,
+        null,
+        supportEnds);
   }
 
   /** The same with the support of its line, unless it states its own. */

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.release;
 
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.TextFile;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -27,18 +28,23 @@ public final class ReleasedVersions {
   private static final int MOST = 100_000;
   private static final String ANY_PATCH = ".x";
 
+  /** Built-in profiles of a part of another one's releases, which nobody lists by itself. */
+  private static final Map<String, String> RELEASED_WITH =
+      Map.of(
+          "kafka-connect", "kafka", "tomcat-jdbc", "tomcat", "infinispan-embedded", "infinispan");
+
   /**
    * What is listed for one product. {@code 8.5} is both a version and a line, since some products
    * have such short versions.
    *
    * @param versions by their text
-   * @param spellings the same by {@link VersionNumbers#canonical}, without the short ones
+   * @param spellings the same by their place, without the short ones
    * @param lines by their numbers
    * @param latest the newest release of each line whose entry names it
    */
   private record Listed(
       Map<String, Release> versions,
-      Map<String, Release> spellings,
+      Map<PlacedVersion, Release> spellings,
       Map<String, Release> lines,
       Map<String, String> latest) {
 
@@ -48,6 +54,9 @@ public final class ReleasedVersions {
   }
 
   private final Map<String, Listed> products = new HashMap<>();
+
+  /** By product, from the files that have every line after it. A list may leave out any. */
+  private final Map<String, PlacedVersion> oldestLines = new HashMap<>();
 
   private ReleasedVersions() {}
 
@@ -68,7 +77,7 @@ public final class ReleasedVersions {
       var text = TextFile.read(file);
       if (EndOfLifeFile.isJson(text)) {
         var lines = EndOfLifeFile.read(file, text, subjects);
-        lines.forEach((id, ofProduct) -> ofProduct.forEach(line -> released.addLine(id, line)));
+        lines.forEach(released::addAllLines);
         entries.addAll(lines.isEmpty() ? listAsJson(file, text, subjects) : List.of());
       } else {
         entries.addAll(ListFile.read(file, text, subjects, warnings));
@@ -101,10 +110,21 @@ public final class ReleasedVersions {
     if (VersionNumbers.isLine(version)) {
       addLine(product, release);
     } else {
-      listed.spellings().put(VersionNumbers.canonical(version), release);
+      PlacedVersion.of(version).ifPresent(placed -> listed.spellings().put(placed, release));
     }
     if (!version.regionMatches(true, version.length() - 2, ANY_PATCH, 0, 2)) {
       listed.versions().put(version, release);
+    }
+  }
+
+  /** A distribution of Java says nothing about the releases before its own first one. */
+  private void addAllLines(String product, List<Release> lines) {
+    lines.forEach(line -> addLine(product, line));
+    if (!product.equals(JAVA)) {
+      listed(product).lines().keySet().stream()
+          .flatMap(numbers -> PlacedVersion.of(numbers).stream())
+          .min(Comparator.naturalOrder())
+          .ifPresent(oldest -> oldestLines.put(product, oldest));
     }
   }
 
@@ -124,7 +144,36 @@ public final class ReleasedVersions {
   }
 
   private Listed listed(String product) {
-    return Objects.requireNonNullElseGet(products.get(product), Listed::new);
+    return Objects.requireNonNullElseGet(products.get(listedAs(product)), Listed::new);
+  }
+
+  private String listedAs(String product) {
+    return products.containsKey(product) ? product : RELEASED_WITH.getOrDefault(product, product);
+  }
+
+  /** What is known about a version or its line, under the name that is given. */
+  public Release about(String product, String version) {
+    return release(product, version)
+        .or(() -> line(product, version))
+        .or(() -> beforeAllLines(product, version))
+        .orElseGet(() -> Release.unlisted(version))
+        .named(version);
+  }
+
+  private Optional<Release> beforeAllLines(String product, String version) {
+    var oldest = oldestLines.get(listedAs(product));
+    return oldest != null
+            && PlacedVersion.ofServer(version)
+                .filter(own -> own.isBefore(oldest) && !own.mayStandFor(oldest))
+                .isPresent()
+        ? line(product, oldest.toString()).map(Release::older)
+        : Optional.empty();
+  }
+
+  /** The line before which no version has support, unless a list says otherwise. */
+  public Optional<PlacedVersion> endedBefore(String product, LocalDate today) {
+    return Optional.ofNullable(oldestLines.get(listedAs(product)))
+        .filter(oldest -> about(product, oldest.toString()).supportOn(today) == Support.ENDED);
   }
 
   /** The release that is listed for just this version, under the name that it has in the list. */
@@ -132,7 +181,11 @@ public final class ReleasedVersions {
     var listed = listed(product);
     var plain = plain(version);
     return Optional.ofNullable(listed.versions().get(plain))
-        .or(() -> Optional.ofNullable(listed.spellings().get(VersionNumbers.canonical(plain))))
+        .or(
+            () ->
+                PlacedVersion.of(plain)
+                    .filter(placed -> !VersionNumbers.isLine(plain))
+                    .map(listed.spellings()::get))
         .map(release -> line(product, version).map(release::in).orElse(release));
   }
 
@@ -151,7 +204,7 @@ public final class ReleasedVersions {
 
   /** Whether a product is listed with exact versions, and without a line. */
   public boolean hasOnlyVersionsOf(String product) {
-    return products.containsKey(product) && listed(product).lines().isEmpty();
+    return products.containsKey(listedAs(product)) && listed(product).lines().isEmpty();
   }
 
   /** The listed versions of a product, the newest first. */

@@ -15,4 +15,11 @@ public enum Support {
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
+
+  /**
+   * That of a product with a component. Many components state no support, so only an end counts.
+   */
+  public Support around(Support component) {
+    return component == ENDED ? ENDED : this;
+  }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Compares versions by their numbers, and not by how they are written. */
+/** Finds the release lines in the text of a version. */
 final class VersionNumbers {
 
   /** Bounded, since a long repetition would overflow the stack. */
@@ -13,10 +13,6 @@ final class VersionNumbers {
   /** A letter right behind the digits makes them the beginning of a commit's hash. */
   private static final Pattern LEADING =
       Pattern.compile("(?:[a-z]+-)?[vV]?(" + NUMBERS + ")(?![\\p{Alnum}])");
-
-  /** These suffixes mark the release itself, unlike "rc1" or a distributor's build. */
-  private static final Pattern RELEASE =
-      Pattern.compile("(?i)(" + NUMBERS + ")(?:[.-](?:RELEASE|Final|GA|v20\\d{6}))?");
 
   private static final Pattern LINE = Pattern.compile("[vV]?\\d{1,4}(\\.\\d{1,4})?(\\.[xX])?");
 
@@ -37,11 +33,5 @@ final class VersionNumbers {
       }
     }
     return lines;
-  }
-
-  /** The same text for {@code 8.5.100}, {@code 8.5.100.0} and {@code 8.5.100.Final}. */
-  static String canonical(String version) {
-    var release = RELEASE.matcher(version);
-    return release.matches() ? release.group(1).replaceFirst("(\\.0)+$", "") : version;
   }
 }

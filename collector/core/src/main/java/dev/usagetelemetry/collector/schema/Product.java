@@ -46,6 +46,18 @@ public record Product(
     return history.newest().profile();
   }
 
+  /** The URLs of its packages, from the newest release that names any. Up to 1.0.0, none does. */
+  public List<String> packages() {
+    return history.releases().stream()
+        .map(release -> release.document().at("/$defs/packages/const"))
+        .filter(JsonNode::isArray)
+        .reduce((older, newer) -> newer)
+        .stream()
+        .flatMap(JsonNode::valueStream)
+        .map(url -> url.asString(""))
+        .toList();
+  }
+
   /** Whether its messages tell one node from another. */
   public boolean hasNodes() {
     return fields.stream().anyMatch(SchemaField::isNode);

@@ -84,7 +84,7 @@ public final class Products {
     return new ProductReader(id).add(schema).product();
   }
 
-  private static String resource(String name) throws IOException {
+  static String resource(String name) throws IOException {
     try (InputStream in = Objects.requireNonNull(Products.class.getResourceAsStream(name), name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -134,13 +134,15 @@ public final class Products {
   }
 
   /** The id for a key below {@code components}: {@code springBoot} is {@code spring-boot}. */
-  public String idOfComponent(String key) {
+  public static String idOfComponent(String key) {
     return key.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
   }
 
   /** The name of a product or a component; its id if it is not known. */
   public String nameOf(String id) {
-    return find(id).map(Product::name).orElse(components.getOrDefault(id, id));
+    return Optional.ofNullable(known.get(id))
+        .map(Product::name)
+        .orElse(components.getOrDefault(id, id));
   }
 
   /** All of them, by id. */

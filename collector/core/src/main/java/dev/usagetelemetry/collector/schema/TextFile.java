@@ -20,13 +20,18 @@ public final class TextFile {
 
   private static final Charset WESTERN = Charset.forName("windows-1252");
   private static final char MARK = '\ufeff';
-  private static final int MOST_MIB = 16;
+  public static final int MOST_MIB = 16;
 
   private TextFile() {}
 
   /** The text, without a byte order mark. */
   public static String read(Path file) throws IOException {
-    var text = decode(bytes(file));
+    return of(bytes(file));
+  }
+
+  /** The same from the bytes of a file. */
+  public static String of(byte[] bytes) {
+    var text = decode(bytes);
     return text.isEmpty() || text.charAt(0) != MARK ? text : text.substring(1);
   }
 

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.server;
 import dev.usagetelemetry.collector.intake.NoticeReplies;
 import dev.usagetelemetry.collector.intake.RefusedRequest;
 import dev.usagetelemetry.collector.intake.Reply;
+import dev.usagetelemetry.collector.notice.NoticeDocuments;
 import dev.usagetelemetry.collector.page.CurrentPage;
 import dev.usagetelemetry.collector.page.DictionaryPage;
 import dev.usagetelemetry.collector.schema.Products;
@@ -31,7 +32,7 @@ public final class Documents {
 
   private final Map<String, Function<MultiMap, Future<Reply>>> byPath = new HashMap<>();
 
-  private NoticeReplies notices = new NoticeReplies(Map.of());
+  private NoticeReplies notices = new NoticeReplies(NoticeDocuments.NONE);
 
   /** What every collector tells about itself. */
   public Documents(Destination store, PrometheusMeterRegistry metrics) {
@@ -55,15 +56,11 @@ public final class Documents {
     return this;
   }
 
-  /**
-   * Adds the notices, also where {@code publish} puts them.
-   *
-   * @param documents by the id of their product
-   */
-  public Documents with(Map<String, String> documents) {
+  /** Adds the notices, also where {@code publish} puts them. */
+  public Documents with(NoticeDocuments documents) {
     notices = new NoticeReplies(documents);
-    for (var id : documents.keySet()) {
-      put("/notices/" + id + ".json", () -> notices.of(Optional.of(id)));
+    for (var id : documents.files().keySet()) {
+      put("/notices/" + id + ".json", () -> notices.file(id));
     }
     return this;
   }

@@ -68,6 +68,7 @@ public record Division(String id, String title, String about, List<Group> groups
 
   /** Whether each node is in one group. If not, no group has a condition. */
   public boolean hasEachNodeOnce() {
-    return groups.stream().filter(group -> group.condition().isEmpty()).count() <= 1;
+    return !id.equals("components")
+        && groups.stream().filter(group -> group.condition().isEmpty()).count() <= 1;
   }
 }

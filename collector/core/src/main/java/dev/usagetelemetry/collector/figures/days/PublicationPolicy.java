@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures.days;
 
 import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
@@ -9,7 +10,6 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,10 +100,11 @@ public record PublicationPolicy(
 
   /** What the lists know about a version or its line, under the name that is given. */
   public Release release(String product, String version) {
-    return Optional.ofNullable(versions)
-        .flatMap(lists -> lists.release(product, version).or(() -> lists.line(product, version)))
-        .map(known -> new Release(version, known.date(), known.supportEnds(), known.undated()))
-        .orElseGet(() -> Release.unlisted(version));
+    return catalog().release(product, version);
+  }
+
+  public Catalog catalog() {
+    return new Catalog(versions, advisories);
   }
 
   /** The listed versions of a product, the newest first. */

@@ -1,15 +1,14 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.advisory.Severity;
+import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who ran a version with a known vulnerability on the last day. The counts are rounded, and include
- * short-lived nodes.
+ * Who ran a version or a component with a known vulnerability on the last day. The counts are
+ * rounded, and include short-lived nodes.
  *
  * @param among what is counted: "installations", or "nodes" if messages do not tell which belong
  *     together
@@ -21,20 +20,6 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
   /** The id of its headline. */
   public static final String HEADLINE = "versions.affected";
 
-  /** Whether a version has a known vulnerability. */
-  public enum State {
-    AFFECTED,
-    UNAFFECTED,
-    /** The version is missing or cannot be placed, or an advisory is unclear. */
-    UNKNOWN;
-
-    /** For programs and people alike. */
-    @JsonValue
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
   /**
    * Those in one state. Count and percentage are null if they are too few.
    *
@@ -44,7 +29,7 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
    *     they or the whole group are too few
    */
   public record Group(
-      State state,
+      Verdict state,
       @Nullable Severity severity,
       @Nullable Figure count,
       @Nullable Figure percent,
@@ -56,7 +41,15 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
    *
    * @param fixed the versions that fix it, with commas; empty if none is known
    * @param summary any text
+   * @param affects the name of the product or of the component. Semicolons separate several, here
+   *     and in {@code fixed}
    */
   public record OfAdvisory(
-      String id, Severity severity, Figure count, Figure percent, String fixed, String summary) {}
+      String id,
+      Severity severity,
+      Figure count,
+      Figure percent,
+      String fixed,
+      String summary,
+      String affects) {}
 }

@@ -13,18 +13,21 @@ public final class ExposureExport {
 
   private static final Metric EXPOSURE_COUNT =
       new Metric(
-          "exposure", "Installations, or nodes, by the most severe advisory of their version");
+          "exposure",
+          "Installations, or nodes, by the most severe advisory of their version and components");
   private static final Metric EXPOSURE_FEWER_THAN =
       new Metric("exposure_fewer_than", "In place of that number, if they are too few");
   private static final Metric EXPOSURE_SHORT_LIVED =
       new Metric("exposure_short_lived", "Those of them that were up for less than a day");
   private static final Metric ADVISORY_AFFECTED =
-      new Metric("advisory_affected", "Installations, or nodes, whose version an advisory affects");
+      new Metric(
+          "advisory_affected",
+          "Installations, or nodes, whose version or component an advisory affects");
 
   private static final Table EXPOSURE =
       new Table(
           "exposure",
-          "Who runs a version with a known vulnerability, by --advisories",
+          "Who runs a version or a component with a known vulnerability, by --advisories",
           List.of(
               Table.PRODUCT,
               new Column("state", "VARCHAR", "'affected', 'unaffected' or 'unknown'"),
@@ -48,7 +51,8 @@ public final class ExposureExport {
               new Column("count", "BIGINT", "that run an affected version, rounded"),
               new Column("percent", "DOUBLE", "the same as a share"),
               new Column("fixed", "VARCHAR", "the versions that fix it"),
-              new Column("summary", "VARCHAR", "from its record")));
+              new Column("summary", "VARCHAR", "from its record"),
+              new Column("affects", "VARCHAR", "the name of the product, or of its component")));
 
   public static final List<Metric> METRICS =
       List.of(EXPOSURE_COUNT, EXPOSURE_FEWER_THAN, EXPOSURE_SHORT_LIVED, ADVISORY_AFFECTED);
@@ -84,7 +88,8 @@ public final class ExposureExport {
           row.with(each.count())
               .with(each.percent())
               .withText(each.fixed())
-              .withText(each.summary()));
+              .withText(each.summary())
+              .withText(each.affects()));
     }
   }
 }

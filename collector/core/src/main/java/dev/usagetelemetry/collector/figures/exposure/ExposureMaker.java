@@ -1,151 +1,155 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.Findings;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.VersionIndex;
+import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Headline;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
-import dev.usagetelemetry.collector.figures.exposure.Exposure.State;
-import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.figures.exposure.Stack.Some;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Partition;
 import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts the installations that run an affected version. It leaves out no node, however
- * short-lived.
- */
+/** Counts the installations that run an affected version or component, each once. */
 public final class ExposureMaker {
 
   private static final int MOST_LISTED = 200;
 
-  /** Some nodes, and the installations that they add up to. */
-  private record Some(long nodes, double installations) {
-    static final Some NONE = new Some(0, 0);
+  /**
+   * The product, or a component whose advisories were given.
+   *
+   * @param stacks their positions, by its version in them
+   */
+  private record Part(String name, Findings findings, Map<String, List<Integer>> stacks) {}
 
-    Some plus(Some other) {
-      return new Some(nodes + other.nodes, installations + other.installations);
-    }
-
-    Some minus(Some other) {
-      return new Some(nodes - other.nodes, installations - other.installations);
+  private record Hit(Part part, Advisory advisory) {
+    BitSet stacks() {
+      var all = new BitSet();
+      part.findings
+          .affectedBy(advisory)
+          .forEach(version -> requireNonNull(part.stacks.get(version)).forEach(all::set));
+      return all;
     }
   }
 
-  private record Running(String version, Some all, Some shortLived) {}
-
-  private final List<Advisory> advisories;
+  private final List<Stack> stacks;
+  private final Map<String, Part> parts;
   private final Threshold threshold;
-  private final VersionIndex index;
-
-  /** The sums of all versions before each position of the index. */
-  private final List<Some> all = new ArrayList<>(List.of(Some.NONE));
-
-  private final List<Some> shortLived = new ArrayList<>(List.of(Some.NONE));
   private final boolean areInstallations;
 
-  /**
-   * Counts the versions. A cluster with two versions counts as a part of each.
-   *
-   * @param isShortLived as SQL
-   * @param weight the fraction of an installation that a node is, as SQL; empty if that is unknown
-   * @param advisories the most severe first
-   */
-  public ExposureMaker(
-      NodesOfDay nodes,
-      String isShortLived,
-      Optional<String> weight,
-      List<Advisory> advisories,
-      Threshold threshold)
-      throws SQLException {
-    this.advisories = advisories;
+  /** The positions of the stacks. */
+  private final Map<Verdict, BitSet> byState = new EnumMap<>(Verdict.class);
+
+  private final Map<Severity, BitSet> bySeverity = new EnumMap<>(Severity.class);
+
+  private ExposureMaker(List<Stack> stacks, Map<String, Part> parts, Threshold threshold) {
+    this.stacks = stacks;
+    this.parts = parts;
     this.threshold = threshold;
-    var columns =
-        "coalesce(version, ''), count(*), sum(%1$s), count(*) FILTER (%2$s), sum(%1$s) FILTER (%2$s)"
-            .formatted(weight.orElse("0"), isShortLived);
-    var rows = new ArrayList<>(Records.of(Running.class, nodes.messages(), columns, "GROUP BY 1"));
-    this.index = new VersionIndex(rows.stream().map(Running::version).toList());
-    rows.sort(Comparator.comparingInt(row -> index.position(row.version())));
-    for (var at = 0; at < rows.size(); at++) {
-      all.add(all.get(at).plus(rows.get(at).all()));
-      shortLived.add(shortLived.get(at).plus(rows.get(at).shortLived()));
+    var installations = stacks.stream().mapToDouble(each -> each.all().installations()).sum();
+    this.areInstallations = threshold.nonZeroCount(Math.round(installations)) != null;
+    Stream.of(Verdict.values()).forEach(state -> byState.put(state, new BitSet()));
+    Stream.of(Severity.values()).forEach(severity -> bySeverity.put(severity, new BitSet()));
+    IntStream.range(0, stacks.size()).forEach(this::classify);
+  }
+
+  /** Empty if no advisories were given for the product, nor for any of its components. */
+  public static Optional<ExposureMaker> of(
+      Stacks stacks, Advisories advisories, Products products, Threshold threshold) {
+    var positions = new HashMap<String, Map<String, List<Integer>>>();
+    for (var at = 0; at < stacks.all().size(); at++) {
+      for (var part : stacks.all().get(at).versions().entrySet()) {
+        if (part.getKey().equals(stacks.product()) || advisories.of(part.getKey()).isPresent()) {
+          positions
+              .computeIfAbsent(part.getKey(), none -> new HashMap<>())
+              .computeIfAbsent(part.getValue(), none -> new ArrayList<>())
+              .add(at);
+        }
+      }
     }
-    this.areInstallations =
-        threshold.nonZeroCount(Math.round(all.get(rows.size()).installations())) != null;
+    var parts = new TreeMap<String, Part>();
+    positions.forEach(
+        (id, own) ->
+            parts.put(
+                id,
+                new Part(products.nameOf(id), new Findings(advisories, id, own.keySet()), own)));
+    return parts.keySet().stream().anyMatch(id -> advisories.of(id).isPresent())
+        ? Optional.of(new ExposureMaker(stacks.all(), parts, threshold))
+        : Optional.empty();
+  }
+
+  private void classify(int stack) {
+    var state = Verdict.UNAFFECTED;
+    var severities = EnumSet.noneOf(Severity.class);
+    for (var version : stacks.get(stack).versions().entrySet()) {
+      var part = parts.get(version.getKey());
+      if (part != null) {
+        state = state.and(part.findings.verdict(version.getValue()));
+        part.findings.worst(version.getValue()).ifPresent(severities::add);
+      }
+    }
+    requireNonNull(byState.get(state)).set(stack);
+    severities.stream().findFirst().map(bySeverity::get).ifPresent(group -> group.set(stack));
+  }
+
+  /** The same in nodes, for all products together. */
+  public Shares nodes() {
+    return Shares.of(
+        threshold.partition(
+            byState.values().stream().map(some -> sum(some, Stack::all).nodes()).toList()));
   }
 
   public Exposure exposure() {
-    var bySeverity = byWorstSeverity();
-    var byState = byState(bySeverity);
-    var states = threshold.partition(counts(byState));
-
-    var severities = states.divide(0, counts(bySeverity));
+    var states = threshold.partition(counts(byState.values()));
+    var severities = states.divide(0, counts(bySeverity.values()));
     var groups = new ArrayList<Group>();
-    for (var state : State.values()) {
-      groups.add(group(state, null, states.get(groups.size()), byState.get(groups.size())));
-    }
-    var parts = new ArrayList<Group>();
-    for (var severity : Severity.values()) {
-      parts.add(
-          group(
-              State.AFFECTED,
-              severity,
-              severities.get(parts.size()),
-              bySeverity.get(parts.size())));
-    }
-    groups.addAll(1, parts);
+    byState.forEach(
+        (state, some) -> groups.add(group(state, null, states.get(groups.size()), some)));
+    var affected = new ArrayList<Group>();
+    bySeverity.forEach(
+        (severity, some) ->
+            affected.add(group(Verdict.AFFECTED, severity, severities.get(affected.size()), some)));
+    groups.addAll(1, affected);
     var listed =
-        advisories.stream()
-            .flatMap(
-                advisory -> {
-                  var versions = index.affectedBy(advisory);
-                  var same = bySeverity.indexOf(versions);
-                  return row(
-                      advisory,
-                      same < 0 ? states.within(0, count(versions, all)) : severities.get(same))
-                      .stream();
-                })
+        hitsById().stream()
+            .flatMap(hits -> row(hits, states, severities).stream())
             .limit(MOST_LISTED)
             .toList();
     return new Exposure(areInstallations ? "installations" : "nodes", List.copyOf(groups), listed);
   }
 
-  /** The positions of the versions, in the order of the severities. */
-  private List<BitSet> byWorstSeverity() {
-    var groups = new ArrayList<BitSet>();
-    for (var severity : Severity.values()) {
-      var own = new BitSet();
-      advisories.stream()
-          .filter(each -> each.severity() == severity)
-          .map(index::affectedBy)
-          .forEach(own::or);
-      groups.forEach(own::andNot);
-      groups.add(own);
-    }
-    return groups;
-  }
-
-  /** The same in the order of the states, the affected ones first. */
-  private List<BitSet> byState(List<BitSet> bySeverity) {
-    var affected = new BitSet();
-    bySeverity.forEach(affected::or);
-    var unaffected =
-        advisories.stream().allMatch(Advisory::isComplete) ? index.placed() : new BitSet();
-    unaffected.andNot(affected);
-    var unknown = new BitSet();
-    unknown.set(0, index.size());
-    unknown.andNot(affected);
-    unknown.andNot(unaffected);
-    return List.of(affected, unaffected, unknown);
+  /** One vulnerability may be in several parts, as that of a protocol is. The most severe first. */
+  private Collection<List<Hit>> hitsById() {
+    return parts.values().stream()
+        .flatMap(part -> part.findings.advisories().stream().map(each -> new Hit(part, each)))
+        .sorted(Comparator.comparing(Hit::advisory, Advisory.MOST_SEVERE_FIRST))
+        .collect(groupingBy(hit -> hit.advisory.id(), LinkedHashMap::new, Collectors.toList()))
+        .values();
   }
 
   /** None if nobody is affected: that may be only because no version is known. */
@@ -158,44 +162,66 @@ public final class ExposureMaker {
                 Headline.of(Exposure.HEADLINE, share, "run a version with a known vulnerability"));
   }
 
-  private Group group(State state, @Nullable Severity severity, Proportion share, BitSet versions) {
+  private Group group(Verdict state, @Nullable Severity severity, Proportion share, BitSet some) {
     return new Group(
         state,
         severity,
         share.count(),
         share.percent(),
         share.fewerThan(),
-        threshold.roundedPartOf(share, count(versions, shortLived)));
+        threshold.roundedPartOf(share, count(some, Stack::shortLived)));
   }
 
-  /** To list an advisory with a hidden count would tell that somebody runs one of its versions. */
-  private static Optional<OfAdvisory> row(Advisory advisory, Proportion share) {
+  /**
+   * To list an advisory with a hidden count would tell that somebody runs one of its versions. So
+   * would the name of a component in which it affects only a few.
+   */
+  private Optional<OfAdvisory> row(List<Hit> hits, Partition states, Partition severities) {
+    var some = new BitSet();
+    var shown = new ArrayList<Hit>();
+    for (var hit : hits) {
+      var own = hit.stacks();
+      some.or(own);
+      if (threshold.nonZeroCount(count(own, Stack::all)) != null) {
+        shown.add(hit);
+      }
+    }
+    var same = List.copyOf(bySeverity.values()).indexOf(some);
+    var share = same < 0 ? states.within(0, count(some, Stack::all)) : severities.get(same);
     var count = share.count();
     var percent = share.percent();
-    if (count == null || percent == null || count.isZero()) {
+    if (shown.isEmpty() || count == null || percent == null) {
       return Optional.empty();
     }
-    var fixed = advisory.fixes().stream().map(String::valueOf).collect(Collectors.joining(", "));
+    var worst = shown.get(0).advisory;
     return Optional.of(
         new OfAdvisory(
-            advisory.id(), advisory.severity(), count, percent, fixed, advisory.summary()));
+            worst.id(),
+            worst.severity(),
+            count,
+            percent,
+            shown.stream().map(ExposureMaker::fixes).collect(joining("; ")),
+            worst.summary(),
+            shown.stream().map(hit -> hit.part.name).collect(joining("; "))));
   }
 
-  private List<Long> counts(List<BitSet> groups) {
-    return groups.stream().map(versions -> count(versions, all)).toList();
+  private static String fixes(Hit hit) {
+    return hit.advisory.fixes().stream().map(String::valueOf).collect(joining(", "));
   }
 
-  private long count(BitSet versions, List<Some> sums) {
-    var some = Some.NONE;
-    var from = versions.nextSetBit(0);
-    while (from >= 0) {
-      var to = versions.nextClearBit(from);
-      some = some.plus(sums.get(to).minus(sums.get(from)));
-      from = versions.nextSetBit(to);
-    }
+  private List<Long> counts(Collection<BitSet> groups) {
+    return groups.stream().map(some -> count(some, Stack::all)).toList();
+  }
+
+  private Some sum(BitSet some, Function<Stack, Some> which) {
+    return some.stream().mapToObj(stacks::get).map(which).reduce(Some.NONE, Some::plus);
+  }
+
+  private long count(BitSet some, Function<Stack, Some> which) {
+    var sum = sum(some, which);
     // One node of a cluster is not nobody, and no estimate may lift a few nodes over the threshold.
     return areInstallations
-        ? Math.min(some.nodes(), Math.max(1, Math.round(some.installations())))
-        : some.nodes();
+        ? Math.min(sum.nodes(), Math.max(1, Math.round(sum.installations())))
+        : sum.nodes();
   }
 }

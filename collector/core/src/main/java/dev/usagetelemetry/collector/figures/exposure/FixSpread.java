@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
-import dev.usagetelemetry.collector.advisory.PlacedVersion;
 import dev.usagetelemetry.collector.advisory.VersionIndex;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
@@ -14,6 +13,7 @@ import dev.usagetelemetry.collector.figures.versions.VersionCounts;
 import dev.usagetelemetry.collector.figures.versions.VersionCounts.VersionOfDay;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -70,7 +70,8 @@ public final class FixSpread {
             (day, id) -> percent(day, requireNonNull(lines.get(id))));
     var words =
         "Percent of all nodes, short-lived ones included, that still ran a version which one of the latest"
-            + " advisories affects. Of advisories with the same fixes, it shows the most severe.";
+            + " advisories affects. Of advisories with the same fixes, it shows the most severe."
+            + " Components are not in this chart.";
     return lines.isEmpty()
         ? Optional.empty()
         : Optional.of(new Chart(CHART, "How fast fixes spread", words, Kind.LINE, header, rows));

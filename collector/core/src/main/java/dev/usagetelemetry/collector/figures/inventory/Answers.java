@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Answer;
@@ -8,6 +10,7 @@ import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,22 +23,25 @@ public final class Answers {
   /** Some nodes with the same answer, which is null if it is unknown. */
   private record Reply(@Nullable Boolean answer, Figure nodes) {}
 
-  private final Products products;
   private final PublicationPolicy policy;
 
-  public Answers(Products products, PublicationPolicy policy) {
-    this.products = products;
+  public Answers(PublicationPolicy policy) {
     this.policy = policy;
   }
 
   /** For some products together. */
   Answer to(Question question, List<Census> all, LocalDate day) {
-    return count(question, all.stream().flatMap(census -> replies(question, census, day)));
+    var hidden =
+        all.stream()
+            .flatMap(census -> Stream.ofNullable(census.withComponents().get(question)))
+            .flatMap(shares -> Stream.ofNullable(shares.yes().fewerThan()))
+            .toList();
+    return count(question, all.stream().flatMap(census -> replies(question, census, day)), hidden);
   }
 
   /** For a part of one product. */
   Answer insecure(List<Alike> some) {
-    return count(Question.INSECURE, some.stream().map(Answers::security));
+    return count(Question.INSECURE, some.stream().map(Answers::security), List.of());
   }
 
   private static Reply security(Alike alike) {
@@ -44,7 +50,17 @@ public final class Answers {
 
   private Stream<Reply> replies(Question question, Census census, LocalDate day) {
     var id = census.product().id();
+    var shares = census.withComponents().get(question);
+    if (shares != null) {
+      return Stream.of(
+              reply(true, shares.yes()), reply(false, shares.no()), reply(null, shares.unknown()))
+          .filter(each -> !each.nodes().isZero());
+    }
     return switch (question) {
+      case EXPOSED ->
+          policy.advisories().isEmpty()
+              ? Stream.of()
+              : census.byVersion().stream().map(each -> new Reply(null, each.nodes()));
       case INSECURE -> census.bySecurity().stream().map(Answers::security);
       case UNSUPPORTED ->
           census.byVersion().stream()
@@ -59,11 +75,19 @@ public final class Answers {
     };
   }
 
+  /** A hidden group is unknown, and counts as the most that it can be. */
+  private static Reply reply(@Nullable Boolean answer, Proportion share) {
+    var count = share.count();
+    return count == null
+        ? new Reply(null, requireNonNull(share.fewerThan()))
+        : new Reply(answer, count);
+  }
+
   private List<Support> ofComponents(Alike alike, LocalDate day) {
     var all = new ArrayList<Support>();
     alike
         .components()
-        .forEach((key, version) -> all.add(support(products.idOfComponent(key), version, day)));
+        .forEach((key, version) -> all.add(support(Products.idOfComponent(key), version, day)));
     return all;
   }
 
@@ -79,7 +103,7 @@ public final class Answers {
     return new Reply(parts.contains(Support.UNKNOWN) ? null : Boolean.FALSE, alike.nodes());
   }
 
-  private Answer count(Question question, Stream<Reply> replies) {
+  private Answer count(Question question, Stream<Reply> replies, List<Figure> hiddenYes) {
     var yes = new ArrayList<Figure>();
     var no = new ArrayList<Figure>();
     var unknown = new ArrayList<Figure>();
@@ -94,6 +118,7 @@ public final class Answers {
         question,
         yes.isEmpty() && !isKnown ? null : threshold.total(yes),
         no.isEmpty() && !isKnown ? null : threshold.total(no),
-        threshold.total(unknown));
+        threshold.total(unknown),
+        yes.isEmpty() && !hiddenYes.isEmpty() ? threshold.total(hiddenYes) : null);
   }
 }

@@ -3,11 +3,12 @@ package dev.usagetelemetry.collector.figures.inventory;
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.exposure.Shares;
 import dev.usagetelemetry.collector.figures.fields.DayFields;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Division;
@@ -16,7 +17,6 @@ import dev.usagetelemetry.collector.suppression.Grouping;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,23 +25,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The nodes of one product on its last day, for the {@link Inventory}. Each list has each node
  * once, and tells at least what it is named after.
+ *
+ * @param withComponents the answers that depend on the components too, which no list can tell
  */
 public record Census(
     Product product,
     LocalDate day,
     List<Alike> byVersion,
     List<Alike> byJava,
-    List<Alike> bySecurity) {
+    List<Alike> bySecurity,
+    Map<Inventory.Question, Shares> withComponents) {
 
   private static final String JAVA = "environment.javaVersion";
   private static final String INSECURE = "configuration.insecure";
-  private static final String COMPONENTS = "components";
 
   /** Only fake messages differ in more ways. */
   private static final int MOST_COMBINATIONS = 5_000;
-
-  /** A character that no name and no version has. */
-  private static final String BETWEEN = "\u001f";
 
   /**
    * Nodes that are alike.
@@ -60,20 +59,24 @@ public record Census(
       @Nullable String version,
       @Nullable String java,
       @Nullable String insecure,
-      @Nullable String components,
-      @Nullable String versions,
+      Components components,
       long nodes) {}
 
   /**
-   * For a page that others read. It has no figure but those of the product's charts, so a reader
-   * who subtracts one from the other learns nothing.
+   * For a page that others read. Its lists have no figure but those of the product's charts, so a
+   * reader who subtracts one from the other learns nothing.
    *
    * @param byVersion all nodes, as the versions over time have them
    * @param shown the divisions of the charts of the day
    * @param leftOut the nodes that these lack, which are unknown here
    */
   public static Census ofCharts(
-      Product product, LocalDate day, Division byVersion, List<Division> shown, Figure leftOut) {
+      Product product,
+      LocalDate day,
+      Division byVersion,
+      List<Division> shown,
+      Figure leftOut,
+      Map<Inventory.Question, Shares> withComponents) {
     var versions =
         byVersion.groups().stream()
             .map(group -> new Alike(known(group.value()), UNKNOWN, null, Map.of(), group.nodes()))
@@ -97,7 +100,7 @@ public record Census(
                 .toList();
       }
     }
-    return new Census(product, day, versions, java, security);
+    return new Census(product, day, versions, java, security, withComponents);
   }
 
   private static String known(String value) {
@@ -113,7 +116,11 @@ public record Census(
   }
 
   /** For the owner of the fleet, from whom nothing is hidden. */
-  public static Census ofMessages(Product product, NodesOfDay nodes, PublicationPolicy policy)
+  public static Census ofMessages(
+      Product product,
+      NodesOfDay nodes,
+      PublicationPolicy policy,
+      Map<Inventory.Question, Shares> withComponents)
       throws SQLException {
     var all = new ArrayList<Alike>();
     var rest = nodes.messages().count();
@@ -128,14 +135,14 @@ public record Census(
               row.version() == null ? UNKNOWN : policy.shownVersion(product.id(), row.version()),
               row.java() == null ? UNKNOWN : DayFields.plausible(row.java()),
               flag(row.insecure()),
-              components(row.components(), row.versions()),
+              row.components().byKey(),
               requireNonNull(policy.threshold().count(count))));
     }
     var others = policy.threshold().nonZeroCount(rest);
     if (others != null) {
       all.add(new Alike(Grouping.OTHER, UNKNOWN, null, Map.of(), others));
     }
-    return new Census(product, nodes.day(), all, all, all);
+    return new Census(product, nodes.day(), all, all, all, withComponents);
   }
 
   private static String columns(Product product, NodesOfDay nodes) throws SQLException {
@@ -144,27 +151,7 @@ public record Census(
     for (var column : List.of(JAVA, INSECURE)) {
       columns.add(present.contains(column) ? DuckDb.quoteIdentifier(column) : "NULL::VARCHAR");
     }
-    var hasComponents =
-        present.contains(COMPONENTS)
-            && product.field(COMPONENTS).filter(field -> field.kind() == Kind.MAP).isPresent();
-    for (var part : List.of("map_keys", "map_values")) {
-      columns.add(
-          hasComponents
-              ? "array_to_string(%s(components)[1:30], chr(31))".formatted(part)
-              : "NULL::VARCHAR");
-    }
+    columns.add(Components.columns(product, nodes));
     return String.join(", ", columns);
-  }
-
-  private static Map<String, String> components(@Nullable Object keys, @Nullable Object versions) {
-    var components = new HashMap<String, String>();
-    if (keys instanceof String joined && !joined.isEmpty()) {
-      var names = joined.split(BETWEEN, -1);
-      var values = String.valueOf(versions).split(BETWEEN, -1);
-      for (var at = 0; at < Math.min(names.length, values.length); at++) {
-        components.put(names[at], values[at]);
-      }
-    }
-    return components;
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What runs in a whole fleet. If small groups are hidden, it only adds up figures that the charts
- * of the products show, and all that they hide is unknown here.
+ * of the products show, or that are rounded for each product, and all that is hidden is unknown
+ * here.
  *
  * @param day the last one that is over, or today if there is no other
  * @param unrecognized nodes without a profile. Null if none has reported: they are silent by
@@ -37,11 +39,13 @@ public record Inventory(
   public enum Question {
     /** By the rule of its product's profile. */
     INSECURE,
-    /** The support of its product's version has ended. */
+    /** The support of its product's version, or of one of its components, has ended. */
     UNSUPPORTED,
-    /** The same for any of its components; asked only of nodes that have some. */
+    /** The same for its components alone; asked only of nodes that have some. */
     UNSUPPORTED_COMPONENT,
-    UNSUPPORTED_JAVA;
+    UNSUPPORTED_JAVA,
+    /** An advisory affects its product or one of its components; asked only if some were given. */
+    EXPOSED;
 
     @JsonValue
     public String id() {
@@ -52,9 +56,15 @@ public record Inventory(
   /**
    * Nodes by their answer. {@code yes} and {@code no} are zero only if no node is unknown, and
    * otherwise null in its place.
+   *
+   * @param fewerThan in place of {@code yes}, if there are some, but too few in each product
    */
   public record Answer(
-      Question question, @Nullable Figure yes, @Nullable Figure no, Figure unknown) {}
+      Question question,
+      @Nullable Figure yes,
+      @Nullable Figure no,
+      Figure unknown,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure fewerThan) {}
 
   /**
    * The nodes that run a version on one release of Java.

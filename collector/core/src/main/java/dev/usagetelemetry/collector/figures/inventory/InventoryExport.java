@@ -20,6 +20,8 @@ public final class InventoryExport {
 
   private static final Metric FLEET_NODES =
       new Metric("fleet_nodes", "Nodes of all products, by their answer to a question");
+  private static final Metric FLEET_FEWER_THAN =
+      new Metric("fleet_nodes_fewer_than", "In place of those with a yes, if they are too few");
   private static final Metric FLEET_VERSION_NODES =
       new Metric(
           "fleet_version_nodes", "Nodes that run a version, by itself or inside another product");
@@ -33,11 +35,13 @@ public final class InventoryExport {
           "fleet_answers",
           "The numbers at the top of \"All products\"",
           List.of(
-              new Column("question", "VARCHAR", "such as insecure, unsupported or unrecognized"),
+              new Column(
+                  "question", "VARCHAR", "such as exposed, insecure, unsupported or unrecognized"),
               new Column(
                   "nodes", "BIGINT", "for which it is so; NULL in place of 0 if some are unknown"),
               new Column("others", "BIGINT", "for which it is not so"),
-              new Column("unknown", "BIGINT", "nodes that are in neither")));
+              new Column("unknown", "BIGINT", "nodes that are in neither"),
+              new Column("fewer_than", "BIGINT", "in place of nodes, if they are too few")));
 
   private static final Table FLEET_VERSIONS =
       new Table(
@@ -68,16 +72,21 @@ public final class InventoryExport {
               SUPPORT_ENDS));
 
   public static final List<Metric> METRICS =
-      List.of(FLEET_NODES, FLEET_VERSION_NODES, FLEET_INSECURE_NODES, FLEET_JAVA_NODES);
+      List.of(
+          FLEET_NODES,
+          FLEET_FEWER_THAN,
+          FLEET_VERSION_NODES,
+          FLEET_INSECURE_NODES,
+          FLEET_JAVA_NODES);
   public static final List<Table> TABLES = List.of(FLEET_ANSWERS, FLEET_VERSIONS, FLEET_JAVA);
 
   private InventoryExport() {}
 
   public static void add(Inventory inventory, Export to) {
-    answer("reported", inventory.nodes(), null, null, to);
-    answer("unrecognized", inventory.unrecognized(), null, null, to);
+    answer("reported", inventory.nodes(), null, null, null, to);
+    answer("unrecognized", inventory.unrecognized(), null, null, null, to);
     for (var each : inventory.answers()) {
-      answer(each.question().id(), each.yes(), each.no(), each.unknown(), to);
+      answer(each.question().id(), each.yes(), each.no(), each.unknown(), each.fewerThan(), to);
     }
     inventory.versions().forEach(item -> item(item, to));
     for (var java : inventory.java()) {
@@ -100,12 +109,14 @@ public final class InventoryExport {
       @Nullable Figure yes,
       @Nullable Figure no,
       @Nullable Figure unknown,
+      @Nullable Figure fewerThan,
       Export to) {
     var of = Labels.of("question", question);
     to.add(FLEET_NODES, yes, of.and("answer", "yes"));
     to.add(FLEET_NODES, no, of.and("answer", "no"));
     to.add(FLEET_NODES, unknown, of.and("answer", "unknown"));
-    to.add(FLEET_ANSWERS, Row.named(question).with(yes).with(no).with(unknown));
+    to.add(FLEET_FEWER_THAN, fewerThan, of);
+    to.add(FLEET_ANSWERS, Row.named(question).with(yes).with(no).with(unknown).with(fewerThan));
   }
 
   private static void item(Inventory.Item item, Export to) {

@@ -44,7 +44,7 @@ public final class InventoryMaker {
   public InventoryMaker(Products products, PublicationPolicy policy) {
     this.products = products;
     this.policy = policy;
-    this.answers = new Answers(products, policy);
+    this.answers = new Answers(policy);
   }
 
   /**
@@ -92,7 +92,7 @@ public final class InventoryMaker {
       var own = new Place(id, null, alike.version(), alike.java());
       places.computeIfAbsent(own, none -> new ArrayList<>()).add(alike);
       for (var component : alike.components().entrySet()) {
-        var part = products.idOfComponent(component.getKey());
+        var part = Products.idOfComponent(component.getKey());
         var version = policy.shownVersion(part, component.getValue());
         places
             .computeIfAbsent(new Place(part, id, version, alike.java()), none -> new ArrayList<>())

@@ -1,0 +1,42 @@
+package dev.usagetelemetry.capture;
+
+import dev.usagetelemetry.model.StringShape;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.version.PlacedVersion;
+import java.util.regex.Pattern;
+
+/**
+ * Marks the version of a server that a distributor has built, and may have patched without changing
+ * its number. With the mark, no advisory matches it (docs/decisions/0032).
+ */
+final class DistributorBuilds {
+
+  /** It names nobody, and every collector takes it for a version without a place. */
+  private static final String MARK = "+build";
+
+  /** Where the packages of Debian, Fedora, SUSE and their relatives put jars. */
+  private static final Pattern PLACE = Pattern.compile("file:.*/usr/share/(java|maven-repo)/.*");
+
+  /** What distributors add to a version, and the gate would cut off. */
+  private static final Pattern SUFFIX =
+      Pattern.compile(
+          "(?i)(?<![a-z])(deb|debian|dfsg|ubuntu|el(?=\\d)|suse|amzn|cdh|mapr|jbossorg|atlassian|tuxcare)(?![a-z])");
+
+  private DistributorBuilds() {}
+
+  /**
+   * The same text, unless it or the jar shows such a build.
+   *
+   * @param jar the URL that the server's classes came from; empty if it is not known
+   */
+  static String marked(String text, String jar) {
+    if (!PLACE.matcher(jar).matches() && !SUFFIX.matcher(text).find()) {
+      return text;
+    }
+    return VersionText.find(text)
+        .filter(version -> PlacedVersion.of(version).isPresent())
+        .map(version -> version + MARK)
+        .filter(StringShape.VERSION::fits)
+        .orElse(text);
+  }
+}

@@ -1,0 +1,156 @@
+package dev.usagetelemetry.version;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version whose place among a product's releases is certain, in Maven's order. A commit has no
+ * such place, and a distributor's build may have fixes that its number does not show
+ * (docs/decisions/0032).
+ */
+public final class PlacedVersion implements Comparable<PlacedVersion> {
+
+  private static final int MOST_NUMBERS = 6;
+  private static final int USUAL_NUMBERS = 3;
+
+  private static final Pattern SHAPE =
+      Pattern.compile(
+          "(?i)(?:(?:oss|ce|ee|release)-)?v?(\\d{1,9}(?:\\.\\d{1,9}){0,5})"
+              + "(?:[-.]?(alpha|beta|milestone|m|rc|cr|snapshot|sp)(?:[-.]?(\\d{1,9}))?"
+              + "|[-.](?:final|release|ga|v20\\d{6}))?(?:\\+\\d{1,9})?");
+
+  /** In their order; the empty one is the release itself. */
+  private static final List<String> QUALIFIERS =
+      List.of("alpha", "beta", "m", "rc", "snapshot", "", "sp");
+
+  private final String text;
+  private final int length;
+  private final boolean endsWithItsNumbers;
+
+  /** The numbers, filled up with zeros, then the qualifier and its number. */
+  private final int[] parts = new int[MOST_NUMBERS + 2];
+
+  private PlacedVersion(Matcher shape) {
+    var numbers = shape.group(1).split("\\.", -1);
+    var word = shape.group(2) == null ? "" : shape.group(2).toLowerCase(Locale.ROOT);
+    this.text = shape.group();
+    this.length = numbers.length;
+    this.endsWithItsNumbers = shape.end(1) == shape.end();
+    for (var at = 0; at < numbers.length; at++) {
+      parts[at] = Integer.parseInt(numbers[at]);
+    }
+    parts[MOST_NUMBERS] = QUALIFIERS.indexOf(word.replace("milestone", "m").replace("cr", "rc"));
+    parts[MOST_NUMBERS + 1] = shape.group(3) == null ? 0 : Integer.parseInt(shape.group(3));
+  }
+
+  private PlacedVersion(PlacedVersion longer, int length) {
+    System.arraycopy(longer.parts, 0, parts, 0, length);
+    parts[MOST_NUMBERS] = QUALIFIERS.indexOf("");
+    this.length = length;
+    this.endsWithItsNumbers = true;
+    var numbers = new StringJoiner(".");
+    for (var at = 0; at < length; at++) {
+      numbers.add(String.valueOf(parts[at]));
+    }
+    this.text = numbers.toString();
+  }
+
+  /** Empty if it cannot be placed. */
+  public static Optional<PlacedVersion> of(String text) {
+    var shape = SHAPE.matcher(text);
+    return shape.matches() ? Optional.of(new PlacedVersion(shape)) : Optional.empty();
+  }
+
+  /** The same for what a server says of itself. Only zeros are a mask, or a build's default. */
+  public static Optional<PlacedVersion> ofServer(String text) {
+    return of(text).filter(version -> Arrays.stream(version.parts, 0, MOST_NUMBERS).sum() != 0);
+  }
+
+  @Override
+  public int compareTo(PlacedVersion other) {
+    var at = firstDifference(other);
+    return at == parts.length ? 0 : Integer.compare(parts[at], other.parts[at]);
+  }
+
+  public boolean isBefore(PlacedVersion other) {
+    return compareTo(other) < 0;
+  }
+
+  /** Whether it comes before its release, as a snapshot or a release candidate does. */
+  public boolean isPreview() {
+    return parts[MOST_NUMBERS] < QUALIFIERS.indexOf("");
+  }
+
+  /** Whether it begins with the numbers of a line, such as {@code 10.1}. */
+  public boolean isIn(PlacedVersion line) {
+    return firstDifference(line) >= line.length;
+  }
+
+  /** The line with its first numbers: two of 10.1.30 are 10.1. */
+  public PlacedVersion line(int numbers) {
+    return new PlacedVersion(this, numbers);
+  }
+
+  /** How many numbers it was written with. */
+  public int length() {
+    return length;
+  }
+
+  /** Whether it may be a longer version that was cut short, as {@code 10.1} may be 10.1.30. */
+  public boolean mayStandFor(PlacedVersion longer) {
+    return length < USUAL_NUMBERS && isBeginningOf(longer);
+  }
+
+  /**
+   * Whether a range has only some of the releases that it may stand for. Three numbers are a whole
+   * version, unless the range begins with more of them.
+   *
+   * @param first null if the range has all earlier versions
+   * @param end null if it has all later ones
+   */
+  public boolean isSplitBy(
+      @Nullable PlacedVersion first, @Nullable PlacedVersion end, boolean includesEnd) {
+    var isCutShort = length < USUAL_NUMBERS || (first != null && length < first.length);
+    return (isCutShort && (isSplitAt(first) || isSplitAt(end)))
+        || (includesEnd && end != null && equals(end) && mayStandFor(end));
+  }
+
+  private boolean isSplitAt(@Nullable PlacedVersion bound) {
+    return bound != null && isBeginningOf(bound) && isBefore(bound);
+  }
+
+  private boolean isBeginningOf(PlacedVersion longer) {
+    return endsWithItsNumbers && length < longer.length && longer.isIn(this);
+  }
+
+  private int firstDifference(PlacedVersion other) {
+    var at = 0;
+    while (at < parts.length && parts[at] == other.parts[at]) {
+      at++;
+    }
+    return at;
+  }
+
+  /** {@code 10.1.30.0} and {@code 10.1.30} are one version. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof PlacedVersion version && compareTo(version) == 0;
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(parts);
+  }
+
+  /** As it was written. */
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,139 @@
+package dev.usagetelemetry.collector.advisory;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.usagetelemetry.collector.schema.Products;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whose each record is (docs/decisions/0032). */
+final class Attribution {
+
+  private final Products products;
+  private final Packages packages;
+  private final Consumer<String> warnings;
+  private final Map<String, ProductRecords> byProduct = new TreeMap<>();
+
+  private Attribution(Products products, Consumer<String> warnings) {
+    this.products = products;
+    this.packages = new Packages(products);
+    this.warnings = warnings;
+  }
+
+  /**
+   * The records by the id of their product or component. One that no source names and no record is
+   * about is missing: nothing says that the sources would have its advisories.
+   */
+  static Map<String, ProductRecords> of(
+      List<Advisories.Source> sources, Products products, Consumer<String> warnings)
+      throws IOException {
+    var attribution = new Attribution(products, warnings);
+    attribution.read(sources);
+    return attribution.byProduct;
+  }
+
+  private void read(List<Advisories.Source> sources) throws IOException {
+    var all = new ArrayList<OsvFiles.Contents>();
+    var given = new TreeMap<String, List<OsvRecord>>();
+    for (var source : sources) {
+      var id = idOf(source);
+      var contents = OsvFiles.read(source, each -> mayCount(each, id), warnings);
+      all.add(contents);
+      if (id == null) {
+        addByPackage(contents);
+      } else {
+        given.computeIfAbsent(id, none -> new ArrayList<>()).addAll(contents.records());
+      }
+    }
+    for (var each : given.entrySet()) {
+      addTo(each.getKey(), each.getValue());
+    }
+    var unfinished =
+        ApiPage.unfinished(all.stream().flatMap(each -> each.pages().stream()).toList());
+    for (var contents : all) {
+      if (contents.source().product() == null) {
+        byProduct.values().forEach(own -> contents.records().forEach(own::update));
+      }
+      contents.pages().stream()
+          .filter(unfinished::contains)
+          .forEach(page -> markIncomplete(page, idOf(contents.source())));
+    }
+    if (!unfinished.isEmpty()) {
+      warnings.accept(
+          "These answers of OSV's API have more pages (next_page_token), so no version of their products counts as unaffected: %s. Add the other pages, or take OSV's export"
+              .formatted(Few.of(unfinished.stream().map(ApiPage::name).toList())));
+    }
+    var lacking = packages.lacking().stream().filter(id -> !byProduct.containsKey(id)).toList();
+    if (!lacking.isEmpty() && sources.stream().anyMatch(source -> source.product() == null)) {
+      warnings.accept(
+          "These products get no advisories, since their schemas name no package: %s. Add \"packages\" to their profiles, or use --advisories PRODUCT=PATH"
+              .formatted(Few.of(lacking)));
+    }
+  }
+
+  private @Nullable String idOf(Advisories.Source source) {
+    var typed = source.product();
+    return typed == null || products.components().containsKey(typed)
+        ? typed
+        : products.named(typed).id();
+  }
+
+  private boolean mayCount(OsvPackage of, @Nullable String id) {
+    return !packages.owners(of).isEmpty()
+        || (id != null && (!packages.areNamedBy(id) || !of.name().contains(":")));
+  }
+
+  private void addByPackage(OsvFiles.Contents contents) {
+    var unnamed = new ArrayList<String>();
+    var isOfUse = false;
+    for (var each : contents.records()) {
+      for (var entry : each.affected()) {
+        for (var id : packages.owners(entry.of())) {
+          recordsOf(id).add(each);
+          recordsOf(id).own(entry.of());
+          isOfUse = true;
+        }
+      }
+      if (each.withdrawn() == null && each.packages().stream().allMatch(OsvPackage::isUnnamed)) {
+        unnamed.add(each.id());
+      }
+    }
+    var path = contents.source().path();
+    if (!unnamed.isEmpty()) {
+      warnings.accept(
+          "These records in %s name no package, and count only with --advisories PRODUCT=PATH: %s"
+              .formatted(path, Few.of(unnamed)));
+    } else if (!isOfUse) {
+      warnings.accept("No record in %s is about a package of a known product".formatted(path));
+    }
+  }
+
+  private void addTo(String id, List<OsvRecord> records) throws IOException {
+    var all = records.stream().flatMap(each -> each.packages().stream()).collect(toSet());
+    var own = recordsOf(id);
+    GivenPackages.of(id, products.nameOf(id), all, packages, warnings).forEach(own::own);
+    records.forEach(own::add);
+  }
+
+  /** A page that does not show what was asked for may be about any product. */
+  private void markIncomplete(ApiPage page, @Nullable String id) {
+    if (id != null) {
+      recordsOf(id).markIncomplete();
+    } else if (page.packages().isEmpty()) {
+      byProduct.values().forEach(ProductRecords::markIncomplete);
+    } else {
+      page.packages().stream()
+          .flatMap(each -> packages.owners(each).stream())
+          .forEach(owner -> recordsOf(owner).markIncomplete());
+    }
+  }
+
+  private ProductRecords recordsOf(String id) {
+    return byProduct.computeIfAbsent(id, none -> new ProductRecords());
+  }
+}

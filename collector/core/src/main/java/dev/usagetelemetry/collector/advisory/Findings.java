@@ -1,0 +1,60 @@
+package dev.usagetelemetry.collector.advisory;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the advisories of one product say about some of its versions. */
+public final class Findings {
+
+  private final VersionIndex index;
+  private final List<Advisory> affecting = new ArrayList<>();
+  private final Map<Severity, BitSet> affected = new EnumMap<>(Severity.class);
+  private final BitSet certain;
+
+  /** For these versions, as messages have them. */
+  public Findings(Advisories advisories, String product, Collection<String> versions) {
+    index = new VersionIndex(versions);
+    certain = index.placed();
+    certain.andNot(index.touchedBy(advisories.unclear(product)));
+    for (var advisory : advisories.of(product).orElse(List.of())) {
+      certain.andNot(index.touchedBy(advisory.ranges()));
+      var own = index.affectedBy(advisory);
+      if (!own.isEmpty()) {
+        affecting.add(advisory);
+        affected.computeIfAbsent(advisory.severity(), none -> new BitSet()).or(own);
+      }
+    }
+  }
+
+  /** Those that affect any of the versions, the most severe first. */
+  public List<Advisory> advisories() {
+    return List.copyOf(affecting);
+  }
+
+  /** The versions that one of them affects. */
+  public Stream<String> affectedBy(Advisory advisory) {
+    return index.affectedBy(advisory).stream().mapToObj(index::version);
+  }
+
+  /** Of the worst advisory of one of the versions; empty if none is known to affect it. */
+  public Optional<Severity> worst(String version) {
+    return affected.entrySet().stream()
+        .filter(each -> each.getValue().get(index.position(version)))
+        .findFirst()
+        .map(Map.Entry::getKey);
+  }
+
+  /** That of one of the versions. */
+  public Verdict verdict(String version) {
+    if (certain.get(index.position(version))) {
+      return Verdict.UNAFFECTED;
+    }
+    return worst(version).isPresent() ? Verdict.AFFECTED : Verdict.UNKNOWN;
+  }
+}

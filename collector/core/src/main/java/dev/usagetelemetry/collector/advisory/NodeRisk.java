@@ -1,0 +1,49 @@
+package dev.usagetelemetry.collector.advisory;
+
+import dev.usagetelemetry.collector.release.Support;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The advisories and the support of one node.
+ *
+ * @param parts its product, and then its components
+ * @param verdict of them all, but for components whose advisories were not given
+ */
+public record NodeRisk(List<Part> parts, Verdict verdict) {
+
+  /**
+   * A product or a component.
+   *
+   * @param advisories that affect its version, the most severe first
+   */
+  public record Part(
+      String id,
+      @Nullable String version,
+      Verdict verdict,
+      List<Advisory> advisories,
+      Support support,
+      @Nullable LocalDate supportEnds) {}
+
+  /** Each id once, the most severe first. */
+  public List<Advisory> advisories() {
+    var byId = new LinkedHashMap<String, Advisory>();
+    parts.stream()
+        .flatMap(part -> part.advisories().stream())
+        .sorted(Advisory.MOST_SEVERE_FIRST)
+        .forEachOrdered(each -> byId.putIfAbsent(each.id(), each));
+    return List.copyOf(byId.values());
+  }
+
+  /** Empty if no advisory is known to affect it. */
+  public Optional<Severity> worst() {
+    return advisories().stream().findFirst().map(Advisory::severity);
+  }
+
+  public Support support() {
+    return parts.stream().map(Part::support).reduce(Support::around).orElseThrow();
+  }
+}

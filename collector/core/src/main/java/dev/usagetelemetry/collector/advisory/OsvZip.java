@@ -1,0 +1,93 @@
+package dev.usagetelemetry.collector.advisory;
+
+import dev.usagetelemetry.collector.schema.TextFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.Predicate;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/** Reads the files of a zip one after the other, in memory. */
+final class OsvZip {
+
+  private static final int MOST_PACKED_MIB = 128;
+  private static final int MOST_UNPACKED_MIB = 1024;
+
+  /** Gets the text of a file. */
+  interface Reader {
+    void read(String name, String text) throws IOException;
+  }
+
+  private OsvZip() {}
+
+  /** By its first bytes too, since a download may have any name. */
+  static boolean matches(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (var in = Files.newInputStream(file)) {
+      return Arrays.equals(in.readNBytes(2), new byte[] {'P', 'K'})
+          || file.toString().endsWith(".zip");
+    }
+  }
+
+  /**
+   * Reads the files whose names are wanted.
+   *
+   * @throws IOException with one line, if the zip is damaged or past a limit
+   */
+  static void read(Path file, Predicate<String> isWanted, Reader reader) throws IOException {
+    if (Files.size(file) > (long) MOST_PACKED_MIB << 20) {
+      throw new IOException(
+          "%s is larger than %d MiB: take the export for Maven alone"
+              .formatted(file, MOST_PACKED_MIB));
+    }
+    // Names that are not marked as UTF-8 may be in any code page.
+    try (var zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
+      requireWithinLimits(file, zip);
+      for (var entries = zip.entries(); entries.hasMoreElements(); ) {
+        var entry = entries.nextElement();
+        if (!entry.isDirectory() && isWanted.test(entry.getName())) {
+          reader.read(
+              OsvRecord.line(entry.getName()) + " in " + file, TextFile.of(bytes(zip, entry)));
+        }
+      }
+    } catch (ZipException | EOFException damaged) {
+      throw new IOException(file + " is not a whole zip: download it again", damaged);
+    }
+  }
+
+  /** By the sizes that it states, before anything is unpacked. */
+  private static void requireWithinLimits(Path file, ZipFile zip) throws IOException {
+    if (zip.size() > OsvFiles.MOST) {
+      throw new IOException(file + " has more than 100,000 files");
+    } else if (zip.stream()
+        .anyMatch(
+            entry -> entry.getSize() < 0 || entry.getSize() > (long) TextFile.MOST_MIB << 20)) {
+      throw new IOException(
+          "%s has a file that is larger than %d MiB".formatted(file, TextFile.MOST_MIB));
+    } else if (zip.stream().mapToLong(ZipEntry::getSize).sum() > (long) MOST_UNPACKED_MIB << 20) {
+      throw new IOException(
+          "%s is larger than %d MiB when it is unpacked".formatted(file, MOST_UNPACKED_MIB));
+    }
+  }
+
+  /** The JDK checks neither the stated size nor the checksum. */
+  private static byte[] bytes(ZipFile zip, ZipEntry entry) throws IOException {
+    try (var in = zip.getInputStream(entry)) {
+      var bytes = in.readNBytes((int) entry.getSize());
+      var checksum = new CRC32();
+      checksum.update(bytes);
+      if (in.read() >= 0 || checksum.getValue() != entry.getCrc()) {
+        throw new ZipException("a file is not as the directory says");
+      }
+      return bytes;
+    }
+  }
+}

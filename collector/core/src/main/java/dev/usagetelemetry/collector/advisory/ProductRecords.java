@@ -1,0 +1,120 @@
+package dev.usagetelemetry.collector.advisory;
+
+import dev.usagetelemetry.collector.advisory.OsvRecord.Affected;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the records of one product, and merges them into its advisories. */
+final class ProductRecords {
+
+  private final Map<String, OsvRecord> byId = new TreeMap<>();
+  private final Set<OsvPackage> packages = new HashSet<>();
+  private boolean lacksSome;
+
+  /** Of two copies of a record, the newer one counts. */
+  void add(OsvRecord record) {
+    byId.merge(
+        record.id(),
+        record,
+        (first, second) -> first.modified().isAfter(second.modified()) ? first : second);
+  }
+
+  /** Takes a record only if it is a copy of one of these: it may no longer name the product. */
+  void update(OsvRecord record) {
+    var known = byId.get(record.id());
+    if (known != null && record.modified().isAfter(known.modified())) {
+      add(record);
+    }
+  }
+
+  /** Lets the versions of a package count. */
+  void own(OsvPackage of) {
+    packages.add(of);
+  }
+
+  /** There are more records than were given. */
+  void markIncomplete() {
+    lacksSome = true;
+  }
+
+  Advisories.OfProduct merged(String product, Instant now, Consumer<String> warnings) {
+    var current =
+        byId.values().stream()
+            .filter(each -> each.withdrawn() == null || each.withdrawn().isAfter(now))
+            .filter(
+                each ->
+                    each.packages().isEmpty()
+                        || each.packages().stream().anyMatch(packages::contains))
+            .toList();
+    var all =
+        Aliases.groups(current).stream()
+            .map(group -> advisory(group, packages::contains))
+            .sorted(Advisory.MOST_SEVERE_FIRST)
+            .toList();
+    var silent = new ArrayList<String>();
+    var loose = new ArrayList<String>();
+    var unclear = new ArrayList<VersionRange>();
+    for (var each : all) {
+      if (unclear.addAll(each.unclear())) {
+        (each.unclear().contains(VersionRange.ALL) ? silent : loose).add(each.id());
+      }
+    }
+    if (!silent.isEmpty()) {
+      warnings.accept(
+          "No version of %s counts as unaffected, since these advisories do not say which releases they affect: %s"
+              .formatted(product, Few.of(silent)));
+    }
+    if (!loose.isEmpty()) {
+      warnings.accept(
+          "These advisories of %s have an unclear bound, so the versions next to it count as unknown: %s"
+              .formatted(product, Few.of(loose)));
+    }
+    return new Advisories.OfProduct(
+        all, lacksSome ? List.of(VersionRange.ALL) : VersionRange.joined(unclear));
+  }
+
+  /** If one record tells all affected versions, another one may have only commits. */
+  private static Advisory advisory(List<OsvRecord> group, Predicate<OsvPackage> counts) {
+    var severity = Severity.UNKNOWN;
+    var isComplete = false;
+    var affected = new ArrayList<Affected>();
+    for (var each : group) {
+      var own = each.affected().stream().filter(entry -> counts.test(entry.of())).toList();
+      var scored = own.stream().map(Affected::scored).reduce(each.scored(), Severity::orWorse);
+      severity = severity.orWorse(each.rated() == Severity.UNKNOWN ? scored : each.rated());
+      isComplete |= !own.isEmpty() && own.stream().allMatch(entry -> entry.unclear().isEmpty());
+      affected.addAll(own);
+    }
+    var unclear =
+        affected.isEmpty()
+            ? List.of(VersionRange.ALL)
+            : affected.stream().flatMap(each -> each.unclear().stream()).toList();
+    return new Advisory(
+        Aliases.bestKnown(group),
+        severity,
+        group.stream()
+            .map(OsvRecord::summary)
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse(""),
+        group.stream()
+            .flatMap(each -> Stream.ofNullable(each.published()))
+            .sorted()
+            .findFirst()
+            .orElse(null),
+        VersionRange.joined(affected.stream().flatMap(each -> each.ranges().stream()).toList()),
+        affected.stream()
+            .flatMap(each -> each.otherVersions().stream())
+            .collect(Collectors.toUnmodifiableSet()),
+        isComplete ? List.of() : VersionRange.joined(unclear));
+  }
+}

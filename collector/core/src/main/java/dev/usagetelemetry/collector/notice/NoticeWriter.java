@@ -1,0 +1,132 @@
+package dev.usagetelemetry.collector.notice;
+
+import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.Catalog;
+import dev.usagetelemetry.collector.advisory.VersionRange;
+import dev.usagetelemetry.collector.release.ReleaseLine;
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.version.PlacedVersion;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes the notices of one product or component, as docs/endpoint.md describes them. */
+final class NoticeWriter {
+
+  /** In bytes, for the lines and for the advisories. The agent drops more than 256 KiB in all. */
+  private static final int ROOM_FOR_LINES = 50_000;
+
+  private static final int ROOM_FOR_ADVISORIES = 200_000;
+
+  private static final int ROOM_FOR_UNCLEAR = 5_000;
+
+  /** The ids that the agent shows. Any other one could be a sentence. */
+  private static final Pattern ID =
+      Pattern.compile(
+          "[A-Z]{2,10}(-[A-Z]{2,4})?-(19|20)\\d\\d-\\d{1,7}|GHSA(-[23456789cfghjmpqrvwx]{4}){3}");
+
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  private NoticeWriter() {}
+
+  /**
+   * Adds what the catalog says to a document.
+   *
+   * @param today releases of later days are not told yet
+   */
+  static void write(
+      String id, Catalog catalog, LocalDate today, ObjectNode document, Consumer<String> warnings) {
+    var versions = catalog.versions();
+    if (versions != null) {
+      var lines = versions.lines(id, today).stream().map(NoticeWriter::line).toList();
+      if (!lines.isEmpty() && !fill(document.putArray("lines"), lines, ROOM_FOR_LINES)) {
+        warnings.accept("The notices of " + id + " have only its newest versions");
+      }
+      versions
+          .endedBefore(id, today)
+          .ifPresent(line -> document.put("endedBefore", line.toString()));
+    }
+    var advisories = catalog.advisories().of(id).orElse(null);
+    if (advisories == null) {
+      return;
+    }
+    var all = advisories.stream().map(NoticeWriter::advisory).toList();
+    var fits = fill(document.putArray("advisories"), all, ROOM_FOR_ADVISORIES);
+    if (!fits) {
+      warnings.accept("The notices of " + id + " have only its most severe advisories");
+    }
+    if (!fits || !addUnclear(catalog.advisories().unclear(id), document)) {
+      document.put("incomplete", true);
+    }
+  }
+
+  /**
+   * False if the whole list has to count as incomplete. Agents of 1.0.0 know only that, and must
+   * hear of a doubt that reaches all later versions.
+   */
+  private static boolean addUnclear(List<VersionRange> ranges, ObjectNode document) {
+    return ranges.isEmpty()
+        || (ranges.stream().allMatch(range -> range.end() != null)
+            && fill(
+                document.putArray("unclear"),
+                ranges.stream().map(NoticeWriter::range).toList(),
+                ROOM_FOR_UNCLEAR));
+  }
+
+  /** Adds the first entries, and tells whether all had room. */
+  private static boolean fill(ArrayNode array, List<ObjectNode> entries, int room) {
+    var left = room;
+    for (var entry : entries) {
+      left -= entry.toString().length() + 1;
+      if (left < 0) {
+        return false;
+      }
+      array.add(entry);
+    }
+    return true;
+  }
+
+  private static ObjectNode line(ReleaseLine line) {
+    var json = NODES.objectNode().put("line", line.numbers());
+    var latest = line.latest();
+    if (latest != null && PlacedVersion.of(latest).isPresent()) {
+      json.put("latest", latest);
+    }
+    if (line.supportEnds() != null) {
+      json.put("supportEnds", line.supportEnds().toString());
+    } else if (line.undated() != Support.UNKNOWN) {
+      json.put("supported", line.undated() == Support.SUPPORTED);
+    }
+    return json;
+  }
+
+  private static ObjectNode advisory(Advisory advisory) {
+    var json = NODES.objectNode();
+    if (ID.matcher(advisory.id()).matches()) {
+      json.put("id", advisory.id());
+    }
+    var ranges = json.put("severity", advisory.severity().word()).putArray("ranges");
+    advisory.ranges().forEach(range -> ranges.add(range(range)));
+    return json;
+  }
+
+  private static ObjectNode range(VersionRange range) {
+    var json = NODES.objectNode();
+    json.put("introduced", range.introduced() == null ? "0" : range.introduced().toString());
+    var end = range.end();
+    if (end != null) {
+      var key =
+          switch (end.kind()) {
+            case FIXED -> "fixed";
+            case LAST_AFFECTED -> "lastAffected";
+            case LIMIT -> "limit";
+          };
+      json.put(key, end.version().toString());
+    }
+    return json;
+  }
+}
