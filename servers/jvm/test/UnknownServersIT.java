@@ -57,6 +57,8 @@ class UnknownServersIT {
     for (var way : new String[] {"closed", "rmi", "socket", "asynchronous"}) {
       start(way, counted(way));
     }
+    start("distribution", inDistribution(listener("http")));
+    start("no port", inDistribution(listener("no")));
     start("java 8", counted("http").on(java8));
     // The last to start: when it reports, the others have had their minute.
     start("http", counted("http"));
@@ -79,6 +81,18 @@ class UnknownServersIT {
     return listener(way).variable(SETTING, "true");
   }
 
+  /** Only this JVM sees the defaults. */
+  private JavaCommand inDistribution(JavaCommand command) throws IOException {
+    var folder = Files.createDirectories(directory.resolve("share/usage-telemetry"));
+    Files.writeString(folder.resolve("defaults.properties"), "unknown-servers=true");
+    var script = "mount --bind \"$0\" /usr/share && exec \"$@\"";
+    return command.under("unshare", "--mount", "sh", "-c", script, folder.getParent().toString());
+  }
+
+  private String status(String name) throws IOException {
+    return AgentTool.in(directory).run("status", running.get(name).process().pidOfJvm()).out();
+  }
+
   private void start(String name, JavaCommand command) throws IOException {
     var receiver = new Receiver();
     var process = command.agent(QuickSettings.reportingTo(receiver)).start();
@@ -87,7 +101,7 @@ class UnknownServersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"http", "socket", "asynchronous", "java 8"})
+  @ValueSource(strings = {"http", "socket", "asynchronous", "java 8", "distribution"})
   void a_jvm_that_has_listened_for_a_minute_reports_its_uptime_and_environment(String name)
       throws IOException {
     var jvm = running.get(name);
@@ -103,12 +117,18 @@ class UnknownServersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"without the setting", "closed", "rmi"})
+  @ValueSource(strings = {"without the setting", "closed", "rmi", "no port"})
   void the_others_print_and_send_nothing(String name) {
     var jvm = running.get(name);
     assertThat(jvm.process().isAlive()).isTrue();
     assertThat(OurLines.in(jvm.process().console())).isEmpty();
     assertThat(jvm.receiver().bodies()).isEmpty();
+  }
+
+  @Test
+  void status_recommends_the_setting_only_where_it_is_missing() throws IOException {
+    assertThat(status("without the setting")).contains(SETTING);
+    assertThat(status("no port")).contains("listened on a port").doesNotContain(SETTING);
   }
 
   @Test
@@ -127,9 +147,7 @@ class UnknownServersIT {
     var reason = "cannot follow this version of Hazelcast";
     jvm.process().awaitOnConsole(reason);
     assertThat(OurLines.in(jvm.process().console())).singleElement().asString().contains(reason);
-    assertThat(AgentTool.in(directory).run("status", jvm.process().pidOfJvm()).out())
-        .contains(reason)
-        .doesNotContain("still starting");
+    assertThat(status("old")).contains(reason).doesNotContain("still starting");
     assertThat(jvm.receiver().bodies()).isEmpty();
   }
 

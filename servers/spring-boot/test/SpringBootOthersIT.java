@@ -78,6 +78,17 @@ class SpringBootOthersIT {
   }
 
   @Test
+  void an_application_that_needs_more_than_a_minute_to_start_is_still_spring_boot()
+      throws IOException {
+    var jars = Artifacts.classPath(name("3.4.5", Shape.WEB), STARTER + "-web:3.4.5");
+    try (var receiver = new Receiver();
+        var process = start(OLD, "3.4.5", jars, receiver, "--server.port=0", "--migration=65")) {
+      assertThat(receiver.awaitAny().at("/version").asString()).isEqualTo("3.4.5");
+      assertThat(process.console()).contains("usage data about Spring Boot");
+    }
+  }
+
+  @Test
   void an_old_application_in_somebody_elses_server_is_not_the_server() throws IOException {
     var shop = new SpringBootShop("1.5.22.RELEASE", Shape.DEPLOYED);
     shop.build(directory);

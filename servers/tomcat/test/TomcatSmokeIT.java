@@ -31,6 +31,7 @@ class TomcatSmokeIT {
         var process = tomcat.start(QuickSettings.reportingTo(receiver))) {
       var message = receiver.awaitMatch(ExpectedMessage.of(tomcat, "alone"));
       assertThat(message.at("/version").asString()).startsWith(tomcat.version());
+      assertThat(process.console()).contains("usage data about Apache Tomcat to improve");
 
       tomcat.deploy("PLANTED-two", WebArchive.running());
       receiver.awaitNext("{webApplications: {runningCount: 2}}");

@@ -101,15 +101,16 @@ class StartScriptsIT {
     script.line(WAYS.get(way).formatted(server));
   }
 
-  @Test
-  void preview_asks_the_branded_agent_of_a_script() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"-javaagent:", "-agentlib:instrument="})
+  void preview_asks_the_branded_agent_of_a_script(String option) throws IOException {
     var branded = directory.resolve("branded.jar");
     new JavaCommand(directory)
         .jar(script.agent(), "brand", branded.toString(), "--profile", script.profile().toString())
         .argument("--set", "company=Example", "--set", "endpoint=" + receiver.url())
         .succeed();
     Files.setPosixFilePermissions(branded, PosixFilePermissions.fromString("rw-r--r--"));
-    var server = script.server("store", "-javaagent:" + branded + "=first-report=PT1S");
+    var server = script.server("store", option + branded + "=first-report=PT1S");
     var preview = script.line(WAYS.get("su").formatted(server)).under("preview").succeed();
     assertThat(Receiver.parse(preview.out()).has("version")).isTrue();
     assertThat(preview.err()).startsWith("What the command starts is opted out");

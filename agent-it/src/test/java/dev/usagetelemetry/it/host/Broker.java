@@ -15,7 +15,6 @@ public final class Broker {
       package broker;
 
       import java.util.Scanner;
-      import java.util.concurrent.CountDownLatch;
       import java.util.stream.Stream;
 
       class Server {
@@ -31,7 +30,11 @@ public final class Broker {
           return switch (statistics) {
             case "unknown" -> null;
             case "failing" -> throw new IllegalStateException("SECRET");
-            case "late" -> new CountDownLatch(1).await(1, java.util.concurrent.TimeUnit.HOURS);
+            case "late" -> {
+              System.out.println("the switch hangs");
+              while (statistics.equals("late")) Thread.sleep(50);
+              yield sendsStatistics();
+            }
             default -> Boolean.valueOf(statistics);
           };
         }
@@ -58,6 +61,7 @@ public final class Broker {
         public static void main(String[] args) throws Exception {
           var server = new Server();
           server.statistics = args[0];
+          if (Boolean.getBoolean("slowCryptography")) java.security.Security.insertProviderAt(new SlowProvider(), 1);
           server.start();
           System.out.println("started");
           for (var in = new Scanner(System.in); in.hasNextLine(); ) {
@@ -66,6 +70,22 @@ public final class Broker {
             else server.statistics = line;
             System.out.println("done: " + line);
           }
+        }
+      }
+
+      class SlowProvider extends java.security.Provider {
+        boolean isLoaded;
+
+        SlowProvider() {
+          super("Slow", "1", "");
+        }
+
+        public synchronized Service getService(String type, String algorithm) {
+          if (type.equals("Mac") && !isLoaded) {
+            java.util.concurrent.locks.LockSupport.parkNanos(4_000_000_000L);
+            isLoaded = true;
+          }
+          return null;
         }
       }
 
@@ -111,14 +131,17 @@ public final class Broker {
    *
    * @param message the part of its profile that says what to report
    * @param statistics its switch: true, false, unknown, failing or late
+   * @param options of the JVM; {@code -DslowCryptography=true} delays the first use of a MAC
    */
   public static JavaProcess start(
-      Path directory, String message, String statistics, String settings) throws IOException {
+      Path directory, String message, String statistics, String settings, String... options)
+      throws IOException {
     var folder = Files.createDirectories(directory.resolve("broker"));
     var source = Files.writeString(folder.resolve("Server.java"), PROGRAM);
     var profile = Files.writeString(directory.resolve("broker.json"), PROFILE.formatted(message));
     var process =
         new JavaCommand(directory)
+            .option(options)
             .program(Built.jdk().resolve("bin/java"), source.toString(), statistics)
             .agent("profiles=" + profile + "," + settings)
             .start();

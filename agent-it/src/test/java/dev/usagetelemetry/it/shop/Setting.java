@@ -29,11 +29,20 @@ record Setting(String name, String value, String harmlessValue) {
     if (random.nextInt(8) == 0) {
       return new Setting(spell("usage telemetry opt in", random), "false", "true");
     }
+    if (random.nextInt(4) == 0) {
+      var guessed =
+          List.of(
+              "usage telemetry enabled", "enable usage telemetry", product + " telemetry enabled");
+      return new Setting(
+          spell(any(guessed, random), random), any(List.of("false", "0", "off"), random), "true");
+    }
     var names =
         List.of(
             "usage telemetry opt out",
             "usage telemetry opt out",
             "usage telemetry disabled",
+            "disable usage telemetry",
+            product + " telemetry disabled",
             "do not track",
             product + " telemetry opt out");
     return new Setting(spell(any(names, random), random), any(OUT, random), "false");

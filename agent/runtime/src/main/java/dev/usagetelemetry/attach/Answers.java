@@ -66,6 +66,9 @@ public final class Answers {
       answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
     }
     if (server == null) {
+      if (DormantAnswer.countsAnyServer(context.settings())) {
+        answer.writeBooleanProperty(DormantAnswer.UNKNOWN_SERVERS, true);
+      }
       return;
     }
     var profile = context.profiles().get(server.profile());
@@ -166,6 +169,8 @@ public final class Answers {
   }
 
   private static void consent(TelemetryStatus status, JsonGenerator answer) {
+    // A person who has just turned a switch wants to see its effect.
+    var consent = status.reporting().consent();
     answer
         .writeStringProperty("consent", status.getConsent())
         .writeBooleanProperty("optedOut", status.hasOptedOut())
@@ -175,11 +180,7 @@ public final class Answers {
         .writeStringProperty("nextReport", status.getNextReport())
         .writeStringProperty("lastReport", status.getLastReport())
         .writeStringProperty("lastOutcome", status.getLastOutcome());
-    status
-        .reporting()
-        .consent()
-        .renewal()
-        .ifPresent(line -> answer.writeStringProperty("renewal", line.body()));
+    consent.renewal().ifPresent(line -> answer.writeStringProperty("renewal", line.body()));
   }
 
   private static void deprecated(Reporting reporting, JsonGenerator answer) {

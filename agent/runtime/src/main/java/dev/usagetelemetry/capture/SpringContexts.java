@@ -19,19 +19,31 @@ public final class SpringContexts {
    *     loader, and logs an error for each class that is asked for
    */
   static @Nullable Object environmentOf(Object captured, Members members) {
+    if (contextType(captured) == null) {
+      return captured;
+    }
+    return hasEnded(captured) ? null : members.call(captured, "getEnvironment");
+  }
+
+  private static @Nullable Class<?> contextType(Object captured) {
     for (var type : Types.of(captured.getClass())) {
       if (type.getName().equals(CONTEXT)) {
-        return hasEnded(captured, type) ? null : members.call(captured, "getEnvironment");
+        return type;
       }
     }
-    return captured;
+    return null;
+  }
+
+  /** Whether it is a context that has closed or failed. */
+  static boolean hasEnded(Object captured) {
+    var type = contextType(captured);
+    return type != null && hasEnded(captured, type);
   }
 
   /** Whether an object is a context that has not closed or failed, as far as it tells. */
   public static boolean isOpen(Object captured) {
     try {
-      return Types.of(captured.getClass()).stream()
-          .anyMatch(type -> type.getName().equals(CONTEXT) && !hasEnded(captured, type));
+      return contextType(captured) != null && !hasEnded(captured);
     } catch (ReadingFailed unknown) {
       return false;
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Three rules carry it. Precedence is for values only. A "no" counts from every place and at any
  * time, and stays until the restart. A "yes" counts from the operator's places and from the start
- * only.
+ * only. A source that cannot be read counts as a "no" until it can.
  */
 public sealed interface Consent {
 
@@ -62,6 +62,11 @@ public sealed interface Consent {
 
   /** How to say yes to today's fields, if messages are sent under a yes to an earlier set. */
   default Optional<LogText> renewal() {
+    return Optional.empty();
+  }
+
+  /** The line below a disclosure, if a product that runs has given no answer. */
+  default Optional<LogText> heldBack() {
     return Optional.empty();
   }
 
@@ -154,9 +159,14 @@ public sealed interface Consent {
 
     /** Whether somebody has really opted out; false if a source only cannot be read. */
     public boolean isCertain() {
-      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
-          && by.origin().kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING
-          && by.isLasting();
+      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT && by.isLasting();
+    }
+
+    @Override
+    public Optional<LogText> heldBack() {
+      return by.origin().kind() == Origin.Kind.UNREADABLE_PRODUCT_SETTING
+          ? Optional.of(LogLine.HELD_BACK.with(by.source()))
+          : Optional.empty();
     }
 
     @Override

@@ -12,16 +12,20 @@ import dev.usagetelemetry.settings.Statements;
 import dev.usagetelemetry.settings.TrialMark;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that has been said about consent in this process so far. The agent and {@code ledger
  * send} ask here. Each question first looks at the sources that can change, and nothing is ever
- * removed: a "no" stays until the restart. {@link OptOutScope} decides whose "no" counts.
+ * removed: a "no" stays until the restart. A missing answer is not kept, so it holds back only the
+ * message for which the question was asked. {@link OptOutScope} decides whose "no" counts.
  */
 public final class ConsentState {
 
@@ -34,6 +38,9 @@ public final class ConsentState {
 
   /** The ids of the products whose "no" only takes them out of the messages. */
   private final Set<String> excluded = new HashSet<>();
+
+  /** The profiles of other copies by the setting that names them, since files are read once. */
+  private final Map<String, List<ProfileHeader>> ofCopies = new HashMap<>(0);
 
   private int copiesRead;
 
@@ -63,6 +70,13 @@ public final class ConsentState {
 
   /** The variables that opt out of a product's messages, the disclosed one first. */
   public synchronized Set<String> optOutVariables(ProfileHeader reporting) {
+    var variables = ownVariables(reporting);
+    variables.addAll(scope.variablesOfPossibleOwners(reporting));
+    return variables;
+  }
+
+  /** Those of the products that are known to be here. */
+  private Set<String> ownVariables(ProfileHeader reporting) {
     refresh();
     var variables = new LinkedHashSet<String>();
     variables.add(Identity.of(reporting, settings).optOutVariable());
@@ -81,33 +95,41 @@ public final class ConsentState {
   }
 
   /**
-   * The same for the disclosure, which comes once. It does not say that nothing is sent only
-   * because a product cannot answer yet: an hour later, it may.
+   * What the answers so far mean until the restart; asks no product. The disclosure comes once, so
+   * it does not say that nothing is sent only because a product gave no answer: an hour later, it
+   * may.
    */
   public synchronized Consent decideLasting(
       ProfileHeader reporting, OptIn.@Nullable Fields fields) {
-    listen(reporting);
     return decide(statements, reporting, fields);
   }
 
   /** Keeps what is said about a product's messages now, and returns what holds for now only. */
   private List<Statement> listen(ProfileHeader reporting) {
-    var variables = ProductVariables.ofMessage(optOutVariables(reporting), optIn(reporting));
+    var variables =
+        ProductVariables.ofMessage(
+            ownVariables(reporting), scope.variablesOfPossibleOwners(reporting), optIn(reporting));
     if (reporting.rank() == Rank.COMPONENT) {
       // A component's opt-out only takes its own part out of messages.
       return variables.in(process);
     }
-    add(variables.in(process));
     var forNow = new ArrayList<Statement>(0);
+    keepLasting(variables.in(process), forNow);
     // After an opt-out, no source of a configuration gets a reason to open a socket.
-    for (var each : hasOptOut() ? List.<Statement>of() : scope.objections(reporting, variables)) {
+    if (!hasOptOut()) {
+      keepLasting(scope.objections(reporting, variables), forNow);
+    }
+    return forNow;
+  }
+
+  private void keepLasting(List<Statement> heard, List<Statement> others) {
+    for (var each : heard) {
       if (each.isLasting()) {
         add(List.of(each));
       } else {
-        forNow.add(each);
+        others.add(each);
       }
     }
-    return forNow;
   }
 
   private boolean hasOptOut() {
@@ -131,18 +153,29 @@ public final class ConsentState {
     var optOuts = new LinkedHashSet<>(recorded);
     optOuts.addAll(scope.variablesOfRecorded(profile));
     ProductVariables.addConfigured(statements, optOuts);
-    var optIn = ProductVariables.optInOf(optOuts.iterator().next(), profile);
-    var answers = ProductVariables.ofMessage(optOuts, optIn).in(process);
+    var disclosed = optOuts.iterator().next();
+    var own = new LinkedHashSet<>(List.of(disclosed));
+    ProductVariables.addNamed(profile, own);
+    var optIn = ProductVariables.optInOf(disclosed, profile);
+    var answers = ProductVariables.ofMessage(own, optOuts, optIn).in(process);
     return decide(with(answers), profile, optIn, fields);
   }
 
-  /** Whether somebody has taken a product out of the messages of the one around it. */
+  /** Whether a product has to stay out of the next message of the one around it. */
   public synchronized boolean excludes(ProfileHeader embedded, ProfileHeader reporting) {
-    if (!excluded.contains(embedded.id())
-        && scope.excludes(embedded, reporting, process, !hasOptOut())) {
-      excluded.add(embedded.id());
+    if (excluded.contains(embedded.id())) {
+      return true;
     }
-    return excluded.contains(embedded.id());
+    var isExcluded = false;
+    for (var each : scope.aboutEmbedded(embedded, reporting, process, !hasOptOut())) {
+      if (each.optsOut() || each.declines()) {
+        isExcluded = true;
+        if (each.isLasting()) {
+          excluded.add(embedded.id());
+        }
+      }
+    }
+    return isExcluded;
   }
 
   /**
@@ -152,8 +185,10 @@ public final class ConsentState {
     var headers = new ArrayList<ProfileHeader>(0);
     for (var each : List.copyOf(statements)) {
       if (each.key().equals(Key.PROFILES) && each.authority() == Authority.OPT_OUT_ONLY) {
-        var named = products.namedBy(each);
+        var known = ofCopies.get(each.value());
+        var named = known == null ? products.namedBy(each) : Optional.of(known);
         if (named.isPresent()) {
+          ofCopies.put(each.value(), named.get());
           headers.addAll(named.get());
         } else {
           add(List.of(each.unreadable()));

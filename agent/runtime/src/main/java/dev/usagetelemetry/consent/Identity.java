@@ -55,12 +55,24 @@ public record Identity(
    * The names for a product, in words that are also true if its maker does not collect the data.
    */
   public static Identity of(ProfileHeader header, Settings settings) {
+    return of(header, settings, false);
+  }
+
+  /**
+   * The same for a server that has started.
+   *
+   * @param isStandalone whether its own main class has started it. A framework with the
+   *     configuration of an application is a part of that application even then
+   */
+  public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());
     var company = company(header, settings);
     return new Identity(
         product,
         settings.isThirdParty() ? company + " (not the maker of " + product + ")" : company,
-        header.isPlatform() && settings.product().isEmpty(),
+        header.isPlatform()
+            && settings.product().isEmpty()
+            && (!isStandalone || header.hasConfiguration()),
         settings.moreInformation().isPresent()
             ? settings.moreInformation().get()
             : header.moreInformation().orElse(""),

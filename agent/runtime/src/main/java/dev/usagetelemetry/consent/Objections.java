@@ -1,7 +1,5 @@
 package dev.usagetelemetry.consent;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.consent.Products.Activity;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -26,7 +24,9 @@ final class Objections {
     this.reporting = reporting;
   }
 
-  /** What its own switch says. Only a product that has stopped need not answer. */
+  /**
+   * What its own switch says. A product that has stopped need not answer, unless it owes an answer.
+   */
   List<Statement> ofItsSwitch() {
     if (activity() == Activity.NONE) {
       return List.of();
@@ -34,10 +34,12 @@ final class Objections {
     var setting = product.optOutSetting().orElseThrow();
     try {
       return products.switchOptsOut(product)
-          ? List.of(statement(Key.OPTOUT, "true", Origin.Kind.PRODUCT_SETTING, setting))
+          ? List.of(optOut(Origin.Kind.PRODUCT_SETTING, setting))
           : List.of();
     } catch (ReadingFailed unknown) {
-      return activity() == Activity.STOPPED ? List.of() : unreadable(setting, unknown);
+      return activity() == Activity.STOPPED && !products.owesAnswer(product)
+          ? List.of()
+          : unreadable(setting, unknown);
     }
   }
 
@@ -49,13 +51,12 @@ final class Objections {
     if (activity() == Activity.NONE) {
       return List.of();
     }
-    var keys = variables.keysBySpelling();
     var refusals = new ArrayList<Statement>(0);
     try {
-      for (var value : products.configured(product, name -> keys.containsKey(Key.spelling(name)))) {
-        var key = requireNonNull(keys.get(Key.spelling(value.getKey())));
-        var name = value.getKey() + Identity.IN_CONFIGURATION;
-        var statement = statement(key, value.getValue(), Origin.Kind.PRODUCT_SETTING, name);
+      for (var value : products.configured(product, variables.subject(), variables::hasName)) {
+        var name = value.getKey();
+        var origin = Origin.named(Origin.Kind.PRODUCT_SETTING, name + Identity.IN_CONFIGURATION);
+        var statement = variables.statement(name, value.getValue(), origin);
         if (statement.optsOut() || statement.declines()) {
           refusals.add(statement);
         }
@@ -70,16 +71,16 @@ final class Objections {
     return products.activityOf(product, reporting);
   }
 
-  /** A product that does not run may answer once it has started, so it is asked again. */
+  /** Holds back one message. The next one asks again. */
   private List<Statement> unreadable(String what, ReadingFailed why) {
     var kind =
         activity() == Activity.RUNNING
             ? Origin.Kind.UNREADABLE_PRODUCT_SETTING
             : Origin.Kind.UNREADY_PRODUCT_SETTING;
-    return List.of(statement(Key.OPTOUT, "true", kind, what + " (" + why.describe() + ")"));
+    return List.of(optOut(kind, what + " (" + why.describe() + ")"));
   }
 
-  private static Statement statement(String key, String value, Origin.Kind kind, String name) {
-    return new Statement(key, value, Origin.named(kind, name), Authority.OPT_OUT_ONLY);
+  private static Statement optOut(Origin.Kind kind, String name) {
+    return new Statement(Key.OPTOUT, "true", Origin.named(kind, name), Authority.OPT_OUT_ONLY);
   }
 }

@@ -32,9 +32,8 @@ final class OptOutScope {
 
   /**
    * The opt-out variables that cover a process: those of the product that reports, and of each one
-   * that is present or that somebody expects there. A framework, a container or a server without a
-   * profile may run for any product, so there those of all known products count. An opt-out of a
-   * component only removes its own part.
+   * that is present or that somebody expects there. An opt-out of a component only removes its own
+   * part.
    *
    * @param ofCopies the profiles of other copies of the agent
    */
@@ -47,14 +46,10 @@ final class OptOutScope {
       present.add(header.id());
     }
     var variables = ProductVariables.of(reporting);
-    var mayBeAny = reporting.isPlatform() || reporting.rank() == Rank.UNKNOWN;
     var withoutProfile = new LinkedHashSet<>(present);
     for (var other : known) {
       withoutProfile.remove(other.id());
-      // The names of a server that only the settings name are in the settings.
-      var isNamed = other.rank() == Rank.UNKNOWN && products.hasCustomProfile(other);
-      var hasVariables = other.rank() != Rank.COMPONENT && !isNamed;
-      if (hasVariables && (mayBeAny || present.contains(other.id()))) {
+      if (present.contains(other.id()) && hasVariables(other)) {
         variables.addAll(ProductVariables.of(other));
       }
     }
@@ -62,6 +57,28 @@ final class OptOutScope {
       ProductVariables.addNamed(id, variables);
     }
     return variables;
+  }
+
+  /**
+   * A framework, a container or a server without a profile may run for any product, so there the
+   * variables of all known products count too.
+   */
+  Set<String> variablesOfPossibleOwners(ProfileHeader reporting) {
+    var variables = new LinkedHashSet<String>();
+    if (reporting.isPlatform() || reporting.rank() == Rank.UNKNOWN) {
+      for (var other : products.known()) {
+        if (hasVariables(other)) {
+          variables.addAll(ProductVariables.of(other));
+        }
+      }
+    }
+    return variables;
+  }
+
+  /** The names of a server that only the settings name are in the settings. */
+  private boolean hasVariables(ProfileHeader product) {
+    return product.rank() != Rank.COMPONENT
+        && !(product.rank() == Rank.UNKNOWN && products.hasCustomProfile(product));
   }
 
   /**
@@ -73,6 +90,7 @@ final class OptOutScope {
     for (var header : products.known()) {
       if (header.id().equals(profile)) {
         variables.addAll(variables(header, List.of()));
+        variables.addAll(variablesOfPossibleOwners(header));
       }
     }
     ProductVariables.addNamed(profile, variables);
@@ -96,11 +114,11 @@ final class OptOutScope {
   }
 
   /**
-   * Whether a product has to stay out of another one's message.
+   * What is said about a product's part in another one's message.
    *
    * @param asksConfigurations false once nothing is sent anyway
    */
-  boolean excludes(
+  List<Statement> aboutEmbedded(
       ProfileHeader embedded,
       ProfileHeader reporting,
       ProcessValues process,
@@ -117,12 +135,7 @@ final class OptOutScope {
     if (embedded.optOutSetting().isPresent()) {
       addSwitch(embedded, reporting, statements);
     }
-    for (var each : statements) {
-      if (each.isLasting() && (each.optsOut() || each.declines())) {
-        return true;
-      }
-    }
-    return false;
+    return statements;
   }
 
   private List<ProfileHeader> productsAround(ProfileHeader reporting) {

@@ -3,6 +3,7 @@ package dev.usagetelemetry.consent;
 import dev.usagetelemetry.file.ProcessEnvironment;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Key;
+import dev.usagetelemetry.settings.LateStatements;
 import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Statement;
@@ -28,15 +29,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Misspelled ones count too, also among the system properties and in the configuration of an
  * application: {@code USAGE_TELEMETRY_OPT_OUT}, {@code do_not_track}, {@code
  * -Dusage.telemetry.opt-out}. An operator who has set one wants to opt out, and nothing would say
- * that it has no effect.
+ * that it has no effect. The same goes for a name that somebody has guessed ({@link SwitchName}).
  *
  * <p>Uses no streams or lambdas, since every start runs this.
- *
- * @param optOuts the names of the opt-out variables, the disclosed one first
- * @param optIn the variable that says yes, empty if none can
- * @param forAll the opt-out variables that are of no product
  */
-public record ProductVariables(Set<String> optOuts, String optIn, List<String> forAll) {
+public final class ProductVariables {
 
   private static final String OPT_OUT = "TELEMETRY_OPTOUT";
   private static final String OPT_IN = "TELEMETRY_OPTIN";
@@ -53,78 +50,138 @@ public record ProductVariables(Set<String> optOuts, String optIn, List<String> f
           "USAGE_TELEMETRY_DISABLED",
           "RHT_INSIGHTS_JAVA_OPT_OUT");
 
-  /** The variables that count for a message: these, and those that answer for every product. */
-  static ProductVariables ofMessage(Set<String> optOuts, String optIn) {
-    return new ProductVariables(optOuts, optIn, FOR_ALL);
+  private final String subject;
+  private final String optIn;
+
+  /** The setting that each documented name stands for, by its spelling. */
+  private final Map<String, String> keys = new HashMap<>();
+
+  /** The variables after which an operator may have guessed a name. */
+  private final List<String> models;
+
+  private ProductVariables(String subject, Set<String> own, String optIn) {
+    this.subject = subject;
+    this.optIn = optIn;
+    this.models = new ArrayList<>(own);
+    addKeys(own);
+  }
+
+  /**
+   * The variables that count for a message: these, and those that answer for every product.
+   *
+   * @param own the opt-outs of the products that are here
+   * @param others opt-outs that count only under their documented names
+   * @param optIn the variable that says yes, empty if none can
+   */
+  static ProductVariables ofMessage(Set<String> own, Set<String> others, String optIn) {
+    var variables = new ProductVariables("", own, optIn);
+    variables.models.add(FOR_ALL.get(0));
+    variables.addKeys(others);
+    variables.addKeys(FOR_ALL);
+    if (!optIn.isEmpty()) {
+      variables.keys.put(Key.spelling(optIn), Key.OPTIN);
+    }
+    return variables;
   }
 
   /** Those that take a component's part out of a message. */
   static ProductVariables ofEmbedded(ProfileHeader component) {
-    return new ProductVariables(of(component), "", List.of());
+    return new ProductVariables(component.id(), of(component), "");
+  }
+
+  /** Each opt-out has an opt-in beside it. */
+  private void addKeys(Collection<String> optOuts) {
+    for (var variable : optOuts) {
+      keys.put(Key.spelling(variable), Key.OPTOUT);
+      if (variable.contains(OPT_OUT)) {
+        keys.put(Key.spelling(variable.replace(OPT_OUT, OPT_IN)), Key.OPTIN);
+      }
+    }
+  }
+
+  /** The id of the component that they are about; empty for the whole message. */
+  String subject() {
+    return subject;
+  }
+
+  /** Whether somebody means one of them with this name. */
+  boolean hasName(String name) {
+    var spelling = Key.spelling(name);
+    return keys.containsKey(spelling)
+        || (spelling.contains(SwitchName.TELEMETRY)
+            && SwitchName.of(spelling, models) != SwitchName.NONE);
   }
 
   /** What they say in a process. */
   List<Statement> in(ProcessValues process) {
     var statements = new ArrayList<Statement>(0);
-    var keys = keysBySpelling();
     try {
-      var environment = ProcessEnvironment.ofThisProcess();
-      environment.requireDecoded();
-      for (var name : process.variables()) {
-        var key = keys.get(Key.spelling(name));
-        if (key != null) {
-          var isUnclear = environment.hasConflictingValues(name);
-          var value = isUnclear ? "two values" : process.variable(name);
-          statements.add(statement(key, name, value, Origin.Kind.VARIABLE));
-        }
-      }
-      for (var name : process.properties()) {
-        // These two are settings, and have been read.
-        var isKnown = name.equals("usage.telemetry.optout") || name.equals("usage.telemetry.optin");
-        var key = isKnown ? null : keys.get(Key.spelling(name));
-        if (key != null) {
-          statements.add(statement(key, name, process.property(name), Origin.Kind.PROPERTY));
-        }
-      }
+      addEnvironment(process, statements);
     } catch (RuntimeException unreadable) {
+      statements.add(optOut(Origin.of(Origin.Kind.UNREADABLE_ENVIRONMENT)));
+    }
+    try {
+      addProperties(process, statements);
+    } catch (RuntimeException unreadable) {
+      // Unlike the environment, they may be readable again for the next message.
       statements.add(
-          new Statement(
-              Key.OPTOUT, "true", Origin.of(Origin.Kind.UNREADABLE_ENVIRONMENT), Authority.FULL));
+          optOut(Origin.named(Origin.Kind.UNREADABLE_PRODUCT_SETTING, "the system properties")));
     }
     return statements;
   }
 
-  /**
-   * A misspelled variable can only say no. An empty value is not clearly "no", and neither is one
-   * that has been removed meanwhile.
-   */
-  private Statement statement(String key, String name, @Nullable String value, Origin.Kind kind) {
-    // A server can set system properties at any time.
-    var mayConsent =
-        kind == Origin.Kind.VARIABLE && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
-    var authority = mayConsent ? Authority.FULL : Authority.OPT_OUT_ONLY;
-    return new Statement(key, value == null ? "" : value, Origin.named(kind, name), authority);
-  }
-
-  /** The setting that somebody means with each name. Each opt-out has an opt-in beside it. */
-  Map<String, String> keysBySpelling() {
-    var keys = new HashMap<String, String>();
-    for (var variable : forAll) {
-      keys.put(Key.spelling(variable), Key.OPTOUT);
-    }
-    for (var variable : optOuts) {
-      keys.put(Key.spelling(variable), Key.OPTOUT);
-    }
-    for (var variable : optOuts) {
-      if (variable.contains(OPT_OUT)) {
-        keys.put(Key.spelling(variable.replace(OPT_OUT, OPT_IN)), Key.OPTIN);
+  private void addEnvironment(ProcessValues process, List<Statement> to) {
+    var environment = ProcessEnvironment.ofThisProcess();
+    environment.requireDecoded();
+    for (var name : process.variables()) {
+      if (hasName(name)) {
+        var origin = Origin.named(Origin.Kind.VARIABLE, name);
+        if (!environment.hasConflictingValues(name)) {
+          to.add(statement(name, process.variable(name), origin));
+        } else if (keys.containsKey(Key.spelling(name))) {
+          to.add(statement(name, "two values", origin));
+        } else {
+          to.add(optOut(origin));
+        }
       }
     }
-    if (!optIn.isEmpty()) {
-      keys.put(Key.spelling(OPT_IN_FOR_ALL), Key.OPTIN);
-      keys.put(Key.spelling(optIn), Key.OPTIN);
+  }
+
+  private void addProperties(ProcessValues process, List<Statement> to) {
+    for (var name : process.properties()) {
+      // These two are settings, and have been read.
+      var isKnown = name.equals("usage.telemetry.optout") || name.equals("usage.telemetry.optin");
+      if (!isKnown && hasName(name)) {
+        var origin = Origin.named(Origin.Kind.PROPERTY, name);
+        to.add(statement(name, process.property(name), origin));
+        for (var replaced : LateStatements.replacedValuesOf(name, process)) {
+          to.add(statement(name, replaced, origin));
+        }
+      }
     }
-    return keys;
+  }
+
+  /**
+   * What a value says under a name that it {@linkplain #hasName has}. A misspelled or guessed name
+   * can only say no. An empty value is not clearly "no", and neither is one that has been removed
+   * meanwhile.
+   */
+  Statement statement(String name, @Nullable String value, Origin origin) {
+    var text = value == null ? "" : value;
+    var key = keys.get(Key.spelling(name));
+    if (key == null) {
+      var meant = SwitchName.of(Key.spelling(name), models).asOptOut(text);
+      return new Statement(Key.OPTOUT, meant, origin, Authority.OPT_OUT_ONLY);
+    }
+    // A server can set system properties at any time.
+    var mayConsent =
+        origin.kind() == Origin.Kind.VARIABLE
+            && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
+    return new Statement(key, text, origin, mayConsent ? Authority.FULL : Authority.OPT_OUT_ONLY);
+  }
+
+  private static Statement optOut(Origin origin) {
+    return new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY);
   }
 
   /**

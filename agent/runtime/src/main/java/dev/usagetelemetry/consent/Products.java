@@ -62,6 +62,11 @@ public interface Products {
     return false;
   }
 
+  /** Whether its switch was asked while it ran, and has never answered. */
+  default boolean owesAnswer(ProfileHeader product) {
+    return false;
+  }
+
   /** Whether a product brings the configuration of an application. */
   default boolean hasConfiguration(ProfileHeader product) {
     return false;
@@ -70,10 +75,12 @@ public interface Products {
   /**
    * The values that the applications of a product have for some names, each with its name.
    *
-   * @throws ReadingFailed if the configuration of one of them is unknown
+   * @param subject what the names are about: an answer about one subject is none about another
+   * @throws ReadingFailed if the configuration of one of them is unknown, also if that one has gone
+   *     without ever answering
    */
   default List<Map.Entry<String, String>> configured(
-      ProfileHeader product, Predicate<String> isSought) {
+      ProfileHeader product, String subject, Predicate<String> isSought) {
     return List.of();
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.entry;
 
+import java.io.File;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.IllegalClassFormatException;
 import java.lang.instrument.Instrumentation;
@@ -31,7 +32,8 @@ import java.util.Set;
  * the three settings is set or this is a second copy. From then on this transformer hands hooked
  * classes to the watcher. It stays registered with the JVM, so that no class slips between the two.
  * With {@code unknown-servers}, the JDK's classes for listening count as hooked, so that a JVM that
- * never listens pays nothing for that setting.
+ * never listens pays nothing for that setting. So they do if a distribution has defaults, which may
+ * hold it.
  *
  * <p>docs/performance.md has what this costs, and docs/decisions/0001 why it is built this way.
  */
@@ -41,6 +43,9 @@ final class Dormant implements ClassFileTransformer {
   static final Set<String> SETTINGS = namesIn(HookedClasses.SETTINGS);
 
   private static final String PROPERTY = "usage.telemetry.";
+
+  /** The file in which {@code Settings} finds a distribution's defaults. */
+  private static final String DEFAULTS = "/usr/share/usage-telemetry/defaults.properties";
 
   /** Nearly every server loads this class when it begins to listen, and hardly any tool does. */
   private static final String SERVER_CHANNEL = "sun/nio/ch/ServerSocketChannelImpl";
@@ -56,7 +61,7 @@ final class Dormant implements ClassFileTransformer {
   private final Map<String, String> properties;
   private final Instrumentation instrumentation;
   private final IsolatedLoader loader;
-  private final boolean countsUnknownServers;
+  private final boolean watchesListeners;
 
   private volatile ClassFileTransformer watcher;
   private boolean woken;
@@ -68,11 +73,12 @@ final class Dormant implements ClassFileTransformer {
     this.properties = properties();
     this.names =
         allArguments.size() > 1 || hasServerSetting() ? null : namesIn(HookedClasses.NAMES);
-    this.countsUnknownServers =
+    this.watchesListeners =
         isSet(System.getenv("USAGE_TELEMETRY_UNKNOWN_SERVERS"))
             || isSet(properties.get("usage.telemetry.unknown-servers"))
-            || (arguments != null && arguments.contains("unknown-servers"));
-    if (names != null && countsUnknownServers) {
+            || (arguments != null && arguments.contains("unknown-servers"))
+            || new File(DEFAULTS).exists();
+    if (names != null && watchesListeners) {
       names.addAll(namesIn(HookedClasses.LISTENERS));
     }
     this.loader = new IsolatedLoader(Premain.ownJar());
@@ -143,7 +149,7 @@ final class Dormant implements ClassFileTransformer {
   private boolean hasMissedHookedClass() {
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
       // Of the hundreds of classes of the boot loader, only the listeners are hooked.
-      if ((countsUnknownServers || loaded.getClassLoader() != null)
+      if ((watchesListeners || loaded.getClassLoader() != null)
           && names.contains(loaded.getName().replace('.', '/'))) {
         return true;
       }

@@ -64,7 +64,7 @@ public final class Premain {
       return;
     }
     try {
-      Question.answer(arguments, !ALL_ARGUMENTS.isEmpty());
+      Question.answer(arguments, ALL_ARGUMENTS);
     } catch (Throwable unanswered) {
       // The command line sees that there is no answer; the host sees nothing.
     }

@@ -5,6 +5,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Answers a question that the command line asks by attaching to a JVM: {@code ?preview:FILE}. The
@@ -19,6 +21,8 @@ final class Question {
 
   private static final String DISPATCHER = "java.lang.UsageTelemetryDispatcher";
 
+  private static final String DORMANT_ANSWER = "dev.usagetelemetry.attach.DormantAnswer";
+
   private static final String NAME_BEGIN = "usage-telemetry-answer";
   private static final String NAME_END = ".json";
 
@@ -27,10 +31,12 @@ final class Question {
   /**
    * Passes the question to the agent, or answers for it.
    *
-   * @param attached whether an agent is attached; one that does not answer has seen no server
+   * @param copies the arguments of each agent that is attached; one that does not answer has seen
+   *     no server
    */
-  static void answer(String arguments, boolean attached)
+  static void answer(String arguments, List<String> copies)
       throws IOException, ReflectiveOperationException {
+    boolean attached = !copies.isEmpty();
     boolean isAwake = true;
     try {
       // Found through this class's loader: using the boot loader directly needs a permission.
@@ -49,10 +55,24 @@ final class Question {
       File file = new File(arguments.substring(arguments.indexOf(':') + 1));
       if (isMadeForAnAnswer(file)) {
         try (OutputStream out = new FileOutputStream(file, true)) {
-          String answer = RefusalReasons.answer(attached ? "dormant" : "no agent");
+          String answer =
+              attached && !RefusalReasons.hasAny()
+                  ? ofDormant(copies.get(0))
+                  : RefusalReasons.answer("no agent");
           out.write(answer.getBytes(StandardCharsets.UTF_8));
         }
       }
+    }
+  }
+
+  @SuppressWarnings("unchecked") // DormantAnswer implements exactly this type.
+  private static String ofDormant(String arguments) {
+    try {
+      Class<?> answer = new IsolatedLoader(Premain.ownJar()).loadClass(DORMANT_ANSWER);
+      return ((UnaryOperator<String>) answer.getConstructor().newInstance()).apply(arguments);
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownSettings) {
+      // The jar may be gone, or a SecurityManager may forbid a class loader.
+      return RefusalReasons.answer("dormant");
     }
   }
 

@@ -16,7 +16,7 @@ final class JBossLogging implements LogRoute {
     }
     Object logger = api.getMethod("getLogger", String.class).invoke(null, LOGGER);
     if (!(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
-      return null;
+      return new LogCall.Disabled(logger);
     }
     // info(Object) takes no template, unlike infof and infov.
     return new LogCall.Through(logger, api.getMethod("info", Object.class), List.of(text));

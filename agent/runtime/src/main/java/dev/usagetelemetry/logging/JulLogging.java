@@ -23,7 +23,10 @@ final class JulLogging implements LogRoute {
       return null;
     }
     var logger = Logger.getLogger(LOGGER);
-    return logger.isLoggable(Level.INFO) ? JulLine.of(logger, text) : null;
+    if (!logger.isLoggable(Level.INFO)) {
+      return new LogCall.Disabled(logger);
+    }
+    return JulLine.of(logger, text);
   }
 
   /** As with SLF4J, a call from our isolated class loader would create a second logger context. */

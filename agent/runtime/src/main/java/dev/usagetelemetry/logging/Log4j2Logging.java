@@ -49,7 +49,7 @@ final class Log4j2Logging implements LogRoute {
             .invoke(context, LOGGER);
     Class<?> api = classes.sibling(logManager, "org.apache.logging.log4j.Logger");
     if (!(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
-      return null;
+      return new LogCall.Disabled(logger);
     }
     return new LogCall.Through(
         logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));

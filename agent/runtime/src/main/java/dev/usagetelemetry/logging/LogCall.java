@@ -3,7 +3,7 @@ package dev.usagetelemetry.logging;
 import java.lang.reflect.Method;
 import java.util.List;
 
-/** A text to write to the server's log, through a logger that is enabled at INFO. */
+/** A text to write to the server's log. */
 public interface LogCall {
 
   /** The logger, of the framework or of a façade. */
@@ -14,8 +14,26 @@ public interface LogCall {
     return false;
   }
 
+  /** False if the logger's level is above INFO. */
+  default boolean isEnabled() {
+    return true;
+  }
+
   /** Passes the text to the logger unchanged; false if the logger has no such method. */
   boolean write() throws ReflectiveOperationException;
+
+  /** For a logger whose level hides INFO. */
+  record Disabled(Object logger) implements LogCall {
+    @Override
+    public boolean isEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean write() {
+      return false;
+    }
+  }
 
   /**
    * Written by a method of a known framework.

@@ -34,7 +34,7 @@ final class LogInspector {
    */
   Reach behind(Object bridge, LogRoute route) throws ReflectiveOperationException {
     var line = route.line(classes.seenBy(bridge.getClass()), text);
-    return line == null ? Reach.NOBODY : of(line);
+    return line == null || !line.isEnabled() ? Reach.NOBODY : of(line);
   }
 
   Reach of(Object logger, boolean isNamedByProfile) {

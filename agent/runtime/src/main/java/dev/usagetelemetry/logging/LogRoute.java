@@ -17,7 +17,7 @@ public interface LogRoute {
   String LOGGER = "usage.telemetry";
 
   /**
-   * The line to write at INFO, if the server uses this framework and its logger is enabled.
+   * The line to write at INFO, if the server uses this framework.
    *
    * @return null if not; another route may work
    * @throws ReflectiveOperationException if the framework throws, or we do not know its version

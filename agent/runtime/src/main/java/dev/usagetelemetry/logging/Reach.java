@@ -2,6 +2,8 @@ package dev.usagetelemetry.logging;
 
 /** How far a text gets, from worst to best. It was shown if it got to a log or to a console. */
 public enum Reach {
+  /** Nobody can read it, since the agent's logger has a level above INFO. */
+  LOGGER_OFF,
   /** Nobody can read it: a threshold, a missing appender or a closed stream stops it. */
   NOBODY,
   /** Something on its way is not understood, or only a part of it arrives. */

@@ -56,10 +56,13 @@ public final class ServerLog implements Output {
 
   private Reach write(ServerClasses classes, String text) {
     var inspector = new LogInspector(classes, text);
+    var unwritten = Reach.NOBODY;
     for (LogRoute route : order) {
       try {
         var line = route.line(classes, text);
-        if (line != null && inspector.of(line) != Reach.NOBODY) {
+        if (line != null && !line.isEnabled()) {
+          unwritten = Reach.LOGGER_OFF;
+        } else if (line != null && inspector.of(line) != Reach.NOBODY) {
           // Try no other route after this one: most lead to the same appenders. The framework is
           // asked again, since only now a stream shows that it has failed, or a file exists.
           return line.write() ? inspector.of(line) : Reach.NOBODY;
@@ -69,6 +72,6 @@ public final class ServerLog implements Output {
         swallowed.note("logging", unsupported);
       }
     }
-    return Reach.NOBODY;
+    return unwritten;
   }
 }

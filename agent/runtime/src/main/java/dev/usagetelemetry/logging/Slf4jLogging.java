@@ -44,9 +44,10 @@ final class Slf4jLogging implements LogRoute {
             .getMethod("getLogger", String.class)
             .invoke(factory, LOGGER);
     Class<?> api = classes.sibling(loggerFactory, prefix + "org.slf4j.Logger");
-    if (logger.getClass().getName().startsWith(prefix + PLACEHOLDERS)
-        || !(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
+    if (logger.getClass().getName().startsWith(prefix + PLACEHOLDERS)) {
       return null;
+    } else if (!(boolean) api.getMethod("isInfoEnabled").invoke(logger)) {
+      return new LogCall.Disabled(logger);
     }
     return new LogCall.Through(
         logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.logging;
 
 import dev.usagetelemetry.model.ConsoleMode;
+import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 
 /**
@@ -18,6 +19,7 @@ public final class TelemetryLog {
   private final Output standardError;
   private final ConsoleMode mode;
   private final boolean serverReachesConsole;
+  private boolean hasNamedLogger;
 
   /**
    * Creates the log of one server.
@@ -63,6 +65,11 @@ public final class TelemetryLog {
         !inServerLog.isShown()
             || mode == ConsoleMode.ALWAYS
             || (mode == ConsoleMode.AUTO && alsoOnConsole && inServerLog != Reach.CONSOLE);
-    return (wantsConsole && standardError.write(harmless).isShown()) || inServerLog.isShown();
+    var isOnConsole = wantsConsole && standardError.write(harmless).isShown();
+    if (isOnConsole && inServerLog == Reach.LOGGER_OFF && !hasNamedLogger) {
+      hasNamedLogger =
+          standardError.write(LogLine.LOGGER_OFF.with(LogRoute.LOGGER).toString()).isShown();
+    }
+    return isOnConsole || inServerLog.isShown();
   }
 }

@@ -11,7 +11,10 @@ public interface TelemetryMXBean {
   /** The product that was recognized. */
   String getProduct();
 
-  /** Whether messages may be sent, and if not, what decided. */
+  /**
+   * Whether messages may be sent, and if not, what decided; as of the last time that the agent
+   * asked.
+   */
   String getConsent();
 
   /** Name of the set of all fields that may be sent; it changes when a field is added. */

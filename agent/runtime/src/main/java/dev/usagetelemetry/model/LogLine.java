@@ -40,6 +40,12 @@ public enum LogLine {
   NO_FURTHER_ATTEMPT(Form.NOTE, "no further attempt is made, {WHY}"),
   SENDING_FAILED(Form.NOTE, "this message could not be sent: {REASON}"),
   UNCLEAR_OPT_OUT(Form.NOTE, "neither true nor false, so it counts as opted out: {SOURCE}"),
+  HELD_BACK(
+      Form.NOTE,
+      "nothing is sent for now, since {CAUSE}, which counts as opted out. Each message asks again."),
+  LOGGER_OFF(
+      Form.NOTE,
+      "this is on standard error, since the server's log hides it. To have it in that log instead, set the logger {NAME} to INFO."),
   REPORT_FAILED(Form.NOTE, "could not complete this report: {KIND}"),
   DISCLOSURE_FAILED(Form.NOTE, "could not show the disclosure: {KIND}"),
   BAD_SETTING(Form.STAYS_OFF, "setting {KEY} in {PLACE} {PROBLEM}"),

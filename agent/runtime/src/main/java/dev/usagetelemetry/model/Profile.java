@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Describes one server product. It is also the allow-list: the agent cannot send data of the server
@@ -100,6 +101,16 @@ public record Profile(
     additions.keySet().removeAll(List.of("version", "tag"));
     additions.keySet().removeAll(server.message().keySet());
     return additions;
+  }
+
+  /** Whether any field of its message, in a section or not, is of some sort. */
+  public boolean hasField(Predicate<Field> sort) {
+    return message.values().stream()
+        .anyMatch(
+            entry ->
+                entry instanceof Section section
+                    ? section.fields().values().stream().anyMatch(sort)
+                    : sort.test((Field) entry));
   }
 
   public String id() {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * even if that product never reports from this process (docs/decisions/0020).
  *
  * <p>Parts start before the products that contain them. So if a class of a higher product has been
- * woven but that product has not started yet, it gets a minute after the part's start. Nothing is
- * disclosed in that time.
+ * woven but that product has not started yet, it gets a minute after the part's start, and up to
+ * half an hour while a thread is seen to be starting it. Nothing is disclosed in that time.
  *
  * <p>Some servers are only a guess: a JVM that listens, and a container such as Netty that runs
  * inside other containers. They report only if they still listen after a while, never in a tool,
@@ -32,6 +32,11 @@ public final class Precedence {
   private static final long PATIENCE = Duration.ofSeconds(60).toNanos();
   private static final long PATIENCE_OF_A_FOUNDATION = Duration.ofSeconds(10).toNanos();
   private static final long PATIENCE_OF_A_GUESS = Duration.ofMinutes(10).toNanos();
+
+  /** A start may never return. This leaves time between the disclosure and the first message. */
+  private static final long LONGEST_START = Duration.ofMinutes(30).toNanos();
+
+  private static final long LOOK_AT_THREADS_AGAIN = Duration.ofSeconds(10).toNanos();
   private static final long LOOK_AGAIN = Duration.ofSeconds(1).toNanos();
 
   private final Profiles profiles;
@@ -64,14 +69,18 @@ public final class Precedence {
    * Waits until a server has started that can report, or a start is overdue: the classes of a
    * vendor's product are there, or something serves that cannot report.
    *
-   * @return false if no start has come in a minute
+   * @return false if no start has come in a minute, and none is under way
    */
   public boolean awaitStart(Ticker ticker) throws IOException {
-    var due = ticker.nanos() + PATIENCE;
+    var begin = ticker.nanos();
+    var due = begin + PATIENCE;
     while (candidate() == null) {
       var isExpected = brandedFor.isEmpty() ? serves() : brandedAndSeen().isPresent();
       if (isExpected && ticker.nanos() >= due) {
-        return false;
+        if (ticker.nanos() >= begin + LONGEST_START || !isStartingAbove(null)) {
+          return candidate() != null;
+        }
+        due = ticker.nanos() + LOOK_AT_THREADS_AGAIN;
       }
       // Every further start of a server unparks this thread.
       ticker.parkUntil(isExpected ? due : Ticker.NEVER);
@@ -96,11 +105,29 @@ public final class Precedence {
       }
       begin = Math.min(begin, ticker.nanos());
       var end = begin + patience(header(started));
-      if (ticker.nanos() >= end) {
+      if (ticker.nanos() < end) {
+        ticker.parkUntil(Math.min(end, ticker.nanos() + LOOK_AGAIN));
+      } else if (end == begin) {
+        return started;
+      } else if (ticker.nanos() < begin + LONGEST_START && isStartingAbove(started)) {
+        ticker.parkUntil(ticker.nanos() + LOOK_AT_THREADS_AGAIN);
+      } else if (started == candidate()) {
         return started;
       }
-      ticker.parkUntil(Math.min(end, ticker.nanos() + LOOK_AGAIN));
     }
+  }
+
+  /** Whether a server is busy with its start that would report, in place of this one if any. */
+  private boolean isStartingAbove(@Nullable Server started) throws IOException {
+    for (var server : servers.values()) {
+      if (header(server).rank() != Rank.COMPONENT
+          && mayReport(server)
+          && (started == null || outranks(header(server), header(started)))
+          && Starters.isStarting(server, servers.values())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean serves() throws IOException {

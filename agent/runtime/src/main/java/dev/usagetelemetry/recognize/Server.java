@@ -4,7 +4,9 @@ import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.Counters;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +34,13 @@ public final class Server {
 
   /** Why a hook was not placed although its method exists, by its slot. */
   private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
+
+  /**
+   * The thread that has loaded the first of its classes, and the one that has signaled its start.
+   */
+  private volatile @Nullable WeakReference<Thread> firstThread;
+
+  private volatile @Nullable WeakReference<Thread> startingThread;
 
   private volatile List<String> starters = List.of();
   private volatile boolean everStarted;
@@ -70,6 +79,9 @@ public final class Server {
 
   /** A hook is in place. */
   public void recordPlaced(Hook hook) {
+    if (firstThread == null && isOfThisProduct(hook)) {
+      firstThread = new WeakReference<>(Thread.currentThread());
+    }
     add(hook, placed);
   }
 
@@ -259,11 +271,24 @@ public final class Server {
       classes.add(frame.getClassName());
     }
     starters = classes;
+    startingThread = new WeakReference<>(Thread.currentThread());
   }
 
   /** The names of the classes that have started it; none before its start. */
   List<String> starters() {
     return starters;
+  }
+
+  /** The living threads that have had a part in its start. */
+  List<Thread> threads() {
+    var threads = new ArrayList<Thread>(2);
+    for (var reference : Arrays.asList(firstThread, startingThread)) {
+      var thread = reference == null ? null : reference.get();
+      if (thread != null) {
+        threads.add(thread);
+      }
+    }
+    return threads;
   }
 
   public boolean hasEverStarted() {

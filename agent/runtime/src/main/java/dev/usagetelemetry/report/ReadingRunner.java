@@ -64,11 +64,16 @@ final class ReadingRunner {
     return results;
   }
 
+  /** Whether an earlier reading of this name has not returned yet. */
+  boolean isStuck(String name) {
+    var earlier = underWay.get(name);
+    return earlier != null && !earlier.isDone();
+  }
+
   /** Runs one reading, and returns why it failed; null if it has added its result. */
   private <T> @Nullable String read(
       String name, Callable<T> reading, long nanos, Map<String, T> results) {
-    var earlier = underWay.get(name);
-    if (earlier != null && !earlier.isDone()) {
+    if (isStuck(name)) {
       return "is still being read for an earlier report";
     } else if (nanos <= 0 || Thread.currentThread().isInterrupted()) {
       return "had no time left after other readings";

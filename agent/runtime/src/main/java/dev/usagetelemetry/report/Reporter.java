@@ -7,27 +7,23 @@ import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +61,8 @@ public final class Reporter {
   private final ReadingRunner slowRunner;
   private final SwallowedErrors swallowed;
 
-  /** By feature. Sorted and concurrent, since {@code status} reads it during a report. */
-  private final Map<String, DeprecatedUse> deprecated = new ConcurrentSkipListMap<>();
+  private final DeprecatedFeatures deprecated = new DeprecatedFeatures();
+  private boolean hasLoadedLibraries;
 
   private volatile String version = "";
   private volatile List<RunningVersion> components = List.of();
@@ -106,7 +102,9 @@ public final class Reporter {
     /** It is due. The counters then begin a new period. */
     MESSAGE,
     /** Somebody asks. That takes nothing from the counters, and finds out why fields are absent. */
-    PREVIEW
+    PREVIEW,
+    /** The agent looks for deprecated features between two messages. That takes nothing either. */
+    DEPRECATIONS
   }
 
   /**
@@ -132,14 +130,15 @@ public final class Reporter {
   }
 
   /**
-   * Collects the data and creates the message. Takes at most 10 s, 70 with slow parts, and does not
-   * throw.
+   * Collects the data and creates the message. Reads the server for at most 10 s, 70 with slow
+   * parts, and does not throw.
    *
    * <p>Only one report runs at a time, since two could not tell which reading is stuck. A preview
    * can be requested at any time.
    */
   public Report report(Occasion occasion) {
     synchronized (runner) {
+      loadLibrariesOnce();
       var uptime = uptimeNanos.getAsLong();
       var parts = new LinkedHashMap<String, MessagePart>();
       var leftOut = new LinkedHashMap<String, String>();
@@ -153,6 +152,8 @@ public final class Reporter {
                 absent.putAll(part.absent());
                 part.value().ifPresent(value -> parts.put(key, fitting(key, value, leftOut)));
               });
+      components = ComponentVersions.running(others, parts);
+      ComponentVersions.gather(parts);
       if (uptime >= 0) {
         parts.put("uptime", new Value.Uptime(TimeSpan.of(Duration.ofNanos(uptime))));
       }
@@ -160,9 +161,10 @@ public final class Reporter {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
       version = parts.get("version") instanceof Value.Version exact ? exact.text() : "";
-      components = running(others, parts.get("components"));
       var report = new Report(detail.of(new Message(parts)), leftOut, absent);
-      return occasion == Occasion.MESSAGE ? report.naming(newlyDeprecated(parts, others)) : report;
+      return occasion == Occasion.MESSAGE
+          ? report.naming(deprecated.newIn(entries(others), parts))
+          : report;
     }
   }
 
@@ -176,35 +178,58 @@ public final class Reporter {
     return components;
   }
 
-  private static List<RunningVersion> running(
-      List<Embedded> others, @Nullable MessagePart versions) {
-    var running = new ArrayList<RunningVersion>();
-    for (var other : others) {
-      var of = other.profile();
-      if (versions instanceof MessagePart.Section all
-          && all.fields().get(key(of.id())) instanceof Value.Version exact) {
-        running.add(new RunningVersion(of.id(), of.product(), exact.text()));
-      }
-    }
-    return List.copyOf(running);
-  }
-
-  /** The deprecated features that any message so far has found in use. */
+  /** The deprecated features that were found in use so far. */
   public List<DeprecatedUse> deprecatedInUse() {
-    return List.copyOf(deprecated.values());
+    return deprecated.inUse();
   }
 
-  private List<DeprecatedUse> newlyDeprecated(
-      Map<String, MessagePart> parts, List<Embedded> others) {
+  /** Reads only the fields that can show a deprecated feature, and returns what is newly in use. */
+  public List<DeprecatedUse> newlyDeprecated() {
+    synchronized (runner) {
+      var others = embedded.apply(Occasion.DEPRECATIONS);
+      var marked = DeprecatedFeatures.marked(entries(others));
+      if (marked.isEmpty()) {
+        return List.of();
+      }
+      var own = newReadings.apply(Occasion.DEPRECATIONS);
+      var parts = new LinkedHashMap<String, MessagePart>();
+      collect(readingsOf(marked, own, others, null), slow(others), new LinkedHashMap<>())
+          .forEach((key, part) -> part.value().ifPresent(value -> parts.put(key, value)));
+      return deprecated.newIn(marked, parts);
+    }
+  }
+
+  /**
+   * What the profiles put into a message. Other products add the sections that the server's own
+   * profile does not have, if they are components. If two components have the same, the first wins.
+   */
+  private Map<String, Profile.Entry> entries(List<Embedded> others) {
     var entries = new LinkedHashMap<>(profile.message());
     for (var other : others) {
       if (other.addsSections()) {
         other.profile().additionsTo(profile).forEach(entries::putIfAbsent);
       }
     }
-    var found = DeprecatedUse.in(entries, parts);
-    found.removeIf(use -> deprecated.putIfAbsent(use.feature(), use) != null);
-    return found;
+    return entries;
+  }
+
+  /**
+   * Under a tight limit on processor time, loading OSHI or the JDK's cryptography takes many
+   * seconds. The deadline of a part is for the server, so this has one of its own. If it fails, so
+   * does the part that needs it, and that is logged.
+   */
+  private void loadLibrariesOnce() {
+    if (!hasLoadedLibraries) {
+      hasLoadedLibraries = true;
+      var loading = new LinkedHashMap<String, Callable<Object>>();
+      loading.put("facts of the machine", () -> MachineFacts.near(null, profile.facts()));
+      if (profile.hasField(
+          field ->
+              field.kind() instanceof FieldKind.Id || field.kind() instanceof FieldKind.Members)) {
+        loading.put("a first pseudonym", () -> ofThisProcess.get().forId(""));
+      }
+      slowRunner.collect(loading, new LinkedHashMap<>());
+    }
   }
 
   /** The results in the order of the readings, although the slow ones are read last. */
@@ -260,31 +285,43 @@ public final class Reporter {
     return part;
   }
 
-  /**
-   * How to read each part. Other products add the sections that the server's own profile does not
-   * have, if they are components. If two components have the same, the first wins.
-   */
+  /** How to read these entries, each from the product that has it. */
+  private Map<String, Callable<PartResult>> readingsOf(
+      Map<String, Profile.Entry> entries,
+      Readings own,
+      List<Embedded> others,
+      @Nullable Absence absence) {
+    var pseudonyms = new Lazy<>(() -> pseudonyms(own));
+    var all = new LinkedHashMap<String, Callable<PartResult>>();
+    entries.forEach(
+        (key, entry) -> {
+          var component =
+              others.stream()
+                  .filter(
+                      other ->
+                          other.addsSections()
+                              && other.profile().additionsTo(profile).containsKey(key))
+                  .findFirst();
+          var gate = new Gate(component.map(Embedded::readings).orElse(own), pseudonyms);
+          all.put(key, () -> part(key, entry, gate, component.isEmpty() ? absence : null));
+        });
+    return all;
+  }
+
+  /** How to read each part of a message. */
   private Map<String, Callable<PartResult>> readings(
       Readings readings, List<Embedded> others, boolean explains) {
-    var pseudonyms = new Lazy<>(() -> pseudonyms(readings));
-    var absence = explains ? new Absence(readings) : null;
-    var all = new LinkedHashMap<String, Callable<PartResult>>();
-    var own = new Gate(readings, pseudonyms);
-    profile.message().forEach((key, entry) -> all.put(key, () -> part(key, entry, own, absence)));
-    for (var other : others) {
-      if (other.addsSections()) {
-        var gate = new Gate(other.readings(), pseudonyms);
-        other
-            .profile()
-            .additionsTo(profile)
-            .forEach((key, entry) -> all.putIfAbsent(key, () -> part(key, entry, gate, null)));
-      }
-    }
+    var all =
+        readingsOf(entries(others), readings, others, explains ? new Absence(readings) : null);
     if (profile.hasCounters() || others.stream().anyMatch(other -> other.profile().hasCounters())) {
       all.putIfAbsent(Profile.COUNTED_FOR, () -> countedFor(readings, others));
     }
-    if (!others.isEmpty()) {
-      all.put("components", () -> new PartResult(versions(others, pseudonyms)));
+    // Each has a reading of its own, so that one that fails or hangs costs no other.
+    for (var other : others) {
+      if (other.profile().message().get("version") instanceof Field field) {
+        var key = ComponentVersions.nameOf(other.profile());
+        all.put(key, () -> part(key, field, new Gate(other.readings(), ofThisProcess), null));
+      }
     }
     all.put(
         "environment",
@@ -343,28 +380,5 @@ public final class Reporter {
       absent.put(name, absence.why(field));
     }
     return value;
-  }
-
-  /**
-   * {@code {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions of the other products, by the
-   * ids of their profiles, which come from a fixed list.
-   */
-  private static MessagePart versions(List<Embedded> others, Supplier<Pseudonyms> pseudonyms) {
-    var versions = new TreeMap<String, Value>();
-    for (var each : others) {
-      if (each.profile().message().get("version") instanceof Field field) {
-        new Gate(each.readings(), pseudonyms)
-            .read(field)
-            .ifPresent(version -> versions.put(key(each.profile().id()), (Value) version));
-      }
-    }
-    return new MessagePart.Section(versions);
-  }
-
-  /** Turns {@code kafka-connect} into the key {@code kafkaConnect}. */
-  private static String key(String id) {
-    return Pattern.compile("-+(.?)")
-        .matcher(id)
-        .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
   }
 }

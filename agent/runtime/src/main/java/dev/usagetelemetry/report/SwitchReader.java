@@ -24,6 +24,9 @@ public final class SwitchReader {
    * @throws ReadingFailed if it fails or is late
    */
   public synchronized <T> T read(String name, Callable<T> reading) {
+    if (runner.isStuck(name)) {
+      throw new ReadingFailed("took too long");
+    }
     var failures = new HashMap<String, String>();
     var result = runner.collect(Map.of(name, reading), failures).get(name);
     if (result == null) {

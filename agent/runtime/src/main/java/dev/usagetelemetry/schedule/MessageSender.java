@@ -2,9 +2,11 @@ package dev.usagetelemetry.schedule;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Makes and sends the messages of one server. */
@@ -13,13 +15,18 @@ public interface MessageSender {
   /** Whether a message may be sent now. Ask before each: a server can opt out at any time. */
   Consent consent();
 
-  /** The same, without what may be over by the first message. The disclosure tells this one. */
+  /** What the answers so far mean until the restart. The disclosure tells this one. */
   default Consent lastingConsent() {
     return consent();
   }
 
   /** Reads the server. */
   Report report() throws Exception;
+
+  /** The deprecated features that have come into use. Makes no message, and resets no counter. */
+  default List<DeprecatedUse> newlyDeprecated() throws Exception {
+    return List.of();
+  }
 
   /** What would be posted for a message: the log shows this, and {@link #send} sends it. */
   Payload payload(Consent.Granted consent, Report report);

@@ -26,6 +26,14 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
+   * How often the agent looks for deprecated features: every hour. Somebody who tries it with an
+   * earlier first message does not wait longer for these lines either.
+   */
+  long nanosBetweenLooks() {
+    return Math.min(FIRST.toNanos(), Math.max(first.toNanos(), Duration.ofSeconds(2).toNanos()));
+  }
+
+  /**
    * The next message that is due strictly after a moment.
    *
    * @param elapsed nanoseconds since the start

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The main loop of the agent's thread. Once the server has started, it shows the disclosure, and
- * then runs a cycle whenever one is due. No failure in a cycle ends the loop. If the disclosure
- * could not be shown, the loop tries again before the next message, and sends nothing until it
- * succeeds.
+ * then runs a cycle whenever one is due. In between, it looks for deprecated features in use. No
+ * failure in a cycle ends the loop. If the disclosure could not be shown, the loop tries again
+ * before the next message, and sends nothing until it succeeds.
  *
  * <p>{@link #serverStopped}, {@link #serverStarted} and {@link #askForConsent} are called on the
  * server's own threads; they set a field and never wait.
@@ -50,6 +50,9 @@ public final class TelemetryLoop implements Runnable {
 
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
+
+  /** When the loop last looked for deprecated features, in nanoseconds of the ticker. */
+  private long lastLook;
 
   private volatile boolean isConsentCheckDue;
   private volatile Phase phase;
@@ -126,6 +129,7 @@ public final class TelemetryLoop implements Runnable {
         if (!disclosed) {
           tryDisclose();
         }
+        lastLook = ticker.nanos();
         runCycle(now);
         after = ticker.nanos();
       }
@@ -133,8 +137,12 @@ public final class TelemetryLoop implements Runnable {
   }
 
   private void disclose() {
+    var heldBack = sender.consent().heldBack();
     var consent = sender.lastingConsent();
     disclosed = log.disclose(Disclosure.text(identity, consent));
+    if (heldBack.isPresent()) {
+      log.info(heldBack.get());
+    }
     if (!consent.unclearOptOuts().isEmpty()) {
       log.info(LogLine.UNCLEAR_OPT_OUT.with(String.join(", ", consent.unclearOptOuts())));
     }
@@ -148,11 +156,14 @@ public final class TelemetryLoop implements Runnable {
   /** Waits until the given time or the end of the phase; returns whether the phase still lasts. */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
+      var nextLook = now.serving ? lastLook + schedule.nanosBetweenLooks() : Ticker.NEVER;
       if (isConsentCheckDue) {
         isConsentCheckDue = false;
         tryAsk();
+      } else if (ticker.nanos() >= nextLook) {
+        tryLookForDeprecated();
       } else {
-        ticker.parkUntil(nanos);
+        ticker.parkUntil(Math.min(nanos, nextLook));
       }
     }
     return phase == now;
@@ -165,6 +176,18 @@ public final class TelemetryLoop implements Runnable {
     } catch (Throwable failure) {
       swallowed.note("asking for consent", failure);
     }
+  }
+
+  /** A server that restarts every night never reaches the next day's message. */
+  private void tryLookForDeprecated() {
+    try {
+      for (var use : sender.newlyDeprecated()) {
+        log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
+      }
+    } catch (Throwable failure) {
+      swallowed.note("looking for deprecated features", failure);
+    }
+    lastLook = ticker.nanos();
   }
 
   private void tryDisclose() {

@@ -17,14 +17,9 @@ public final class LateStatements {
   public static List<Statement> inReplacedOptions(ProcessValues process) {
     var statements = new ArrayList<Statement>();
     try {
-      for (var option : process.options()) {
-        var parts = option.split("=", 2);
-        var value = parts.length > 1 ? parts[1] : "";
-        for (var key : Statements.OF_CONSENT) {
-          if (parts[0].equals("-D".concat(Key.propertyOf(key)))
-              && !value.equals(process.property(Key.propertyOf(key)))) {
-            statements.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
-          }
+      for (var key : Statements.OF_CONSENT) {
+        for (var value : replaced(Key.propertyOf(key), process)) {
+          statements.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
         }
       }
     } catch (LinkageError noManagement) {
@@ -33,6 +28,27 @@ public final class LateStatements {
       }
     }
     return statements;
+  }
+
+  /** The same for a property that is no setting; none if this runtime cannot show its options. */
+  public static List<String> replacedValuesOf(String property, ProcessValues process) {
+    try {
+      return replaced(property, process);
+    } catch (LinkageError noManagement) {
+      return List.of();
+    }
+  }
+
+  private static List<String> replaced(String property, ProcessValues process) {
+    var values = new ArrayList<String>(0);
+    for (var option : process.options()) {
+      var parts = option.split("=", 2);
+      var value = parts.length > 1 ? parts[1] : "";
+      if (parts[0].equals("-D".concat(property)) && !value.equals(process.property(property))) {
+        values.add(value);
+      }
+    }
+    return values;
   }
 
   /** An operator who adds {@code optout=true} may not know of another copy in the image. */

@@ -33,8 +33,9 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     TRIAL_MARK("the mark of preview or verify in coredump_filter"),
     /** The product's own switch, or a name in the configuration of an application. */
     PRODUCT_SETTING(""),
+    /** One of those that gave no answer this time. */
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
-    /** The same, of a product that has not started and may answer later. */
+    /** The same, of a product that has not started, so that nothing is amiss yet. */
     UNREADY_PRODUCT_SETTING("the agent cannot read"),
     UNREADABLE_ENVIRONMENT("the environment of this process cannot be read");
 

@@ -57,7 +57,8 @@ public record Statement(String key, String value, Origin origin, Authority autho
 
   /** Whether it holds until the restart, and not only until somebody asks again. */
   public boolean isLasting() {
-    return origin.kind() != Origin.Kind.UNREADY_PRODUCT_SETTING;
+    return origin.kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING
+        && origin.kind() != Origin.Kind.UNREADY_PRODUCT_SETTING;
   }
 
   /** Whether it is a "no" to an opt-in. */

@@ -102,12 +102,12 @@ public final class AgentContext {
     return consent;
   }
 
-  /** Whether the messages of a product may be sent now. */
+  /** Asks whether the messages of a product may be sent now. */
   public Consent consentFor(ProfileHeader reporting) {
     return consent().decide(reporting, askedFields(reporting));
   }
 
-  /** The same for its disclosure. */
+  /** What the answers so far mean until the restart, for its disclosure. */
   Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));
   }

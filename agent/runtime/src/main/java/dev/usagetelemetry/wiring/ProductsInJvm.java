@@ -98,6 +98,11 @@ final class ProductsInJvm implements Products {
     return switches().optsOut(product.id());
   }
 
+  @Override
+  public boolean owesAnswer(ProfileHeader product) {
+    return switches().owesAnswer(product.id());
+  }
+
   /** A profile that replaces a built-in one keeps that one's hooks for the configuration. */
   @Override
   public boolean hasConfiguration(ProfileHeader product) {
@@ -107,8 +112,8 @@ final class ProductsInJvm implements Products {
 
   @Override
   public List<Map.Entry<String, String>> configured(
-      ProfileHeader product, Predicate<String> isSought) {
-    return switches().configured(product.id(), isSought);
+      ProfileHeader product, String subject, Predicate<String> isSought) {
+    return switches().configured(product.id(), subject, isSought);
   }
 
   private synchronized Switches switches() {

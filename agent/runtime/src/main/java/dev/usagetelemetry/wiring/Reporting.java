@@ -33,6 +33,8 @@ public final class Reporting implements MessageSender {
   private final Server server;
   private final ProfileHeader header;
   private @Nullable Reporter reporter;
+  private volatile @Nullable Consent lastDecision;
+  private volatile @Nullable String fields;
   private @Nullable Transmission transmission;
   private @Nullable NoticeBoard notices;
 
@@ -55,7 +57,16 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Consent consent() {
-    return context.consentFor(header);
+    var consent = context.consentFor(header);
+    lastDecision = consent;
+    return consent;
+  }
+
+  /**
+   * What {@link #consent} has said last; null before the first time. Asks nobody, and never waits.
+   */
+  @Nullable Consent lastDecision() {
+    return lastDecision;
   }
 
   @Override
@@ -68,14 +79,24 @@ public final class Reporting implements MessageSender {
     return reporter().report(Reporter.Occasion.MESSAGE).alsoLeavingOut(server.missingCaptures());
   }
 
-  /** The deprecated features that any message so far has found in use. */
+  @Override
+  public List<DeprecatedUse> newlyDeprecated() throws IOException {
+    return lastDecision instanceof Consent.Over ? List.of() : reporter().newlyDeprecated();
+  }
+
+  /** The deprecated features that were found in use so far. */
   public synchronized List<DeprecatedUse> deprecatedInUse() {
     return reporter == null ? List.of() : reporter.deprecatedInUse();
   }
 
   /** Name of the set of all fields that may be sent; empty if the jar is gone. */
   String fields() {
-    return new ProductFields(context, server.profile()).name();
+    var name = fields;
+    if (name == null) {
+      name = new ProductFields(context, server.profile()).name();
+      fields = name;
+    }
+    return name;
   }
 
   /** Fresh readings of the server. */

@@ -103,7 +103,7 @@ final class ServerReaders {
       if (other != server && (other.isRunning() || isDeployed(other))) {
         try {
           var profile = context.profiles().get(other.profile());
-          if (profile.rank() != Profile.Rank.UNKNOWN
+          if (isNeeded(profile, occasion)
               && !context
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {
@@ -117,5 +117,11 @@ final class ServerReaders {
       }
     }
     return embedded;
+  }
+
+  private boolean isNeeded(Profile other, Occasion occasion) {
+    return occasion == Occasion.DEPRECATIONS
+        ? context.addsSections(other) && other.hasField(field -> !field.deprecations().isEmpty())
+        : other.rank() != Profile.Rank.UNKNOWN;
   }
 }

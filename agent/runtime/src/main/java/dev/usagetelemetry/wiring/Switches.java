@@ -1,6 +1,7 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Configurations;
+import dev.usagetelemetry.capture.OwedAnswers;
 import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
@@ -9,7 +10,6 @@ import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +24,18 @@ final class Switches {
   private static final Duration FOR_CONFIGURATIONS = Duration.ofSeconds(10);
 
   private static final List<String> USUAL_NAMES =
-      List.of("usage.telemetry.optout", "usage.telemetry.opt-out");
+      List.of("usage.telemetry.optout", "usage.telemetry.opt-out", "usage.telemetry.enabled");
 
   private final AgentContext context;
   private final SwitchReader switches;
   private final SwitchReader configurations;
   private final Map<String, Profile> profiles = new HashMap<>();
+
+  /** By product, once its switch has answered or was asked while the product ran. */
+  private final Map<String, Boolean> hasAnswered = new HashMap<>();
+
+  /** By product and subject. */
+  private final Map<String, OwedAnswers> owed = new HashMap<>();
 
   Switches(AgentContext context) {
     this.context = context;
@@ -42,8 +48,21 @@ final class Switches {
    *
    * @throws ReadingFailed if that is unknown
    */
-  boolean optsOut(String product) {
+  synchronized boolean optsOut(String product) {
     var server = serverOf(product);
+    if (server.isRunning()) {
+      hasAnswered.putIfAbsent(product, false);
+    }
+    var answer = switchOf(server);
+    hasAnswered.put(product, true);
+    return answer;
+  }
+
+  synchronized boolean owesAnswer(String product) {
+    return !hasAnswered.getOrDefault(product, true);
+  }
+
+  private boolean switchOf(Server server) {
     var profile = profileOf(server);
     var readings = new ServerReaders(context, server).readings(profile, false);
     var condition = profile.optOut();
@@ -64,7 +83,7 @@ final class Switches {
     return server;
   }
 
-  private synchronized Profile profileOf(Server server) {
+  private Profile profileOf(Server server) {
     var profile = profiles.get(server.profile());
     if (profile == null) {
       try {
@@ -82,19 +101,18 @@ final class Switches {
    *
    * @throws ReadingFailed if the configuration of one of them is unknown
    */
-  List<Map.Entry<String, String>> configured(String product, Predicate<String> isSought) {
+  synchronized List<Map.Entry<String, String>> configured(
+      String product, String subject, Predicate<String> isSought) {
     var all = Applications.configurationsIn(serverOf(product));
     var reader =
         new Configurations(
             isSought, USUAL_NAMES, type -> Modules.open(context.instrumentation(), type));
-    return configurations.read(
-        product + ".configuration",
-        () -> {
-          var values = new ArrayList<Map.Entry<String, String>>(0);
-          for (var each : all) {
-            values.addAll(reader.valuesIn(each));
-          }
-          return values;
-        });
+    var answers = owed.computeIfAbsent(product + " " + subject, first -> new OwedAnswers());
+    var newcomers = answers.expectFrom(all);
+    var values =
+        configurations.read(
+            product + ".configuration", () -> reader.valuesIn(answers.open(all, newcomers)));
+    answers.received();
+    return values;
   }
 }

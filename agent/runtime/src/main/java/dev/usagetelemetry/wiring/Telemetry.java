@@ -19,6 +19,7 @@ import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.recognize.Starters;
 import dev.usagetelemetry.schedule.CycleListener;
 import dev.usagetelemetry.schedule.Schedule;
 import dev.usagetelemetry.schedule.TelemetryLoop;
@@ -131,7 +132,8 @@ public final class Telemetry implements Runnable {
 
   private TelemetryLoop loop(Server server, ProfileHeader header, Ticker ticker) {
     var settings = context.settings();
-    var identity = Identity.of(header, settings);
+    var identity =
+        Identity.of(header, settings, header.isPlatform() && Starters.isStandalone(server));
     var reporting = new Reporting(context, server, header);
     var known = new TelemetryStatus(server, identity, reporting, Clock.systemUTC());
     var loop =

@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The state of the telemetry in this JVM, as JMX and {@code explain} show it. */
+/**
+ * The state of the telemetry in this JVM, as JMX and {@code explain} show it. Monitors read all of
+ * it at each scrape, so no getter asks the server or waits for it.
+ */
 public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   private final Server server;
@@ -91,7 +94,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   /** Whether somebody has opted out; false if a source only cannot be read. */
   public boolean hasOptedOut() {
-    return reporting.consent() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
+    return reporting.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
   }
 
   /** The variable that the disclosure names. */
@@ -106,7 +109,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getConsent() {
-    return reporting.consent().describe();
+    var decision = reporting.lastDecision();
+    return decision == null ? "not decided yet" : decision.describe();
   }
 
   @Override
@@ -116,7 +120,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getEndpoint() {
-    return reporting.consent() instanceof Consent.Granted granted
+    return reporting.lastDecision() instanceof Consent.Granted granted
         ? granted.endpoint().toString()
         : "";
   }

@@ -64,7 +64,7 @@ class AnyStatementsTest {
     }
   }
 
-  @Property(tries = TRIES, seed = "23")
+  @Property(tries = 2 * TRIES, seed = "23")
   void one_no_anywhere_means_that_nothing_is_granted(
       @ForAll @Size(max = 5) List<@From("harmless") Input> others,
       @ForAll("no") Input no,
@@ -153,7 +153,16 @@ class AnyStatementsTest {
             Map.entry("optout", "perhaps"),
             Map.entry("optin", "false"),
             Map.entry("optin", "no"));
-    return inputs(words);
+    var guessed =
+        Arbitraries.of(
+            Map.entry("enabled", "false"),
+            Map.entry("enable", "0"),
+            Map.entry("mode", "off"),
+            Map.entry("disable", "true"),
+            Map.entry("off", "1"));
+    // The command "brand" writes only known keys into a vendor's jar.
+    return Arbitraries.oneOf(
+        inputs(words), anywhere(guessed).filter(input -> input.place() != Place.VENDORS_JAR));
   }
 
   @Provide
@@ -168,9 +177,13 @@ class AnyStatementsTest {
             Map.entry("console", "auto")));
   }
 
-  private Arbitrary<Input> inputs(Arbitrary<Map.Entry<String, String>> words) {
+  private Arbitrary<Input> anywhere(Arbitrary<Map.Entry<String, String>> words) {
     return Combinators.combine(Arbitraries.of(Place.values()), words, form())
-        .as((place, word, form) -> new Input(place, word.getKey(), word.getValue(), form))
+        .as((place, word, form) -> new Input(place, word.getKey(), word.getValue(), form));
+  }
+
+  private Arbitrary<Input> inputs(Arbitrary<Map.Entry<String, String>> words) {
+    return anywhere(words)
         .filter(
             input -> input.key().startsWith("opt") || !ONLY_FOR_ANSWERS.contains(input.place()));
   }

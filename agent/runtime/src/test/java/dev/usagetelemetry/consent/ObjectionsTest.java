@@ -29,6 +29,12 @@ class ObjectionsTest {
     "spring.boot.telemetry.optout, yes, true",
     "usage.telemetry.optIn, no, true",
     "rht.insights.java.opt-out, true, true",
+    "usage.telemetry.enabled, false, true",
+    "usage.telemetry, off, true",
+    "spring.boot.telemetry.disable, true, true",
+    "usage.telemetry.enabled, true, false",
+    "management.opentelemetry.enabled, false, false",
+    "hikaricp.telemetry.enabled, false, false",
     "do.not.track, false, false",
     "kafka.telemetry.optout, true, false",
     "hikaricp.telemetry.optout, true, false",
@@ -98,7 +104,7 @@ class ObjectionsTest {
 
           @Override
           public List<Map.Entry<String, String>> configured(
-              ProfileHeader of, Predicate<String> isSought) {
+              ProfileHeader of, String subject, Predicate<String> isSought) {
             timesRead++;
             return isSought.test(name) ? List.of(Map.entry(name, value)) : List.of();
           }

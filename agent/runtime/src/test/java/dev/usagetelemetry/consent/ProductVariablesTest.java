@@ -95,6 +95,57 @@ class ProductVariablesTest {
             BuiltInProfiles.read("hikaricp").header(), BuiltInProfiles.read("kafka").header());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "USAGE_TELEMETRY_ENABLED, false, true",
+    "USAGE_TELEMETRY, off, on",
+    "USAGE_TELEMETRY_MODE, Disabled, enabled",
+    "USAGE_TELEMETRY_AGENT_ENABLE, 0, 1",
+    "USAGE_TELEMETRY_DISABLE, true, false",
+    "NO_USAGE_TELEMETRY, 1, 0",
+    "sendUsageTelemetry, no, yes",
+    "KAFKA_TELEMETRY_DISABLED, 1, 0",
+    "KAFKA_TELEMETRY_DISABLED, '', false",
+    "KAFKA_DISABLE_TELEMETRY, yes, no",
+    "DISABLE_KAFKA_USAGE_TELEMETRY, true, false",
+    "KAFKA_TELEMETRY_DO_NOT_SEND, true, false",
+    "kafka.telemetry, none, true"
+  })
+  void a_guessed_name_can_say_no_but_never_yes(String name, String no, String yes) {
+    process.variables.put(name, no);
+    assertThat(describe()).isEqualTo("opted out by the environment variable " + name);
+
+    process.variables.put(name, yes);
+    assertThat(describe()).isEqualTo("no endpoint is set");
+    assertThat(Decisions.of(process, "consent=opt-in")).isInstanceOf(Consent.NotOptedIn.class);
+
+    process.properties.put(name, no);
+    assertThat(describe()).isEqualTo("opted out by the system property " + name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "USAGE_TELEMETRY_PORT, tcp://10.0.0.1:80",
+    "USAGE_TELEMETRY_SERVICE_PORT, 0",
+    "USAGE_TELEMETRY_OFF_SERVICE_HOST, 10.0.0.1",
+    "KAFKA_TELEMETRY_PORT_80_TCP_PROTO, tcp",
+    "USAGE_TELEMETRY, /opt/usage-telemetry-agent.jar",
+    "USAGE_TELEMETRY_CONSENT, opt-out",
+    "USAGE_TELEMETRY_NOTICES, false",
+    "USAGE_TELEMETRY_RECEIPT, false",
+    "USAGE_TELEMETRY_IDS, none",
+    "USAGE_TELEMETRY_CONSOLE, never",
+    "TELEMETRY_ENABLED, false",
+    "NEXT_TELEMETRY_DISABLED, 1",
+    "GRAFANA_USAGE_TELEMETRY_ENABLED, false",
+    "KAFKA_OPENTELEMETRY_ENABLED, false",
+    "KAFKA_CONFLUENT_TELEMETRY_ENABLED, false"
+  })
+  void a_name_of_something_else_disturbs_nothing(String name, String value) {
+    process.variables.put(name, value);
+    assertThat(describe()).isEqualTo("no endpoint is set");
+  }
+
   @Test
   void ignores_false_values_and_unrelated_variables() {
     process.variables.put("USAGE_TELEMETRY_OPT_OUT", "false");
@@ -117,7 +168,7 @@ class ProductVariablesTest {
   void names_each_variable_once() {
     process.variables.put("KAFKA_TELEMETRY_OPTOUT", "maybe");
     process.properties.put("usage.telemetry.optout", "maybe");
-    assertThat(ProductVariables.ofMessage(Set.of(Decisions.VARIABLE), "").in(process))
+    assertThat(ProductVariables.ofMessage(Set.of(Decisions.VARIABLE), Set.of(), "").in(process))
         .extracting(Statement::source)
         .containsExactly("the environment variable KAFKA_TELEMETRY_OPTOUT");
   }

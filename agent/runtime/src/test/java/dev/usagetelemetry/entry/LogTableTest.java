@@ -109,8 +109,8 @@ class LogTableTest {
           aboveMessage(
               "a source that cannot be read may have said no. CAUSE is `the environment of "
                   + "this process cannot be read`, or `the agent cannot read SETTING (WHY)` for a "
-                  + "product's own switch or an application's configuration. If that product has "
-                  + "not started yet, the agent asks again for the next message");
+                  + "product's own switch or an application's configuration. The agent asks "
+                  + "those again for the next message");
       case NOT_DISCLOSED ->
           aboveMessage("you could not read the disclosure in the log or on standard error");
       case NO_ENDPOINT -> aboveMessage("this is what the agent would have sent");
@@ -154,6 +154,12 @@ class LogTableTest {
                   + " for another one. The next cycle "
                   + "sends a new message");
       case UNCLEAR_OPT_OUT -> inLog("correct the value of that variable or setting");
+      case HELD_BACK ->
+          inLog(
+              "follows the disclosure if a product's own switch or an application's configuration gives no answer. Messages are sent once it answers, unless it says no");
+      case LOGGER_OFF ->
+          onStandardError(
+              "NAME is `usage.telemetry`. The agent sends nothing that nobody could read, so a level above INFO only moves its texts. Printed once");
       case REPORT_FAILED -> inLog("an unexpected error; the agent tries again in the next cycle");
       case DISCLOSURE_FAILED -> inLog("the same");
       case BAD_SETTING ->

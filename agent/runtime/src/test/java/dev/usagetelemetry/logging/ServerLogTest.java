@@ -70,7 +70,7 @@ class ServerLogTest {
         var log4j = new LoggingFramework("log4j2", folder, "ERROR").useLog4j()) {
       probe.logger.setLevel(Level.WARNING);
 
-      assertThat(logback.log(new Slf4jLogging("")).write(TEXT)).isEqualTo(Reach.NOBODY);
+      assertThat(logback.log(new Slf4jLogging("")).write(TEXT)).isEqualTo(Reach.LOGGER_OFF);
       assertThat(log4j.log(new Log4j2Logging(), new Slf4jLogging("")).write(TEXT))
           .isEqualTo(Reach.NOBODY);
       assertThat(jul().write(TEXT)).isEqualTo(Reach.NOBODY);

@@ -41,6 +41,23 @@ class TelemetryLogTest {
   }
 
   @Test
+  void names_the_logger_once_if_its_level_sends_the_texts_to_standard_error() {
+    var printed = new ArrayList<String>();
+    var log =
+        new TelemetryLog(
+            text -> Reach.LOGGER_OFF,
+            text -> add(printed, text, Reach.CONSOLE),
+            ConsoleMode.AUTO,
+            true);
+
+    assertThat(log.disclose("first")).isTrue();
+    assertThat(log.disclose("second")).isTrue();
+
+    assertThat(printed).hasSize(3).startsWith("first").endsWith("second");
+    assertThat(printed.get(1)).endsWith("set the logger usage.telemetry to INFO.");
+  }
+
+  @Test
   void fails_if_both_outputs_fail() {
     for (var mode : ConsoleMode.values()) {
       var log = new TelemetryLog(text -> Reach.NOBODY, text -> Reach.NOBODY, mode, true);

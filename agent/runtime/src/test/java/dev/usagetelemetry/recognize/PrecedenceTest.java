@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.schedule.SimulatedTicker;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.FakeProcess;
@@ -70,6 +71,31 @@ class PrecedenceTest {
     addServer("a-product");
     assertThat(chosen()).isEqualTo("a-container");
     assertThat(ticker.now()).isEqualTo(MINUTE);
+  }
+
+  @Test
+  void waits_longer_for_a_server_that_a_thread_is_starting() throws Exception {
+    addServer("a-container").started();
+    ticker.at(Duration.ofMinutes(29), addStarting("a-framework")::started);
+    assertThat(chosen()).isEqualTo("a-framework");
+  }
+
+  @Test
+  void gives_up_on_a_start_that_never_returns() throws Exception {
+    addServer("a-container").started();
+    addStarting("a-framework");
+    assertThat(chosen()).isEqualTo("a-container");
+    assertThat(ticker.now()).isEqualTo(Duration.ofMinutes(30));
+  }
+
+  @Test
+  void does_not_call_the_start_of_a_vendors_product_missed_while_it_is_under_way()
+      throws Exception {
+    brandedFor = List.of("a-product");
+    addServer("a-container").started();
+    ticker.at(Duration.ofMinutes(5), addStarting("a-product")::started);
+    assertThat(chosen()).isEqualTo("a-product");
+    assertThat(told).isEmpty();
   }
 
   @Test
@@ -277,6 +303,15 @@ class PrecedenceTest {
     var server = new Server(profile);
     server.recordPlaced(OneServer.profile("").hooks().get(0));
     servers.put(profile, server);
+    return server;
+  }
+
+  /** A server whose hooked class is this test, so that the current thread is inside it. */
+  private Server addStarting(String profile) throws Exception {
+    var text =
+        Files.readString(folder.resolve(profile + ".json")).replace("a.B", getClass().getName());
+    var server = addServer(profile);
+    server.recordPlaced(ProfileReader.read(text).hooks().get(0));
     return server;
   }
 

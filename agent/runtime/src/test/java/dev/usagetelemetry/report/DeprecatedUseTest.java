@@ -65,6 +65,20 @@ class DeprecatedUseTest {
   }
 
   @Test
+  void a_look_between_messages_names_a_feature_in_place_of_the_next_message() {
+    var reporter = reporter(OneServer.profile(MESSAGE), Precision.EXACT);
+    assertThat(reporter.newlyDeprecated()).isEmpty();
+
+    server.mode = "Fast";
+
+    assertThat(reporter.newlyDeprecated())
+        .extracting(DeprecatedUse::feature)
+        .containsExactly("configuration.mode.Fast");
+    assertThat(reporter.newlyDeprecated()).isEmpty();
+    assertThat(news(reporter)).isEmpty();
+  }
+
+  @Test
   void a_mark_does_not_change_the_message() {
     server.xml = true;
     server.jobs = List.of("At");

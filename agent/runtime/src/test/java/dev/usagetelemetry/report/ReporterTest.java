@@ -146,6 +146,17 @@ class ReporterTest {
   }
 
   @Test
+  void a_component_whose_version_cannot_be_read_costs_no_other() throws Exception {
+    var web = inside("web", "container", "\"version\": { \"version\": \"server.product()\" }");
+    var pool = inside("pool", "component", "\"version\": { \"version\": \"'4.5'\" }");
+
+    var report = reporter(new Server(null), "", List.of(web, pool)).report(Occasion.MESSAGE);
+
+    assertThat(MessageJson.compact(report.message())).contains("\"components\":{\"pool\":\"4.5\"}");
+    assertThat(report.leftOut()).containsOnlyKeys("components.web");
+  }
+
+  @Test
   void the_servers_section_overrides_a_components() throws Exception {
     var component = inside("a-pool", "component", "\"queues\": %s");
     var reporter =

@@ -76,6 +76,9 @@ class TelemetryLoopTest {
   private Map<String, String> leftOut = Map.of();
   private List<DeprecatedUse> deprecated = List.of();
 
+  /** What the next looks between messages find, in order. */
+  private final Deque<DeprecatedUse> uses = new ArrayDeque<>();
+
   /** Which texts the log accepts; standard error accepts nothing. */
   private Predicate<String> logTakes = text -> true;
 
@@ -112,6 +115,11 @@ class TelemetryLoopTest {
         }
 
         @Override
+        public List<DeprecatedUse> newlyDeprecated() {
+          return Optional.ofNullable(uses.poll()).stream().toList();
+        }
+
+        @Override
         public Consent consent() {
           return consents.get();
         }
@@ -143,7 +151,30 @@ class TelemetryLoopTest {
     List<Duration> expected = IntStream.range(0, 30).mapToObj(day -> HOUR.plusDays(day)).toList();
     assertThat(reported).isEqualTo(expected);
     assertThat(sent).isEqualTo(expected);
-    assertThat(ticker.parkCount()).as("does not wake up in between").isEqualTo(31);
+    assertThat(ticker.parkCount()).as("wakes up once an hour").isEqualTo(30 * 24);
+  }
+
+  @Test
+  void names_a_deprecated_feature_within_an_hour_and_sends_nothing_for_that() {
+    ticker.at(
+        HOUR.plusMinutes(61),
+        () -> uses.add(new DeprecatedUse("xml", "", new Deprecation("", "", ""))));
+
+    run(HOUR.plusMinutes(121));
+
+    assertThat(log)
+        .endsWith("<sent>", "Usage telemetry: this server uses a deprecated feature: xml.");
+    assertThat(reported).containsExactly(HOUR);
+  }
+
+  @Test
+  void does_not_look_for_deprecated_features_in_a_server_that_has_stopped() {
+    uses.add(new DeprecatedUse("xml", "", new Deprecation("", "", "")));
+    ticker.at(Duration.ofMinutes(30), loop::serverStopped);
+
+    run(Duration.ofHours(5));
+
+    assertThat(uses).hasSize(1);
   }
 
   /**

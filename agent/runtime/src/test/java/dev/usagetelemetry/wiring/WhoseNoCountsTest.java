@@ -3,6 +3,7 @@ package dev.usagetelemetry.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
@@ -10,6 +11,7 @@ import dev.usagetelemetry.settings.Brand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +100,7 @@ class WhoseNoCountsTest {
     load("framework", false);
     captureOptions();
     options.quiet = true;
+    agent.consentFor(header("tomcat"));
 
     assertThat(agent.lastingConsentFor(header("tomcat")).describe())
         .isEqualTo("opted out by grid.quiet");
@@ -122,14 +125,77 @@ class WhoseNoCountsTest {
   }
 
   @Test
-  void a_running_product_that_cannot_answer_has_opted_out_for_good() throws Exception {
+  void a_running_product_that_cannot_answer_holds_back_one_message() throws Exception {
     load("framework", false);
     grid.started();
-    assertThat(agent.lastingConsentFor(header("tomcat"))).isInstanceOf(Consent.OptedOut.class);
+    var unanswered = agent.consentFor(header("tomcat"));
+    assertThat(unanswered).isInstanceOf(Consent.OptedOut.class);
+    assertThat(unanswered.heldBack()).isPresent();
+    assertThat(agent.lastingConsentFor(header("tomcat"))).isInstanceOf(Consent.Granted.class);
 
     captureOptions();
 
-    assertThat(agent.consentFor(header("tomcat"))).isInstanceOf(Consent.OptedOut.class);
+    assertThat(agent.consentFor(header("tomcat"))).isInstanceOf(Consent.Granted.class);
+  }
+
+  @Test
+  void an_embedded_product_that_cannot_answer_stays_out_of_one_message() throws Exception {
+    load("framework", false);
+    grid.started();
+    assertThat(agent.consent().excludes(header("grid"), header("maker"))).isTrue();
+
+    captureOptions();
+
+    assertThat(agent.consent().excludes(header("grid"), header("maker"))).isFalse();
+  }
+
+  @Test
+  void the_doubt_about_a_product_that_has_stopped_without_ever_answering_stays() throws Exception {
+    load("framework", false);
+    grid.started();
+    agent.consentFor(header("tomcat"));
+
+    grid.stopping();
+
+    assertThat(agent.consentFor(header("tomcat")).because()).contains("cannot read grid.quiet");
+  }
+
+  @Test
+  void the_mbean_shows_the_last_decision_and_asks_nobody() throws Exception {
+    load("framework", false);
+    captureOptions();
+    grid.started();
+    var reporting = new Reporting(agent, grid, header("grid"));
+    var identity = Identity.of(header("grid"), agent.settings());
+    var bean = new TelemetryStatus(grid, identity, reporting, Clock.systemUTC());
+    assertThat(bean.getConsent()).isEqualTo("not decided yet");
+    reporting.consent();
+
+    options.quiet = true;
+
+    assertThat(bean.getConsent()).isEqualTo("nobody has opted out");
+    assertThat(bean.getEndpoint()).isEqualTo("https://telemetry.example.org/");
+    reporting.consent();
+    assertThat(bean.getConsent()).isEqualTo("opted out by grid.quiet");
+    assertThat(bean.getEndpoint()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TOMCAT_TELEMETRY_ENABLED, false, true",
+    "APACHE_TOMCAT_TELEMETRY_DISABLED, 1, true",
+    "GRID_TELEMETRY_ENABLED, false, true",
+    "KAFKA_TELEMETRY_OPTOUT, true, true",
+    "KAFKA_TELEMETRY_ENABLED, false, false"
+  })
+  void a_guessed_name_counts_only_for_a_product_that_is_here(
+      String name, String value, boolean stops) throws Exception {
+    jvm.variable(name, value);
+    load("framework", false);
+
+    assertThat(agent.consentFor(header("tomcat")).describe())
+        .isEqualTo(
+            stops ? "opted out by the environment variable " + name : "nobody has opted out");
   }
 
   @Test

@@ -124,7 +124,7 @@ class DamagedDayTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot remove an open file")
   void aRemovedFileTakesNoMessage() throws IOException, SQLException {
     try (var day = OpenDay.open(data, DAY)) {
       Files.delete(file);
@@ -133,7 +133,7 @@ class DamagedDayTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot remove an open file")
   void afterTodaysFileIsRemovedTheNextMessageBeginsAnother() throws Exception {
     try (var store =
         MessageStore.open(
@@ -145,7 +145,7 @@ class DamagedDayTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot remove an open file")
   void afterTheLogIsRemovedACrashLosesNothing() throws IOException, SQLException {
     var crashed = DataFolder.in(folder.resolve("crashed"));
     try (var day = OpenDay.open(data, DAY)) {

@@ -69,6 +69,7 @@ final class ConfigurationDraft {
             .flatMap(each -> each.methods().stream())
             .filter(method -> method.parameterCount() == 0 && (depth == 0 || !method.isStatic()))
             .filter(method -> method.name().matches("[a-z][A-Za-z0-9]*"))
+            .filter(method -> !ProfileNames.isGenerated(method.name()))
             .toList();
     getters.forEach(getter -> addValue(shape, getter, path, depth > 0));
     if (depth == DEEPEST) {

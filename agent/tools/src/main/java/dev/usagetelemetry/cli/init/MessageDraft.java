@@ -47,7 +47,9 @@ final class MessageDraft {
       sections.put("configuration", configuration);
     }
     sections.putAll(containers());
-    return ((version.isEmpty() ? NO_VERSION : "") + String.join(",\n", sections.values()))
+    return ((version.isEmpty() ? NO_VERSION : "")
+            + NodeIdDraft.remark(beginning.server())
+            + String.join(",\n", sections.values()))
         .indent(4)
         .stripTrailing();
   }
@@ -96,7 +98,7 @@ final class MessageDraft {
 
   /** Excludes constants, which are in capitals by convention, and names that the compiler makes. */
   private static boolean isVariable(String field) {
-    return !field.contains("$") && !field.matches("[A-Z][A-Z0-9_]*");
+    return !ProfileNames.isGenerated(field) && !field.matches("[A-Z][A-Z0-9_]*");
   }
 
   private boolean isContainer(JavaType type) {

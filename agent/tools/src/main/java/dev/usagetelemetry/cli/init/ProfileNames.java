@@ -25,6 +25,14 @@ final class ProfileNames {
 
   private ProfileNames() {}
 
+  /**
+   * Whether a compiler has made a member, as for Kotlin's data classes and Scala's case classes.
+   */
+  static boolean isGenerated(String member) {
+    return member.contains("$")
+        || member.matches("(component|_)[0-9]+|product(Arity|Iterator|ElementNames)");
+  }
+
   /** {@code h2-database-engine} for {@code H2 Database Engine} and for {@code H2DatabaseEngine}. */
   static String id(String name) {
     var id = name.replaceAll(BEGIN, "-").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.server;
 
 import dev.usagetelemetry.attach.AgentState;
+import dev.usagetelemetry.attach.DormantAnswer;
 import dev.usagetelemetry.cli.Command;
 import java.io.IOException;
 import java.util.Optional;
@@ -78,8 +79,10 @@ abstract class AskingCommand extends Command {
           "The agent has not seen the server start: it is still starting, it started before the"
               + " agent was attached, or it runs in a way that its profile does not know. Fields that need an object from the start are absent.";
       case DORMANT ->
-          "The agent is running, but has seen no server that matches a profile. Others count only"
-              + " with USAGE_TELEMETRY_UNKNOWN_SERVERS=true.";
+          "The agent is running, but has seen no server that matches a profile. "
+              + (answer.has(DormantAnswer.UNKNOWN_SERVERS)
+                  ? "This JVM counts without one once it has listened on a port for a minute."
+                  : "Others count only with USAGE_TELEMETRY_UNKNOWN_SERVERS=true.");
       case NO_AGENT ->
           "That process does not have the agent. Attach it with preview --attach. To report, it has"
               + " to start with -javaagent, on its command line or in JAVA_TOOL_OPTIONS.";

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * A JVM that a user's command has started, as Linux shows it from outside.
  *
  * @param change what the command has done with what we gave it
- * @param agents what its {@code -javaagent} options name
+ * @param agents the jars that its options attach
  * @param mayWriteLedger false if it does not know our ledger, or runs as another user
  * @param hasLostProfiles whether it lacks the variable with which the user names a profile
  * @param hasOptOutVariable whether it is opted out even without the mark
@@ -50,7 +50,12 @@ record StartedJvm(
   static final String PROFILES = "USAGE_TELEMETRY_PROFILES";
 
   private static final Pattern LAUNCHER = Pattern.compile("(.*[/\\\\])?javaw?(\\.exe)?");
-  private static final Pattern AGENT = Pattern.compile("-javaagent:([^=]+).*");
+
+  /** The JVM's three ways to attach a jar, up to its path. */
+  private static final String ATTACHING =
+      "(?:-javaagent:|-agentlib:instrument=|-agentpath:[^=]*instrument\\.\\w+=)";
+
+  private static final Pattern AGENT = Pattern.compile(ATTACHING + "([^=]+).*");
   private static final Pattern QUOTED_WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')++");
 
   private static final List<String> OPTION_VARIABLES =
@@ -115,7 +120,7 @@ record StartedJvm(
 
   /** An argument of the agent and a system property both win over our variable. */
   private static boolean sets(String key, List<String> options) {
-    var setting = "(-javaagent:.*[=,]|-Dusage\\.telemetry\\.)" + key + "=.*";
+    var setting = "(" + ATTACHING + ".*[=,]|-Dusage\\.telemetry\\.)" + key + "=.*";
     return options.stream().anyMatch(option -> option.matches(setting));
   }
 

@@ -37,6 +37,22 @@ class ProfileDraftTest {
   }
 
   @Test
+  void drafts_no_accessor_of_a_data_class_twice() throws Exception {
+    assertThat(ProfileDraft.of(Depot.class.getName(), List.of(CLASSES)))
+        .contains("server.config().getShelves()")
+        .doesNotContain("component1", "component2");
+  }
+
+  @Test
+  void points_to_the_id_of_the_node_with_a_line_that_works_once_it_is_no_comment()
+      throws Exception {
+    var first = ProfileDraft.of(Depot.class.getName(), List.of(CLASSES));
+
+    assertThat(first).contains("// \"cluster\": { \"nodeId\": { \"id\": \"server.nodeId()\"");
+    assertResolves(first.replace("// \"cluster\"", "\"cluster\""), CLASSES);
+  }
+
+  @Test
   void prefers_the_manifest_to_the_version_of_another_system() throws Exception {
     var ferry = "static(" + Ferry.class.getName() + ").";
     assertThat(ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES)))
@@ -182,6 +198,13 @@ class ProfileDraftTest {
       new Shop().open(arguments.length);
     }
   }
+
+  record Depot(DepotConfig config, List<String> component2, String nodeId) {
+    public void start() {}
+  }
+
+  /** With the accessors that Kotlin writes for a data class. */
+  record DepotConfig(int getShelves, int component1) {}
 
   static final class Visitor {
     public static void main(String[] arguments) {

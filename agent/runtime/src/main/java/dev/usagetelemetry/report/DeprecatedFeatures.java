@@ -1,0 +1,44 @@
+package dev.usagetelemetry.report;
+
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Profile;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Remembers which deprecated features a server was found to use, so that each is named once. */
+final class DeprecatedFeatures {
+
+  /** By feature. Sorted and concurrent, since {@code status} reads it during a report. */
+  private final Map<String, DeprecatedUse> inUse = new ConcurrentSkipListMap<>();
+
+  List<DeprecatedUse> inUse() {
+    return List.copyOf(inUse.values());
+  }
+
+  /** Those that these values show for the first time. */
+  List<DeprecatedUse> newIn(Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
+    var found = DeprecatedUse.in(entries, values);
+    found.removeIf(use -> inUse.putIfAbsent(use.feature(), use) != null);
+    return found;
+  }
+
+  /** These entries with only the fields that can show a deprecated feature. */
+  static Map<String, Profile.Entry> marked(Map<String, Profile.Entry> entries) {
+    var marked = new LinkedHashMap<String, Profile.Entry>();
+    entries.forEach(
+        (key, entry) -> {
+          if (entry instanceof Profile.Section section) {
+            var fields = new LinkedHashMap<>(section.fields());
+            fields.values().removeIf(field -> field.deprecations().isEmpty());
+            if (!fields.isEmpty()) {
+              marked.put(key, new Profile.Section(fields));
+            }
+          } else if (!((Field) entry).deprecations().isEmpty()) {
+            marked.put(key, entry);
+          }
+        });
+    return marked;
+  }
+}

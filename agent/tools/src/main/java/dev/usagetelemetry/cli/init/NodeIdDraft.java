@@ -1,0 +1,39 @@
+package dev.usagetelemetry.cli.init;
+
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Points to the id of a node. It is only a remark: a wrong guess would merge different nodes, and
+ * no check could notice that.
+ */
+final class NodeIdDraft {
+
+  private static final Pattern NAMES_A_NODE =
+      Pattern.compile(
+          "(?i)(get)?(local|my)?((node|server|broker|member|instance)(id|uuid|name)|id|uuid)");
+
+  private static final String REMARK =
+      """
+      // without the id of its node, a collector counts each message as another node. %s:
+      // "cluster": { "nodeId": { "id": "server.%s", "about": "This node" } },
+      // to keep it over restarts, also name a stored random id as "pseudonymKey", beside "message"
+      """;
+
+  private NodeIdDraft() {}
+
+  static String remark(ClassShape server) {
+    var getters =
+        server.methods().stream()
+            .filter(method -> method.parameterCount() == 0 && !method.descriptor().endsWith("V"))
+            .map(ClassShape.Method::name)
+            .filter(NAMES_A_NODE.asMatchPredicate())
+            .map(name -> name + "()");
+    var fields = server.fields().keySet().stream().filter(NAMES_A_NODE.asMatchPredicate()).sorted();
+    return Stream.concat(getters, fields)
+        .findFirst()
+        .map(member -> REMARK.formatted("This may be it", member))
+        .orElse(REMARK.formatted("Find it with \"members\"", "MEMBER"));
+  }
+}
