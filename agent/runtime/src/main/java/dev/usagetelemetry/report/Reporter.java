@@ -214,9 +214,9 @@ public final class Reporter {
   }
 
   /**
-   * Under a tight limit on processor time, loading OSHI or the JDK's cryptography takes many
-   * seconds. The deadline of a part is for the server, so this has one of its own. If it fails, so
-   * does the part that needs it, and that is logged.
+   * Under a tight limit on processor time, loading our own readers, OSHI or the JDK's cryptography
+   * takes many seconds. The deadline of a part is for the server, so this has one of its own. If it
+   * fails, so does the part that needs it, and that is logged.
    */
   private void loadLibrariesOnce() {
     if (!hasLoadedLibraries) {
@@ -227,6 +227,10 @@ public final class Reporter {
           field ->
               field.kind() instanceof FieldKind.Id || field.kind() instanceof FieldKind.Members)) {
         loading.put("a first pseudonym", () -> ofThisProcess.get().forId(""));
+      }
+      if (profile.message().get("version") instanceof Field field) {
+        var gate = new Gate(newReadings.apply(Occasion.PREVIEW), ofThisProcess);
+        loading.put("a first field", () -> gate.read(field));
       }
       slowRunner.collect(loading, new LinkedHashMap<>());
     }
