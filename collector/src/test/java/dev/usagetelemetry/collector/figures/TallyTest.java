@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 class TallyTest {
@@ -107,6 +109,24 @@ class TallyTest {
     assertThat(rows(product, Chart.FEATURES)).contains("[backups, 1, 100.0, 960, null]");
     assertThat(rows(product, "connections.peak")).containsExactly("[50 to 99, 1, 100.0]");
     assertThat(rows(product, "queues.count")).containsExactly("[2 to 4, 1, 100.0]");
+  }
+
+  /** Three uses in 25 hours; of a coarse message, in 24. */
+  @ParameterizedTest
+  @ValueSource(strings = {".0100000", ""})
+  void the_first_hour_after_a_restart_does_not_hide_the_uses_of_the_day_before(String fraction)
+      throws Exception {
+    var day = "'uptime':'9.01:00:00%1$s','countedFor':'1.00:00:00%1$s','logins':{'Mqtt':3}";
+    var hour = "'uptime':'01:00:00%1$s','countedFor':'01:00:00%1$s','logins':{}";
+
+    var figures =
+        figures(
+            JobMq.SCHEMA,
+            message(1, day.formatted(fraction)),
+            message(1, hour.formatted(fraction)));
+
+    assertThat(rows(figures.products().get(0), "uses-of:logins"))
+        .contains("[Mqtt, 1, 100.0, 3, null]");
   }
 
   private Path schemaWithLogins(List<String> tokens) throws IOException {

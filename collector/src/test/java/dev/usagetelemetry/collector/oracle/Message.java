@@ -10,8 +10,20 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a server has sent at some time. */
-record Message(Server server, String version, long time, long uptime) {
+/**
+ * What a server has sent at some time.
+ *
+ * @param earlier its message before this one on the same day, whose uses count too
+ */
+record Message(Server server, String version, long time, long uptime, @Nullable Message earlier) {
+
+  Message(Server server, String version, long time, long uptime) {
+    this(server, version, time, uptime, null);
+  }
+
+  Message then(Message later) {
+    return new Message(server, later.version, later.time, later.uptime, this);
+  }
 
   LocalDate day() {
     return LocalDate.ofEpochDay(time / DAY);
@@ -27,7 +39,7 @@ record Message(Server server, String version, long time, long uptime) {
   }
 
   long countedFor() {
-    return Math.min(uptime, DAY);
+    return Math.min(uptime, DAY) + (earlier == null ? 0 : earlier.countedFor());
   }
 
   /** The part of its installation that the server is. */
@@ -48,7 +60,9 @@ record Message(Server server, String version, long time, long uptime) {
       default ->
           job == null
               ? server.settings().get(field)
-              : Long.valueOf(job.uses(time - countedFor(), time));
+              : Long.valueOf(
+                  job.uses(time - Math.min(uptime, DAY), time)
+                      + (earlier == null ? 0 : earlier.number(field)));
     };
   }
 

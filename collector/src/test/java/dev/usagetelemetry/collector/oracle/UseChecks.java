@@ -136,7 +136,7 @@ final class UseChecks {
                 day ->
                     world.on(day).stream()
                         .filter(each -> each.value(field) != null)
-                        .mapToLong(Message::countedFor)
+                        .mapToLong(each -> Math.min(each.countedFor(), Server.DAY))
                         .summaryStatistics())
             .mapToDouble(day -> day.getCount() < world.minGroup() ? 0 : day.getAverage())
             .average()

@@ -33,7 +33,7 @@ record World(
     boolean isUneventful,
     NavigableMap<LocalDate, List<Message>> days) {
 
-  /** A day keeps the last message of each id, and each message that has none. */
+  /** A day keeps the last message of each id with all its uses, and each message that has none. */
   static NavigableMap<LocalDate, List<Message>> play(
       List<Server> servers, LocalDate today, int days, boolean hasIds, LongPredicate isDown) {
     var midnight = today.toEpochDay() * DAY;
@@ -42,7 +42,7 @@ record World(
       var last = new TreeMap<Long, Message>();
       for (var message : server.messages(midnight - days * DAY, midnight + 12 * HOUR)) {
         if (!isDown.test(message.time())) {
-          last.put(hasIds ? message.time() / DAY : message.time(), message);
+          last.merge(hasIds ? message.time() / DAY : message.time(), message, Message::then);
         }
       }
       last.values()

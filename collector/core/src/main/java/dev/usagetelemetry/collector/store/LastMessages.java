@@ -9,8 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The message that a day keeps of each node, as SQL: its last one. With a short interval that
- * covers only the last minutes, so it gets the uses and peaks of the day's other messages.
+ * The message that a day keeps of each node, as SQL: its last one. After a restart, or with a short
+ * interval, that covers only a part of the day, so it gets the uses and peaks of the day's other
+ * messages.
  */
 final class LastMessages {
 
@@ -28,7 +29,7 @@ final class LastMessages {
 
   /**
    * A retry has the same text. A span without a fraction is of a coarse message, whose counts must
-   * stay on their steps. A process's first message alone does not show a short interval.
+   * stay on their steps, so of those the largest stands for all.
    */
   private static final String ADDED =
       """
@@ -37,20 +38,19 @@ final class LastMessages {
         WHERE product = %2$s AND node IN
           (SELECT node FROM messages WHERE product = %2$s GROUP BY node HAVING count(*) > 1)
         %6$s
-      ), frequent AS (
-        FROM repeated WHERE regexp_matches(span, ':\\d\\d\\.') AND node IN (
-          SELECT node FROM repeated WHERE regexp_matches(span, '^[01]\\d:.*\\.') GROUP BY node
-          HAVING count(*) > 1 AND bool_or(span <> (body ->> 'uptime')))
+      ), several AS (
+        SELECT *, NOT bool_or(regexp_matches(span, ':\\d\\d\\.')) OVER (PARTITION BY node) AS coarse,
+          epoch(TRY_CAST(regexp_replace(span, '^(\\d+)\\.', '\\1 days ') AS INTERVAL)) AS counted
+        FROM repeated WHERE span IS NOT NULL QUALIFY count(*) OVER (PARTITION BY node) > 1
       ), counts AS (
         SELECT node, path, key, least(9223372036854775807,
-          CASE WHEN bool_or(%4$s) THEN max(atom::BIGINT) ELSE sum(atom::BIGINT) END)::BIGINT AS n
-        FROM frequent, json_tree(body)
+          CASE WHEN bool_or(coarse OR %4$s) THEN max(atom::BIGINT) ELSE sum(atom::BIGINT) END)::BIGINT AS n
+        FROM several, json_tree(body)
         WHERE type IN ('BIGINT', 'UBIGINT') AND (%3$s OR %4$s)
         GROUP BY node, path, key, fullkey
       ), spans AS (
-        SELECT node, round(sum(epoch(
-          TRY_CAST(regexp_replace(span, '^(\\d+)\\.', '\\1 days ') AS INTERVAL))))::BIGINT AS s
-        FROM frequent GROUP BY node
+        SELECT node, round(if(bool_or(coarse), max(counted), sum(counted)))::BIGINT AS s
+        FROM several GROUP BY node
       ), patches AS (
         SELECT node, list_reduce(list(patch), lambda a, b: json_merge_patch(a, b)) AS patch FROM (
           SELECT node, CASE WHEN path = '$' THEN json_group_object(key, n)

@@ -4,8 +4,8 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 
 /**
- * Uses a day of one node, as SQL. A count covers a day, or the first hour after a start, and a day
- * keeps only a node's last message. So counts cannot be added, but their rates can.
+ * Uses a day of one node, as SQL. A count covers a day, or the first hour after a start, or both.
+ * So counts cannot be added, but their rates can.
  */
 public final class UseRate {
 
