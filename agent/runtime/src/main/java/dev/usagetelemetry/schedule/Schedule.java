@@ -9,14 +9,23 @@ import java.time.Duration;
  *
  * @param shift added once, before the second message, so that nodes that restarted together stop
  *     reporting together
+ * @param looksEarly whether an early first message also makes the agent look for deprecated
+ *     features sooner, for a vendor who tries a profile
  */
-public record Schedule(Duration first, Duration interval, Duration shift) {
+public record Schedule(Duration first, Duration interval, Duration shift, boolean looksEarly) {
 
   /** Late enough that short-lived servers, above all in tests, never report. */
   public static final Duration FIRST = Duration.ofHours(1);
 
   /** Once a day. */
   public static final Duration INTERVAL = Duration.ofHours(24);
+
+  private static final long LOOK_NANOS = Duration.ofHours(1).toNanos();
+
+  /** With a look for deprecated features every hour. */
+  public Schedule(Duration first, Duration interval, Duration shift) {
+    this(first, interval, shift, false);
+  }
 
   /** Requires a positive interval and no negative values. */
   public Schedule {
@@ -26,11 +35,14 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
-   * How often the agent looks for deprecated features: every hour. Somebody who tries it with an
-   * earlier first message does not wait longer for these lines either.
+   * When to look for deprecated features again: after an hour at most. Shorter pauses grow with the
+   * uptime, so that a setting for a trial costs nothing if it stays in production.
+   *
+   * @param last nanoseconds from the start to the last look or message
    */
-  long nanosBetweenLooks() {
-    return Math.min(FIRST.toNanos(), Math.max(first.toNanos(), Duration.ofSeconds(2).toNanos()));
+  long nextLookAfter(long last) {
+    var pause = looksEarly ? Math.max(first.toNanos(), last / 4) : LOOK_NANOS;
+    return last + Math.min(pause, LOOK_NANOS);
   }
 
   /**

@@ -143,7 +143,8 @@ public final class Telemetry implements Runnable {
             new Schedule(
                 settings.firstReport().orElse(Schedule.FIRST),
                 settings.interval().orElse(Schedule.INTERVAL),
-                jitter(settings.spread())),
+                jitter(settings.spread()),
+                !settings.profiles().isEmpty() || !settings.brandedFor().isEmpty()),
             log(header, server, reporting),
             ticker,
             listeners(known, reporting, header),

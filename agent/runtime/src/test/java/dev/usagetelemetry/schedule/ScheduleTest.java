@@ -47,4 +47,18 @@ class ScheduleTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Schedule(Duration.ofHours(-1), Duration.ofHours(1), Duration.ZERO));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, PT10S, PT1H10S",
+    "true, PT10S, PT20S",
+    "true, PT4M, PT5M",
+    "true, PT9H, PT10H"
+  })
+  void only_a_vendors_trial_looks_for_deprecated_features_sooner_and_only_at_first(
+      boolean looksEarly, Duration last, Duration next) {
+    var trial = new Schedule(Duration.ofSeconds(10), Schedule.INTERVAL, Duration.ZERO, looksEarly);
+
+    assertThat(trial.nextLookAfter(last.toNanos())).isEqualTo(next.toNanos());
+  }
 }
