@@ -23,6 +23,11 @@ public interface MessageSender {
   /** Reads the server. */
   Report report() throws Exception;
 
+  /** False if there is nothing to look for between two messages. */
+  default boolean mayFindDeprecated() {
+    return false;
+  }
+
   /** The deprecated features that have come into use. Makes no message, and resets no counter. */
   default List<DeprecatedUse> newlyDeprecated() throws Exception {
     return List.of();

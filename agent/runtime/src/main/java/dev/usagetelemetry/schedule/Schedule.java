@@ -9,10 +9,8 @@ import java.time.Duration;
  *
  * @param shift added once, before the second message, so that nodes that restarted together stop
  *     reporting together
- * @param looksEarly whether an early first message also makes the agent look for deprecated
- *     features sooner, for a vendor who tries a profile
  */
-public record Schedule(Duration first, Duration interval, Duration shift, boolean looksEarly) {
+public record Schedule(Duration first, Duration interval, Duration shift) {
 
   /** Late enough that short-lived servers, above all in tests, never report. */
   public static final Duration FIRST = Duration.ofHours(1);
@@ -20,12 +18,10 @@ public record Schedule(Duration first, Duration interval, Duration shift, boolea
   /** Once a day. */
   public static final Duration INTERVAL = Duration.ofHours(24);
 
-  private static final long LOOK_NANOS = Duration.ofHours(1).toNanos();
+  /** The pauses between two looks for deprecated features, in nanoseconds. */
+  private static final long SHORTEST_PAUSE = Duration.ofSeconds(2).toNanos();
 
-  /** With a look for deprecated features every hour. */
-  public Schedule(Duration first, Duration interval, Duration shift) {
-    this(first, interval, shift, false);
-  }
+  private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
 
   /** Requires a positive interval and no negative values. */
   public Schedule {
@@ -35,14 +31,15 @@ public record Schedule(Duration first, Duration interval, Duration shift, boolea
   }
 
   /**
-   * When to look for deprecated features again: after an hour at most. Shorter pauses grow with the
-   * uptime, so that a setting for a trial costs nothing if it stays in production.
+   * When to look for deprecated features again: after an hour. An earlier first message shortens
+   * the pauses, so that a vendor can try a mark. They grow with the uptime, in case that setting
+   * stays in production.
    *
    * @param last nanoseconds from the start to the last look or message
    */
   long nextLookAfter(long last) {
-    var pause = looksEarly ? Math.max(first.toNanos(), last / 4) : LOOK_NANOS;
-    return last + Math.min(pause, LOOK_NANOS);
+    var pause = Math.max(SHORTEST_PAUSE, Math.max(first.toNanos(), last / 4));
+    return last + Math.min(pause, LONGEST_PAUSE);
   }
 
   /**

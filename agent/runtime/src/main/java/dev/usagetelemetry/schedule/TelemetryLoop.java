@@ -156,7 +156,10 @@ public final class TelemetryLoop implements Runnable {
   /** Waits until the given time or the end of the phase; returns whether the phase still lasts. */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
-      var nextLook = now.serving ? schedule.nextLookAfter(lastLook) : Ticker.NEVER;
+      var nextLook =
+          now.serving && sender.mayFindDeprecated()
+              ? schedule.nextLookAfter(lastLook)
+              : Ticker.NEVER;
       if (isConsentCheckDue) {
         isConsentCheckDue = false;
         tryAsk();

@@ -33,6 +33,10 @@ public final class Reporting implements MessageSender {
   private final Server server;
   private final ProfileHeader header;
   private @Nullable Reporter reporter;
+
+  /** Whether a field is marked as deprecated; true until the profiles have been read. */
+  private volatile boolean mayHaveMarks = true;
+
   private volatile @Nullable Consent lastDecision;
   private volatile @Nullable String fields;
   private @Nullable Transmission transmission;
@@ -49,7 +53,9 @@ public final class Reporting implements MessageSender {
   public synchronized Reporter reporter() throws IOException {
     var ready = reporter;
     if (ready == null) {
-      ready = new ServerReaders(context, server).newReporter();
+      var readers = new ServerReaders(context, server);
+      ready = readers.newReporter();
+      mayHaveMarks = readers.haveDeprecatedFields();
       reporter = ready;
     }
     return ready;
@@ -77,6 +83,11 @@ public final class Reporting implements MessageSender {
   @Override
   public Report report() throws IOException {
     return reporter().report(Reporter.Occasion.MESSAGE).alsoLeavingOut(server.missingCaptures());
+  }
+
+  @Override
+  public boolean mayFindDeprecated() {
+    return mayHaveMarks;
   }
 
   @Override

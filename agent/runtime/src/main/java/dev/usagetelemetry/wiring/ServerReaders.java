@@ -119,9 +119,20 @@ final class ServerReaders {
     return embedded;
   }
 
+  /** Whether the server has any, or a component that may still start in it. */
+  boolean haveDeprecatedFields() throws IOException {
+    return hasMarks(context.profiles().get(server.profile()))
+        || context.profiles().components().stream()
+            .anyMatch(each -> isNeeded(each, Occasion.DEPRECATIONS));
+  }
+
+  private static boolean hasMarks(Profile profile) {
+    return profile.hasField(field -> !field.deprecations().isEmpty());
+  }
+
   private boolean isNeeded(Profile other, Occasion occasion) {
     return occasion == Occasion.DEPRECATIONS
-        ? context.addsSections(other) && other.hasField(field -> !field.deprecations().isEmpty())
+        ? context.addsSections(other) && hasMarks(other)
         : other.rank() != Profile.Rank.UNKNOWN;
   }
 }

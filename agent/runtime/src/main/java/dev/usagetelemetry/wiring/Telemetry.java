@@ -143,8 +143,7 @@ public final class Telemetry implements Runnable {
             new Schedule(
                 settings.firstReport().orElse(Schedule.FIRST),
                 settings.interval().orElse(Schedule.INTERVAL),
-                jitter(settings.spread()),
-                !settings.profiles().isEmpty() || !settings.brandedFor().isEmpty()),
+                jitter(settings.spread())),
             log(header, server, reporting),
             ticker,
             listeners(known, reporting, header),

@@ -73,7 +73,7 @@ class ServerLogTest {
       assertThat(logback.log(new Slf4jLogging("")).write(TEXT)).isEqualTo(Reach.LOGGER_OFF);
       assertThat(log4j.log(new Log4j2Logging(), new Slf4jLogging("")).write(TEXT))
           .isEqualTo(Reach.LOGGER_OFF);
-      assertThat(jul().write(TEXT)).isEqualTo(Reach.NOBODY);
+      assertThat(jul().write(TEXT)).isEqualTo(Reach.LOGGER_OFF);
       assertThat(log4j.file()).isEmptyFile();
     }
   }

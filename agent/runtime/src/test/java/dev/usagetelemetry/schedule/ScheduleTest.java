@@ -50,15 +50,16 @@ class ScheduleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "false, PT10S, PT1H10S",
-    "true, PT10S, PT20S",
-    "true, PT4M, PT5M",
-    "true, PT9H, PT10H"
+    "PT1H, PT1H, PT2H",
+    "PT5H, PT0S, PT1H",
+    "PT10S, PT10S, PT20S",
+    "PT10S, PT4M, PT5M",
+    "PT10S, PT9H, PT10H"
   })
-  void only_a_vendors_trial_looks_for_deprecated_features_sooner_and_only_at_first(
-      boolean looksEarly, Duration last, Duration next) {
-    var trial = new Schedule(Duration.ofSeconds(10), Schedule.INTERVAL, Duration.ZERO, looksEarly);
+  void looks_for_deprecated_features_every_hour_and_sooner_at_the_beginning_of_a_trial(
+      Duration first, Duration last, Duration next) {
+    var looks = new Schedule(first, Schedule.INTERVAL, Duration.ZERO);
 
-    assertThat(trial.nextLookAfter(last.toNanos())).isEqualTo(next.toNanos());
+    assertThat(looks.nextLookAfter(last.toNanos())).isEqualTo(next.toNanos());
   }
 }

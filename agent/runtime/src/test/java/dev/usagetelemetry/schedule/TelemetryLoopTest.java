@@ -76,6 +76,8 @@ class TelemetryLoopTest {
   private Map<String, String> leftOut = Map.of();
   private List<DeprecatedUse> deprecated = List.of();
 
+  private boolean hasMarks;
+
   /** What the next looks between messages find, in order. */
   private final Deque<DeprecatedUse> uses = new ArrayDeque<>();
 
@@ -115,6 +117,11 @@ class TelemetryLoopTest {
         }
 
         @Override
+        public boolean mayFindDeprecated() {
+          return hasMarks;
+        }
+
+        @Override
         public List<DeprecatedUse> newlyDeprecated() {
           return Optional.ofNullable(uses.poll()).stream().toList();
         }
@@ -151,11 +158,12 @@ class TelemetryLoopTest {
     List<Duration> expected = IntStream.range(0, 30).mapToObj(day -> HOUR.plusDays(day)).toList();
     assertThat(reported).isEqualTo(expected);
     assertThat(sent).isEqualTo(expected);
-    assertThat(ticker.parkCount()).as("wakes up once an hour").isEqualTo(30 * 24);
+    assertThat(ticker.parkCount()).as("does not wake up in between").isEqualTo(31);
   }
 
   @Test
   void names_a_deprecated_feature_within_an_hour_and_sends_nothing_for_that() {
+    hasMarks = true;
     ticker.at(
         HOUR.plusMinutes(61),
         () -> uses.add(new DeprecatedUse("xml", "", new Deprecation("", "", ""))));
@@ -169,6 +177,7 @@ class TelemetryLoopTest {
 
   @Test
   void does_not_look_for_deprecated_features_in_a_server_that_has_stopped() {
+    hasMarks = true;
     uses.add(new DeprecatedUse("xml", "", new Deprecation("", "", "")));
     ticker.at(Duration.ofMinutes(30), loop::serverStopped);
 
