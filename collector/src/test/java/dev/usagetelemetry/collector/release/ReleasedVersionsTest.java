@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests lists of versions as people write and save them. */
@@ -168,5 +169,24 @@ class ReleasedVersionsTest {
             read(text, UTF_16LE))) {
       assertThat(released.contain("kafka", "4.4.0")).isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "04.11.2026, 22.05.2026, 2026-11-04",
+    "4/11/2026, 22/5/2026, 2026-11-04",
+    "04/11/2026 10:30, 05/22/2026 10:30, 2026-04-11",
+    "04-11-2026, 22-05-2026, 2026-11-04",
+    "04/11/2026, 22.05.2026,",
+    "04/11/2026, 22/05/2026;05/22/2027,",
+    "04.11.2026, 05.05.2026,",
+    "04.11.2026, 2026-05-22 # 22.05.2026,"
+  })
+  void anotherDateOfTheSameFormTellsTheOrderOfDayAndMonth(
+      String date, String later, LocalDate meant) throws IOException {
+    var versions = read("kafka;4.4.0;%s\nkafka;4.3.1;%s".formatted(date, later), UTF_8);
+
+    assertThat(versions.release("kafka", "4.4.0").orElseThrow().date()).isEqualTo(meant);
+    assertThat(warnings).hasSize(meant == null ? 1 : 0);
   }
 }

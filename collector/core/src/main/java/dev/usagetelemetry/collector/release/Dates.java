@@ -47,7 +47,7 @@ final class Dates {
 
   private Dates() {}
 
-  private static Pattern alone(String date) {
+  static Pattern alone(String date) {
     return Pattern.compile("(?i)(?<![\\w.-])" + date + "(?![\\w-]|\\.\\d)");
   }
 
@@ -100,7 +100,7 @@ final class Dates {
             day -> readings.size() == 1 ? new WrittenDate.Clear(day) : new WrittenDate.Ambiguous());
   }
 
-  private static Optional<LocalDate> day(String year, String month, String day) {
+  static Optional<LocalDate> day(String year, String month, String day) {
     try {
       return Optional.of(
           LocalDate.of(Integer.parseInt(year), Integer.parseInt(month), Integer.parseInt(day)));

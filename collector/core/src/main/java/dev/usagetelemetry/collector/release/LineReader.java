@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +31,24 @@ final class LineReader {
   private static final int LONGEST_NAME = 16;
 
   private final Subjects subjects;
+  private final DateOrder order = new DateOrder();
   private @Nullable ColumnNames columns;
 
-  LineReader(Subjects subjects) {
+  /** Looks at the dates of all lines first. */
+  LineReader(Subjects subjects, Stream<String> lines) {
     this.subjects = subjects;
+    lines.map(LineReader::withoutComment).forEach(order::learn);
+  }
+
+  private static String withoutComment(String line) {
+    return COMMENT.matcher(line).replaceFirst("");
   }
 
   /**
    * The versions in a line: none if it is a comment or a heading, and empty if it makes no sense.
    */
   Optional<List<Entry>> read(String whole) {
-    var line = Dates.asWords(COMMENT.matcher(whole).replaceFirst(""));
+    var line = order.settle(Dates.asWords(withoutComment(whole)));
     if (line.codePoints().noneMatch(Character::isLetterOrDigit)) {
       return Optional.of(List.of());
     }

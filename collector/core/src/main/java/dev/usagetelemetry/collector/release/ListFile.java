@@ -25,7 +25,8 @@ final class ListFile {
   static List<Entry> read(Path file, String text, Subjects subjects, Consumer<String> warnings)
       throws IOException {
     ReleasedVersions.requireFew(file, text.lines().count(), "lines");
-    var reader = new LineReader(subjects);
+    var reader =
+        new LineReader(subjects, text.lines().filter(line -> line.length() <= LONGEST_LINE));
     var all = new ArrayList<Entry>();
     var problems = new ArrayList<String>();
     var number = 0;
