@@ -21,6 +21,12 @@
       <version>${vertx.version}</version>
     </dependency>
     <dependency>
+      <!-- For its handlers of authentication. -->
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web</artifactId>
+      <version>${vertx-web.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>

@@ -14,6 +14,7 @@
 
   <properties>
     <vertx.version>5.2.5</vertx.version>
+    <vertx-web.version>5.2.3</vertx-web.version>
     <micrometer.version>1.18.0</micrometer.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
@@ -35,6 +36,11 @@
   <dependencyManagement>
     <dependencies>
       <!-- Libraries that others bring in two versions. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>

@@ -194,5 +194,5 @@ var Charts = (function () {
     element.replaceChildren(all);
   }
 
-  return { figures: figures, labels: labels, draw: draw, fillTable: fillTable };
+  return { figures: figures, labels: labels, draw: draw, fillTable: fillTable, csv: csv, download: download };
 })();

@@ -14,7 +14,7 @@ final class FailureText {
 
   private FailureText() {}
 
-  static String of(Exception failure) {
+  static String of(Throwable failure) {
     var line = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (failure instanceof FileSystemException ofFile) {
       var why = reason(ofFile);

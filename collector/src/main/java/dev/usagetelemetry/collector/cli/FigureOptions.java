@@ -1,10 +1,14 @@
 package dev.usagetelemetry.collector.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -12,17 +16,19 @@ import picocli.CommandLine.Option;
 final class FigureOptions {
 
   private static final int MOST_CROSSED = 10;
+  private static final int MIN_GROUP = 20;
 
   @Mixin private ReleaseOptions releases;
 
   @Option(
       names = "--min-group",
       paramLabel = "N",
-      defaultValue = "20",
       converter = Bounds.Count.class,
       description =
-          "The smallest group of nodes that the page shows (${DEFAULT-VALUE}). Use 1 for your own fleet.")
-  private int minGroup;
+          "The smallest group of nodes that the page shows ("
+              + MIN_GROUP
+              + "). With 1, it shows single servers.")
+  private @Nullable Integer minGroup;
 
   @Option(
       names = "--cross",
@@ -38,7 +44,32 @@ final class FigureOptions {
       description = "Keeps test installations, which ran for less than a day, in the shares.")
   private boolean withTests;
 
+  @Option(
+      names = "--own-fleet",
+      description =
+          "All servers are your own: run stores their service labels, and the figures list the"
+              + " services. Implies --min-group 1 and --with-tests.")
+  private boolean isOwnFleet;
+
+  boolean isOwnFleet() {
+    return isOwnFleet;
+  }
+
+  ReleaseOptions releases() {
+    return releases;
+  }
+
   PublicationPolicy policy(Products products) throws IOException {
+    return rules(products).with(releases.read(products));
+  }
+
+  /** The same without versions and advisories. */
+  PublicationPolicy rules(Products products) {
+    var threshold = new Threshold(requireNonNullElse(minGroup, isOwnFleet ? 1 : MIN_GROUP));
+    if (isOwnFleet && !threshold.isOwnFleet()) {
+      throw new IllegalArgumentException(
+          "--own-fleet shows single services, so leave out --min-group");
+    }
     if (crossed.size() > MOST_CROSSED) {
       throw new IllegalArgumentException("--cross takes up to %d fields".formatted(MOST_CROSSED));
     }
@@ -49,8 +80,7 @@ final class FigureOptions {
         throw new IllegalArgumentException("--cross: no product has a field " + field);
       }
     }
-    var lists = releases.read(products);
     return new PublicationPolicy(
-        new Threshold(minGroup), lists.versions(), lists.advisories(), crossed, withTests);
+        threshold, null, Advisories.NONE, crossed, withTests || isOwnFleet, isOwnFleet);
   }
 }

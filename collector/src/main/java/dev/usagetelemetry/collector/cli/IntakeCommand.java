@@ -1,15 +1,18 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.ServiceLabels;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.kafka.TopicCheck;
 import dev.usagetelemetry.collector.kafka.TopicWriter;
+import dev.usagetelemetry.collector.reload.Polling;
 import dev.usagetelemetry.collector.server.Collector;
 import dev.usagetelemetry.collector.server.Documents;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,26 +40,38 @@ final class IntakeCommand implements Callable<Integer> {
 
   @Mixin private ReleaseOptions releases;
 
+  @Option(
+      names = "--own-fleet",
+      description = "All servers are your own: their service labels go into the topic.")
+  private boolean isOwnFleet;
+
   @Override
   public Integer call() throws Exception {
-    var all = known.products();
-    var products = choice.of(all);
-    var notices = ReleaseOptions.notices(releases.read(all), products);
+    var listening = listen.listening(isOwnFleet);
+    var clock = Clock.systemUTC();
+    var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    var news = new News(known.reloaded(metrics), choice, releases, metrics, clock);
     var settings = kafka.settings(to);
     TopicCheck.start(settings);
-    var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    var reader = new MessageReader(products, new UnknownFields(metrics));
+    var unknown = new UnknownFields(metrics);
+    var labels = new ServiceLabels(isOwnFleet, metrics, clock);
     try (var stopping = new GracefulShutdown(() -> {});
-        var topic = new TopicWriter(settings, Clock.systemUTC());
-        var collector =
-            Collector.start(
-                listen.listening(),
-                metrics,
-                reader,
-                topic,
-                new Documents(topic, metrics).with(notices))) {
-      listen.printAddress(collector.port(), products.all().size());
-      stopping.await();
+        var topic = new TopicWriter(settings, clock)) {
+      Function<News.State, Collector.Served> served =
+          now ->
+              new Collector.Served(
+                  new MessageReader(now.chosen(), unknown, labels),
+                  new Documents(topic, metrics).with(now.notices()));
+      try (var collector = Collector.start(listening, metrics, topic, served.apply(news.state()))) {
+        Polling.start(
+            () -> {
+              if (news.refresh()) {
+                collector.serve(served.apply(news.state()));
+              }
+            });
+        listen.printAddress(collector.port(), news.state().chosen().all().size());
+        stopping.await();
+      }
     }
     return 0;
   }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.intake.Networks;
+import dev.usagetelemetry.collector.server.Access;
 import dev.usagetelemetry.collector.server.Listening;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,9 @@ final class ListenOptions {
       names = "--bind",
       paramLabel = "ADDR",
       defaultValue = "127.0.0.1",
-      description = "The address to listen on. Without it, only this machine can connect.")
+      description =
+          "The address to listen on. Without it, only this machine can connect. To keep others"
+              + " out, set COLLECTOR_PAGE_PASSWORD for readers and COLLECTOR_SENDER_TOKEN for senders.")
   private String bind;
 
   @Option(
@@ -51,8 +54,15 @@ final class ListenOptions {
           "A PKCS#12 file with the certificate. Set its password in COLLECTOR_KEYSTORE_PASSWORD.")
   private @Nullable Path keyStore;
 
-  Listening listening() {
-    return new Listening(bind, port, perAddress, Networks.of(proxies), keyStore);
+  /** Reads the secrets too, so call it before anything takes time or changes a file. */
+  Listening listening(boolean isOwnFleet) {
+    var access = Access.of(System.getenv(), isOwnFleet);
+    var listening = new Listening(bind, port, perAddress, Networks.of(proxies), keyStore, access);
+    if (isOwnFleet && access.password() == null && !listening.isLoopback()) {
+      throw new IllegalArgumentException(
+          "with --own-fleet, a collector that other machines can reach needs " + Access.PASSWORD);
+    }
+    return listening;
   }
 
   /**

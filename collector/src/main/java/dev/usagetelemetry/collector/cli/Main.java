@@ -31,6 +31,7 @@ import picocli.CommandLine.ScopeType;
       StoreCommand.class,
       PublishCommand.class,
       QueryCommand.class,
+      DeleteCommand.class,
       OpenSearchCommand.class,
       FleetCommand.class,
       SimulateCommand.class

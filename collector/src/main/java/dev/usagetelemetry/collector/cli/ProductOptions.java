@@ -2,11 +2,15 @@ package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.KeptSchemas;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
@@ -53,5 +57,22 @@ final class ProductOptions {
   /** The products with a schema. */
   List<String> ids() {
     return schemas().stream().map(NamedSchema::id).distinct().toList();
+  }
+
+  /** The products for a command that keeps running. */
+  Reloaded<Products> reloaded(MeterRegistry metrics) throws IOException {
+    return new Reloaded<>(
+        "schema",
+        given.stream().map(Given::file).toList(),
+        metrics,
+        (before, warnings) -> products());
+  }
+
+  /** The same for one that stores messages in a folder, which keeps each schema. */
+  Reloaded<Products> reloaded(DataFolder data, MeterRegistry metrics) throws IOException {
+    var files =
+        Stream.concat(given.stream().map(Given::file), Stream.of(data.deletedFields())).toList();
+    return new Reloaded<>(
+        "schema", files, metrics, (before, warnings) -> KeptSchemas.keep(data, schemas()));
   }
 }

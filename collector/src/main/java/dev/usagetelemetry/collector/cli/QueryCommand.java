@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.KeptSchemas;
+import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -109,8 +110,16 @@ final class QueryCommand implements Callable<Integer> {
     var answering =
         new Query(
             messages.scratch(), products, files -> maker.make(files, today), policy.threshold());
+    Archive.Reading<ResultTable> reading = files -> answering.answer(sql, files);
+    var hidesLabels = policy.threshold().isOwnFleet() && !policy.withServices();
     return new Archive(messages, products)
-        .read(today, null, files -> answering.answer(sql, only(files, products)));
+        .read(
+            today,
+            null,
+            files ->
+                hidesLabels
+                    ? ServiceColumns.hiddenFrom(reading, only(files, products), messages.scratch())
+                    : reading.of(only(files, products)));
   }
 
   private Map<String, List<Path>> only(Map<String, List<Path>> files, Products products) {

@@ -4,7 +4,9 @@ import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Advisories.Source;
 import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.notice.NoticeDocuments;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +14,8 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ITypeConverter;
@@ -63,7 +67,37 @@ final class ReleaseOptions {
         versions, advisories, products, Clock.systemUTC().instant(), ReleaseOptions::warn);
   }
 
-  private static void warn(String line) {
+  /** The versions for a command that keeps running; empty without a list. */
+  Reloaded<Optional<ReleasedVersions>> versions(Supplier<Products> products, MeterRegistry metrics)
+      throws IOException {
+    return new Reloaded<>(
+        "versions",
+        versions,
+        metrics,
+        (before, warnings) -> {
+          if (versions.isEmpty()) {
+            return Optional.empty();
+          }
+          var now = ReleasedVersions.in(versions, products.get(), warnings);
+          if (before != null) {
+            now.requireNoneEmptiedSince(before.orElseThrow());
+          }
+          return Optional.of(now);
+        });
+  }
+
+  /** The advisories for a command that keeps running. */
+  Reloaded<Advisories> advisories(Supplier<Products> products, MeterRegistry metrics)
+      throws IOException {
+    return new Reloaded<>(
+        "advisories",
+        advisories.stream().map(Source::path).distinct().toList(),
+        metrics,
+        (before, warnings) ->
+            Advisories.in(advisories, products.get(), Clock.systemUTC().instant(), warnings));
+  }
+
+  static void warn(String line) {
     LoggerFactory.getLogger(Advisories.class).warn(line);
   }
 }

@@ -4,11 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.kafka.TopicReader;
 import dev.usagetelemetry.collector.opensearch.DocumentWriter;
+import dev.usagetelemetry.collector.reload.Polling;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.DayStore;
-import dev.usagetelemetry.collector.store.KeptSchemas;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -85,7 +86,14 @@ final class StoreCommand implements Callable<Integer> {
 
   private TopicReader intoFolder(Path folder) throws IOException {
     var data = DataFolder.in(folder);
-    var archive = new Archive(data, KeptSchemas.keep(data, known.schemas()));
+    var schemas = known.reloaded(data, new SimpleMeterRegistry());
+    var archive = new Archive(data, schemas.get());
+    Polling.start(
+        () -> {
+          if (schemas.refresh(false)) {
+            archive.use(schemas.get());
+          }
+        });
     return reader(TopicReader.Target.FOLDER, new DayFiles(data, archive, keep));
   }
 

@@ -18,7 +18,7 @@ class OptionsPageTest {
 
   /** The others are for a trial, and their help is enough. */
   private static final List<String> COMMANDS =
-      List.of("run", "intake", "store", "publish", "query");
+      List.of("run", "intake", "store", "publish", "query", "delete");
 
   private record Described(String usage, String meaning) {}
 

@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.Networks;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.server.Access;
 import dev.usagetelemetry.collector.server.Collector;
 import dev.usagetelemetry.collector.server.Documents;
 import dev.usagetelemetry.collector.server.Listening;
@@ -29,6 +30,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -72,11 +74,13 @@ class SlowBodiesIT {
         };
     collector =
         Collector.start(
-            new Listening("127.0.0.1", 0, 0, Networks.of(List.of()), null),
+            new Listening(
+                "127.0.0.1", 0, 0, Networks.of(List.of()), null, Access.of(Map.of(), false)),
             metrics,
-            new MessageReader(Products.with(List.of()), new UnknownFields(metrics)),
             store,
-            new Documents(store, metrics));
+            new Collector.Served(
+                new MessageReader(Products.with(List.of()), new UnknownFields(metrics)),
+                new Documents(store, metrics)));
   }
 
   @AfterEach

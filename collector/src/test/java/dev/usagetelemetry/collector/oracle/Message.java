@@ -34,6 +34,11 @@ record Message(Server server, String version, long time, long uptime, @Nullable 
     return time / DAY / 90;
   }
 
+  /** Its label; empty if it has none. */
+  String service() {
+    return (String) server.settings().getOrDefault("_service", "");
+  }
+
   boolean isYoung() {
     return uptime < DAY;
   }
@@ -55,6 +60,7 @@ record Message(Server server, String version, long time, long uptime, @Nullable 
     var job = server.jobs().get(field);
     return switch (field) {
       case "version" -> version;
+      case "_arrived" -> service().isEmpty() ? null : Long.valueOf(time % DAY);
       case "uptime" -> uptime;
       case "countedFor" -> countedFor();
       default ->

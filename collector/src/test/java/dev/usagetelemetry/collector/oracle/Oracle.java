@@ -49,7 +49,7 @@ final class Oracle {
     var verdict = new Verdict(world.minGroup());
     var figures = published.figures();
     var product = figures.at("/products/0");
-    verdict.keys(figures, "made minGroup fleet products inventory notes");
+    verdict.keys(figures, "made minGroup fleet products inventory notes services");
     for (var note : figures.path("notes")) {
       verdict.require(
           Set.of("RELEASES_DIFFER", "EARLIER_OPT_IN")
@@ -65,6 +65,7 @@ final class Oracle {
     if (product.isObject()) {
       var oracle = new Oracle(world, verdict, product);
       oracle.judgeProduct();
+      new ServiceChecks(world, verdict).judge(published);
       new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
       product
           .path("deprecations")

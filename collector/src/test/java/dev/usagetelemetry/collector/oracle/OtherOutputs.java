@@ -54,6 +54,9 @@ final class OtherOutputs {
       fleet_version_nodes nodes
       fleet_insecure_nodes insecure securityUnknown
       fleet_java_nodes nodes
+      services count yes no unknown
+      unlabeled_nodes unlabeled
+      service_advisories advisories
       """;
 
   /** The columns whose key in figures.json is not their own name. */
@@ -89,6 +92,7 @@ final class OtherOutputs {
           "version",
           "java",
           "question",
+          "service",
           "support");
 
   private static final Pattern SAMPLE = Pattern.compile("usage_telemetry_(\\w+)\\{(.*)} (\\S+)");
@@ -108,7 +112,7 @@ final class OtherOutputs {
 
   OtherOutputs(JsonNode figures, Verdict verdict) {
     this.verdict = verdict;
-    collect(figures, Set.of("", "reported"));
+    collect(figures, Set.of("", "reported", ServiceChecks.NO_LABEL));
   }
 
   private void collect(JsonNode object, Set<String> outer) {
@@ -122,7 +126,12 @@ final class OtherOutputs {
       note(property.getKey(), value, names);
       for (var part : value.isArray() ? value.values() : List.of(value)) {
         if (part.isObject()) {
-          collect(part, names);
+          // The answers about services are under the names of their questions.
+          var around = new HashSet<>(names);
+          if (part.has("unknown")) {
+            around.add(property.getKey());
+          }
+          collect(part, around);
         } else {
           write(part);
         }
@@ -182,6 +191,9 @@ final class OtherOutputs {
     }
     var underscore = Pattern.compile("_(.)");
     for (var row : published.rows()) {
+      if (text(row, "table").equals("services")) {
+        continue; // ServiceChecks holds each of its cells against the world.
+      }
       for (var cell : row.properties()) {
         if (cell.getValue().isNumber()) {
           var column = text(row, "table") + "." + cell.getKey();

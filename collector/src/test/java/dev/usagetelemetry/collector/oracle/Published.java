@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Publication;
 import dev.usagetelemetry.collector.query.Query;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
@@ -73,13 +74,13 @@ record Published(
             new Advisories.Source(
                 null, Files.writeString(folder.resolve("export.json"), Component.EXPORT)));
     var policy =
-        PublicationPolicy.of(
-                new Threshold(world.minGroup()),
-                List.of(list),
-                products,
-                List.of(CROSSED),
-                world.withTests())
-            .with(Advisories.in(sources, products, Instant.EPOCH, warning -> {}));
+        new PublicationPolicy(
+            new Threshold(world.minGroup()),
+            ReleasedVersions.in(List.of(list), products),
+            Advisories.in(sources, products, Instant.EPOCH, warning -> {}),
+            List.of(CROSSED),
+            world.withTests(),
+            world.isOwnFleet());
     var stored = DataFolder.in(data);
     var figures =
         new Archive(stored, products)

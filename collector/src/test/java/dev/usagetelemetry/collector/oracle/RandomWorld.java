@@ -166,6 +166,7 @@ final class RandomWorld {
       }
     }
     var cluster = servers.size();
+    values.put("_service", cluster % 11 == 10 ? "" : "service-" + cluster % 11);
     for (var node = 0; node < (int) values.get("configuration.clusterSize"); node++) {
       servers.add(new Server(servers.size(), cluster, starts, leaves, values, jobs));
     }

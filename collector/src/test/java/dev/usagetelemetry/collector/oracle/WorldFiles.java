@@ -19,12 +19,14 @@ final class WorldFiles {
   private static final Map<String, String> TYPES = new TreeMap<>();
 
   static {
-    Stream.of("version", "configuration.engine").forEach(field -> TYPES.put(field, "VARCHAR"));
+    Stream.of("version", "configuration.engine", "_service")
+        .forEach(field -> TYPES.put(field, "VARCHAR"));
     Stream.of("configuration.insecure", "configuration.legacy")
         .forEach(field -> TYPES.put(field, "BOOLEAN"));
     Stream.of(
             "uptime",
             "countedFor",
+            "_arrived",
             "configuration.clusterSize",
             "queues.count",
             "jobs.Running",

@@ -12,6 +12,7 @@ import dev.usagetelemetry.collector.figures.exposure.ExposureExport;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
 import dev.usagetelemetry.collector.figures.fields.FieldExport;
 import dev.usagetelemetry.collector.figures.inventory.InventoryExport;
+import dev.usagetelemetry.collector.figures.services.ServicesExport;
 import dev.usagetelemetry.collector.figures.use.UseExport;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,8 @@ public final class Exports {
               FieldExport.METRICS,
               DeprecationExport.METRICS,
               ExposureExport.METRICS,
-              InventoryExport.METRICS)
+              InventoryExport.METRICS,
+              ServicesExport.METRICS)
           .flatMap(List::stream)
           .toList();
 
@@ -63,7 +65,8 @@ public final class Exports {
               FieldExport.TABLES,
               DeprecationExport.TABLES,
               ExposureExport.TABLES,
-              InventoryExport.TABLES)
+              InventoryExport.TABLES,
+              ServicesExport.TABLES)
           .flatMap(List::stream)
           .toList();
 
@@ -73,6 +76,7 @@ public final class Exports {
     var export = new Export();
     figures.products().forEach(product -> add(product, export));
     Optional.ofNullable(figures.inventory()).ifPresent(all -> InventoryExport.add(all, export));
+    Optional.ofNullable(figures.services()).ifPresent(all -> ServicesExport.add(all, export));
     return export;
   }
 

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.figures.losses.Note;
+import dev.usagetelemetry.collector.figures.services.Services;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param products those with enough nodes
  * @param inventory of these products together; null if there is none
  * @param notes on what is missing from these figures
+ * @param services null unless the fleet is one's own
  */
 public record Figures(
     LocalDate made,
@@ -36,7 +38,8 @@ public record Figures(
     @Nullable Chart fleet,
     List<ProductFigures> products,
     @Nullable Inventory inventory,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Services services) {
   /** Figures from which nothing is missing. */
   public Figures(
       LocalDate made,
@@ -44,7 +47,7 @@ public record Figures(
       @Nullable Chart fleet,
       List<ProductFigures> products,
       @Nullable Inventory inventory) {
-    this(made, threshold, fleet, products, inventory, List.of());
+    this(made, threshold, fleet, products, inventory, List.of(), null);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
 import dev.usagetelemetry.collector.figures.losses.FieldNotes;
 import dev.usagetelemetry.collector.figures.losses.Note;
+import dev.usagetelemetry.collector.figures.services.ServicesMaker;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
@@ -47,6 +48,7 @@ public final class FiguresMaker {
       DayNotes.damaged(product, data, files.getOrDefault(product.id(), List.of()))
           .ifPresent(notes::add);
     }
+    var services = new ServicesMaker(products, policy, today);
     try (var database = DuckDb.inMemory(data.scratch())) {
 
       for (var entry : files.entrySet()) {
@@ -62,6 +64,7 @@ public final class FiguresMaker {
             var shown = ProductMaker.make(product.get(), stored, policy, products);
             if (shown.isPresent()) {
               made.add(shown.get());
+              services.add(product.get(), stored);
               notes.addAll(notes(product.get(), stored, files, today));
             }
           }
@@ -78,7 +81,8 @@ public final class FiguresMaker {
         fleet.isEmpty() ? null : FleetRow.chart(fleet),
         made.stream().map(ProductMaker.Made::figures).toList(),
         inventory,
-        List.copyOf(notes));
+        List.copyOf(notes),
+        inventory == null ? null : services.make(inventory.day()));
   }
 
   private static List<Note> notes(

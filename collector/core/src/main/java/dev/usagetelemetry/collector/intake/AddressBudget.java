@@ -5,16 +5,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Limits how many messages an address may send in a minute. Addresses are only in memory, for a
+ * Limits how many requests an address may send in a minute. Addresses are only in memory, for a
  * minute, and hashed with a key that changes each day and is never stored.
  */
-final class AddressBudget {
+public final class AddressBudget {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final long MINUTE = 60_000;
@@ -38,7 +39,7 @@ final class AddressBudget {
    *
    * @param mostInAMinute 0 for no limit
    */
-  AddressBudget(int mostInAMinute, Clock clock) {
+  public AddressBudget(int mostInAMinute, Clock clock) {
     this.mostInAMinute = mostInAMinute;
     this.clock = clock;
     this.key = newKey(clock.millis() / DAY);
@@ -46,9 +47,29 @@ final class AddressBudget {
 
   /** Whether one more message of this address is within its budget. */
   boolean allows(String address) {
-    if (mostInAMinute == 0) {
-      return true;
-    }
+    return mostInAMinute == 0 || count(address) <= mostInAMinute;
+  }
+
+  /** Counts a request, and returns how many this minute has had. */
+  public int count(String address) {
+    var counts = counts();
+    return counts
+        .computeIfAbsent(name(address, counts), none -> new AtomicInteger())
+        .incrementAndGet();
+  }
+
+  /** Whether an address has reached its limit. Asking does not count. */
+  public boolean isSpent(String address) {
+    var counts = counts();
+    var count = counts.isEmpty() ? null : counts.get(name(address, counts));
+    return count != null && count.get() >= mostInAMinute;
+  }
+
+  private long name(String address, Map<Long, AtomicInteger> counts) {
+    return counts.size() < MOST_ADDRESSES ? digest(address) : 0L;
+  }
+
+  private Map<Long, AtomicInteger> counts() {
     var now = clock.millis();
     if (key.day() != now / DAY) {
       key = newKey(now / DAY);
@@ -58,10 +79,7 @@ final class AddressBudget {
       current = new Minute(now / MINUTE, new ConcurrentHashMap<>());
       minute = current;
     }
-    var counts = current.counts();
-    var name = counts.size() < MOST_ADDRESSES ? digest(address) : 0L;
-    return counts.computeIfAbsent(name, none -> new AtomicInteger()).incrementAndGet()
-        <= mostInAMinute;
+    return current.counts();
   }
 
   private long digest(String address) {

@@ -86,7 +86,7 @@ record Batch(List<StoredMessage> messages, Reply reply) {
       try {
         var delivery = envelope.open();
         if (delivery.isPresent()) {
-          var message = reader.read(post.product(), post.named(), delivery.get());
+          var message = reader.read(post.product(), post.named(), post.service(), delivery.get());
           messages.add(message);
           grown = message.body().contains(SchemaField.UNKNOWN) ? message.body().length() : 0;
         }

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Receives messages. Each is read, stored, and answered when it is on disk. Only reading needs a
@@ -41,11 +42,11 @@ public final class Intake {
   private final WorkerExecutor workers;
   private final AddressBudget budget;
   private final Senders senders;
-  private final MessageReader reader;
+  private final Supplier<MessageReader> reader;
   private final Destination store;
   private final MessageCounts counts;
   private final Refusals refusals;
-  private final NoticeReplies notices;
+  private final Supplier<NoticeReplies> notices;
   private final AtomicInteger atWork = new AtomicInteger();
   private final AtomicLong bytesAtWork = new AtomicLong();
 
@@ -59,11 +60,11 @@ public final class Intake {
       Vertx engine,
       int mostInAMinute,
       Networks proxies,
-      MessageReader reader,
+      Supplier<MessageReader> reader,
       Destination store,
       MeterRegistry metrics,
-      NoticeReplies notices) {
-    reader.prepare();
+      Supplier<NoticeReplies> notices) {
+    reader.get().prepare();
     this.engine = engine;
     this.workers = engine.createSharedWorkerExecutor("intake", WORKERS);
     this.budget = new AddressBudget(mostInAMinute, Clock.systemUTC());
@@ -91,11 +92,19 @@ public final class Intake {
   public Future<Reply> receive(HttpServerRequest request, Post post) {
     return admit(request, post)
         .onFailure(failure -> refusals.count(post, Reply.refusal(failure)))
-        .otherwise(
-            failure ->
-                post.otlp()
-                    .map(encoding -> Reply.failed(failure, encoding))
-                    .orElseGet(() -> Reply.failed(failure)));
+        .otherwise(failure -> failed(post, failure));
+  }
+
+  /** Counts and answers a post that lacks the senders' token. */
+  public Reply refuseStranger(Post post, RefusedRequest refused) {
+    refusals.countStranger(post, refused);
+    return failed(post, refused);
+  }
+
+  private static Reply failed(Post post, Throwable failure) {
+    return post.otlp()
+        .map(encoding -> Reply.failed(failure, encoding))
+        .orElseGet(() -> Reply.failed(failure));
   }
 
   private Future<Reply> admit(HttpServerRequest request, Post post) {
@@ -125,8 +134,9 @@ public final class Intake {
   }
 
   private Batch read(Post post, Buffer body, HeldBytes held) throws RefusedRequest {
-    var batch = Batch.read(post, body.getBytes(), reader, held, bad -> refusals.count(post, bad));
-    return new Batch(batch.messages(), notices.after(batch, post));
+    var batch =
+        Batch.read(post, body.getBytes(), reader.get(), held, bad -> refusals.count(post, bad));
+    return new Batch(batch.messages(), notices.get().after(batch, post));
   }
 
   /** Stores a portion, and the next one when that is on disk. Runs on a worker. */
@@ -152,11 +162,11 @@ public final class Intake {
 
   /** The notices of the product whose messages would be posted like this. */
   public Reply notices(Post asIfPosted) {
-    return notices.of(reader.productOf(asIfPosted.product(), asIfPosted.named()));
+    return notices.get().of(reader.get().productOf(asIfPosted.product(), asIfPosted.named()));
   }
 
   /** Whether it takes messages of a product. */
   public boolean knows(String product) {
-    return reader.knows(product);
+    return reader.get().knows(product);
   }
 }

@@ -6,6 +6,8 @@ import dev.usagetelemetry.collector.identity.NodeKey;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -22,11 +24,18 @@ public final class MessageReader {
   private final Products products;
   private final ProductFinder finder;
   private final UnknownFields unknown;
+  private final ServiceLabels labels;
 
+  /** Stores no service labels. */
   public MessageReader(Products products, UnknownFields unknown) {
+    this(products, unknown, new ServiceLabels(false, new SimpleMeterRegistry(), Clock.systemUTC()));
+  }
+
+  public MessageReader(Products products, UnknownFields unknown, ServiceLabels labels) {
     this.products = products;
     this.finder = new ProductFinder(products);
     this.unknown = unknown;
+    this.labels = labels;
   }
 
   /** Reads a synthetic message: the first one loads classes for seconds on a busy machine. */
@@ -35,7 +44,7 @@ public final class MessageReader {
       try {
         var body =
             JsonBody.parse("{\"version\":\"1.0.0\",\"uptime\":\"00:00:01\"}".getBytes(UTF_8));
-        read(product, new Delivery("", null, body), notALoss -> {});
+        read(product, "", new Delivery("", null, body), notALoss -> {});
       } catch (RefusedRequest alsoReadsIt) {
         // Its schema may know neither field.
       }
@@ -48,7 +57,7 @@ public final class MessageReader {
    * @throws RefusedRequest if the bytes are not a message
    */
   public StoredMessage read(String productId, byte[] body) throws RefusedRequest {
-    return read(productId, productId, new Delivery("", null, JsonBody.parse(body)));
+    return read(productId, productId, "", new Delivery("", null, JsonBody.parse(body)));
   }
 
   /** The id of the product that a request without a message names; empty if it is not known. */
@@ -71,22 +80,27 @@ public final class MessageReader {
    *
    * @param inPath the product that the URL names; empty if none
    * @param inHeader the product that the header names; empty if none
+   * @param service the label that the request has; empty if none
    */
-  StoredMessage read(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
+  StoredMessage read(String inPath, String inHeader, String service, Delivery delivery)
+      throws RefusedRequest {
     var product = finder.find(inPath, inHeader, delivery);
     try {
-      return read(product, delivery, dropped -> unknown.count(product.id(), dropped));
+      return read(product, service, delivery, dropped -> unknown.count(product.id(), dropped));
     } catch (RefusedRequest refused) {
       throw refused.of(product.id());
     }
   }
 
-  private static StoredMessage read(Product product, Delivery delivery, Consumer<Dropped> losses)
+  private StoredMessage read(
+      Product product, String service, Delivery delivery, Consumer<Dropped> losses)
       throws RefusedRequest {
     JsonBody.requireSmall(delivery.message());
     if (!(delivery.message() instanceof ObjectNode message)) {
       throw new RefusedRequest(BAD_REQUEST, "not a JSON object");
     }
+    var deleted = products.deletedFields(product.id());
+    deleted.removeFromMessage(message);
     var dropped = KnownFields.keep(message, product);
     if (!message.has("version") && !message.has("uptime")) {
       throw new RefusedRequest(BAD_REQUEST, "\"version\" and \"uptime\" are missing or invalid");
@@ -96,8 +110,12 @@ public final class MessageReader {
     if (text.length() > MessageBody.LONGEST) {
       throw RefusedRequest.tooLong(MessageBody.LONGEST);
     }
-    dropped.forEach(losses);
-    return new StoredMessage(
-        product.id(), NodeKey.of(product, message, text, delivery.key()), text);
+    dropped.stream()
+        .filter(
+            each -> each.reason() != Dropped.Reason.UNKNOWN_FIELD || !deleted.areIn(each.field()))
+        .forEach(losses);
+    var isLabeled = labels.add(service, product.id(), message);
+    var node = NodeKey.of(product, message, isLabeled ? service + text : text, delivery.key());
+    return new StoredMessage(product.id(), node, isLabeled ? message.toString() : text);
   }
 }

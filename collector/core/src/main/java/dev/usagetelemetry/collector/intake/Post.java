@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param type its {@code Content-Type}
  * @param key the same in each attempt; null if it has none
  * @param source of a CloudEvent whose attributes a relay has moved into headers
+ * @param service the label of all its messages, not yet checked; empty if it has none
  */
 public record Post(
     String product,
@@ -26,6 +27,7 @@ public record Post(
     String type,
     @Nullable String key,
     String source,
+    String service,
     boolean asksForNotices) {
 
   /** In bytes, packed or not: as much as OpenTelemetry's Collector takes itself. */
@@ -41,6 +43,7 @@ public record Post(
         word(headers, "Content-Type"),
         key == null || key.isBlank() ? null : key,
         word(headers, "ce-source"),
+        String.join(",", headers.getAll("Usage-Telemetry-Service")).strip(),
         NoticeReplies.areAskedFor(headers));
   }
 

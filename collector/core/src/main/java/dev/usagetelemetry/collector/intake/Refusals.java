@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,9 @@ final class Refusals {
   private enum Reason {
     INVALID(
         400, "it is no message. If this goes on, look at what a proxy or a relay does to the body"),
+    UNAUTHORIZED(
+        401,
+        "it lacks the token of COLLECTOR_SENDER_TOKEN. Check 'headers' in the servers' policy or settings"),
     UNKNOWN_PRODUCT(
         404, "its URL or its product is unknown. Check the endpoint, --schema and --products"),
     TOO_SLOW(408, "it took too long to arrive. If this goes on, check the network and the proxy"),
@@ -54,11 +58,11 @@ final class Refusals {
   }
 
   private final LossLog losses;
-  private final MessageReader reader;
+  private final Supplier<MessageReader> reader;
   private final Destination store;
   private final Map<String, Long> unstored = new ConcurrentHashMap<>();
 
-  Refusals(MeterRegistry metrics, MessageReader reader, Destination store) {
+  Refusals(MeterRegistry metrics, Supplier<MessageReader> reader, Destination store) {
     this.losses = new LossLog(metrics, "telemetry.messages.refused");
     this.reader = reader;
     this.store = store;
@@ -66,12 +70,22 @@ final class Refusals {
 
   /** Counts a message, or a request that was not read. */
   void count(Post post, RefusedRequest refused) {
-    var reason = Reason.of(refused.status());
+    count(post, refused, Reason.of(refused.status()));
+  }
+
+  /**
+   * The same for a post without the token. It is not stored, so a stranger cannot change the page.
+   */
+  void countStranger(Post post, RefusedRequest refused) {
+    count(post, refused, Reason.UNAUTHORIZED);
+  }
+
+  private void count(Post post, RefusedRequest refused, Reason reason) {
     var product =
         refused
             .product()
-            .or(() -> Optional.of(post.product()).filter(reader::knows))
-            .or(() -> reader.productOf("", post.named()));
+            .or(() -> Optional.of(post.product()).filter(reader.get()::knows))
+            .or(() -> reader.get().productOf("", post.named()));
     losses.count(
         product.orElse(NO_PRODUCT),
         reason,
@@ -79,7 +93,7 @@ final class Refusals {
             "A message%s was refused with %d: %s"
                 .formatted(
                     product.map(id -> " for " + id).orElse(""), refused.status(), reason.advice));
-    if (reason != Reason.OTHER_PRODUCT) {
+    if (reason != Reason.OTHER_PRODUCT && reason != Reason.UNAUTHORIZED) {
       product.ifPresent(id -> unstored.merge(id, 1L, Long::sum));
     }
   }

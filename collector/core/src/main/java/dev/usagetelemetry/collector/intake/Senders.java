@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * of a header, so only what trusted proxies have added is known: the list counts from the right, up
  * to the first address that is none of them. A sender can write everything left of that.
  */
-final class Senders {
+public final class Senders {
 
   /** RFC 7239. */
   private static final Pattern FOR =
@@ -21,7 +21,7 @@ final class Senders {
 
   private final Networks proxies;
 
-  Senders(Networks proxies) {
+  public Senders(Networks proxies) {
     this.proxies = proxies;
   }
 
@@ -30,7 +30,7 @@ final class Senders {
    *
    * @param peer the address at the other end of the connection
    */
-  String address(@Nullable String peer, MultiMap headers) {
+  public String address(@Nullable String peer, MultiMap headers) {
     var address = String.valueOf(peer);
     if (proxies.contain(peer)) {
       var hops = hops(headers);

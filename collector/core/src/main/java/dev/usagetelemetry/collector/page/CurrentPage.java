@@ -45,7 +45,7 @@ public final class CurrentPage {
   /**
    * Makes nothing yet.
    *
-   * @param executor runs the maker
+   * @param executor runs the maker, on one thread
    */
   public CurrentPage(Callable<Figures> maker, Executor executor, Clock clock) {
     this.maker = maker;
@@ -64,6 +64,21 @@ public final class CurrentPage {
     if (last != null) {
       var unused = current();
     }
+  }
+
+  /**
+   * Makes the page anew, since what it is made from has changed. One that is being made may lack
+   * that, so this comes after it.
+   */
+  public void outdate() {
+    executor.execute(this::expire);
+  }
+
+  private synchronized void expire() {
+    if (last != null) {
+      last = new Made(last.html(), last.json(), last.metrics(), Instant.MIN);
+    }
+    renew();
   }
 
   /** The page for people. */

@@ -15,8 +15,12 @@ public final class DictionaryPage {
 
   private DictionaryPage() {}
 
-  /** The page. */
-  public static String html(Product product) {
+  /**
+   * The page.
+   *
+   * @param withServices whether the collector stores service labels
+   */
+  public static String html(Product product, boolean withServices) {
     var title = "What " + product.name() + " collects";
     var entries = new ArrayList<Entry>();
     var tallies = SchemaField.tallies(product.fields());
@@ -35,7 +39,8 @@ public final class DictionaryPage {
         entries.add(new Entry(field.sentKey(), value, field.about()));
       }
     }
-    return Html.page("dictionary.html", Map.of("title", title, "fields", entries));
+    return Html.page(
+        "dictionary.html", Map.of("title", title, "fields", entries, "withServices", withServices));
   }
 
   private static String earlier(Product product, SchemaField field) {

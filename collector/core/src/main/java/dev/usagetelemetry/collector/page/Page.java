@@ -13,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Page {
 
-  private static final List<String> SCRIPTS = List.of("echarts.js", "charts.js", "page.js");
+  private static final List<String> SCRIPTS =
+      List.of("echarts.js", "charts.js", "page.js", "services.js");
 
   /**
    * What {@code index.html} shows.
@@ -37,6 +38,11 @@ public final class Page {
       return allProducts == null
           ? List.of()
           : sections.stream().filter(each -> !each.warnings().isEmpty()).toList();
+    }
+
+    @Nullable ServicesView services() {
+      var all = figures.services();
+      return all == null ? null : new ServicesView(all);
     }
 
     boolean hasProducts() {

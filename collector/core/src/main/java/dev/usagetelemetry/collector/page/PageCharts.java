@@ -26,7 +26,13 @@ final class PageCharts {
   static Figures of(Figures all) {
     var products = all.products().stream().map(product -> of(product, all.threshold())).toList();
     return new Figures(
-        all.made(), all.threshold(), all.fleet(), products, all.inventory(), all.notes());
+        all.made(),
+        all.threshold(),
+        all.fleet(),
+        products,
+        all.inventory(),
+        all.notes(),
+        all.services());
   }
 
   private static ProductFigures of(ProductFigures product, Threshold threshold) {

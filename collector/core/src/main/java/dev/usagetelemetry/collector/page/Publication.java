@@ -20,7 +20,9 @@ public final class Publication {
     for (var shown : figures.products()) {
       var product = products.find(shown.id());
       if (product.isPresent()) {
-        replace(dictionaries.resolve(shown.id() + ".html"), DictionaryPage.html(product.get()));
+        replace(
+            dictionaries.resolve(shown.id() + ".html"),
+            DictionaryPage.html(product.get(), figures.services() != null));
       }
     }
     replace(to.resolve("figures.json"), Page.json(figures));

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,8 @@ public final class ReleasedVersions {
   /** By product, from the files that have every line after it. A list may leave out any. */
   private final Map<String, PlacedVersion> oldestLines = new HashMap<>();
 
+  private final Set<Path> emptyLists = new TreeSet<>();
+
   private ReleasedVersions() {}
 
   /**
@@ -68,7 +72,8 @@ public final class ReleasedVersions {
     return in(files, products, LOG::warn);
   }
 
-  static ReleasedVersions in(List<Path> files, Products products, Consumer<String> warnings)
+  /** The same with another place for the warnings. */
+  public static ReleasedVersions in(List<Path> files, Products products, Consumer<String> warnings)
       throws IOException {
     var released = new ReleasedVersions();
     var subjects = new Subjects(products);
@@ -80,7 +85,11 @@ public final class ReleasedVersions {
         lines.forEach(released::addAllLines);
         entries.addAll(lines.isEmpty() ? listAsJson(file, text, subjects) : List.of());
       } else {
-        entries.addAll(ListFile.read(file, text, subjects, warnings));
+        var listed = ListFile.read(file, text, subjects, warnings);
+        entries.addAll(listed);
+        if (listed.isEmpty()) {
+          released.emptyLists.add(file);
+        }
       }
     }
     entries.forEach(entry -> released.add(entry.subject().id(), entry.release()));
@@ -96,6 +105,17 @@ public final class ReleasedVersions {
           file + " is JSON without releases: save endoflife.date's /api/v1/products/full");
     }
     return entries;
+  }
+
+  /**
+   * A list may begin empty, but one that loses all its releases is most likely a failed download.
+   */
+  public void requireNoneEmptiedSince(ReleasedVersions before) throws IOException {
+    for (var file : emptyLists) {
+      if (!before.emptyLists.contains(file)) {
+        throw new IOException(file + " has no releases any more");
+      }
+    }
   }
 
   static void requireFew(Path file, long count, String things) throws IOException {

@@ -15,16 +15,19 @@ final class ProductReader {
   private static final Logger LOG = LoggerFactory.getLogger(ProductReader.class);
 
   private final String id;
+  private final DeletedFields deleted;
   private final Map<JsonNode, ReleaseSchema> releases = new LinkedHashMap<>();
   private boolean hasFiles;
 
-  ProductReader(String id) {
+  ProductReader(String id, DeletedFields deleted) {
     this.id = id;
+    this.deleted = deleted;
   }
 
   /** Adds the releases in a schema that it does not have yet. */
   ProductReader add(String text) {
-    SchemaFile.releases(text)
+    SchemaFile.releases(deleted.removeFromSchema(text)).stream()
+        .map(deleted::withoutEmptySections)
         .forEach(document -> releases.computeIfAbsent(document, SchemaReader::read));
     return this;
   }

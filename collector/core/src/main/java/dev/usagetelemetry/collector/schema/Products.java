@@ -25,12 +25,17 @@ public final class Products {
   private final Map<String, Product> byId;
   private final Map<String, Product> known;
   private final Map<String, String> components;
+  private final Map<String, DeletedFields> deleted;
 
   private Products(
-      Map<String, Product> byId, Map<String, Product> known, Map<String, String> components) {
+      Map<String, Product> byId,
+      Map<String, Product> known,
+      Map<String, String> components,
+      Map<String, DeletedFields> deleted) {
     this.byId = byId;
     this.known = known;
     this.components = components;
+    this.deleted = deleted;
   }
 
   /** The built-in products, and those in these files, which are named {@code ID.json}. */
@@ -45,15 +50,17 @@ public final class Products {
    * @throws IllegalArgumentException if a file is not a schema; names the file
    */
   public static Products withNamed(List<NamedSchema> schemas) throws IOException {
-    return withNamed(schemas, List.of());
+    return withNamed(schemas, List.of(), Map.of());
   }
 
   /**
    * The same, with the releases that a collector was given before.
    *
    * @param kept the oldest first. They add releases to a product, but no product
+   * @param deleted by the id of their product
    */
-  public static Products withNamed(List<NamedSchema> schemas, List<NamedSchema> kept)
+  public static Products withNamed(
+      List<NamedSchema> schemas, List<NamedSchema> kept, Map<String, DeletedFields> deleted)
       throws IOException {
     var given = schemas.stream().collect(groupingBy(NamedSchema::id));
     var earlier = kept.stream().collect(groupingBy(NamedSchema::id));
@@ -61,7 +68,7 @@ public final class Products {
     resource("/schemas/index").lines().forEach(ids::add);
     var products = new TreeMap<String, Product>();
     for (var id : ids) {
-      var reader = new ProductReader(id);
+      var reader = new ProductReader(id, deleted.getOrDefault(id, DeletedFields.NONE));
       earlier.getOrDefault(id, List.of()).forEach(schema -> reader.addKept(schema.file()));
       for (var schema : given.getOrDefault(id, List.of())) {
         reader.add(schema.file());
@@ -76,12 +83,12 @@ public final class Products {
       var idAndName = line.split(" ", 2);
       components.put(idAndName[0], idAndName[1]);
     }
-    return new Products(new LinkedHashMap<>(products), products, Map.copyOf(components));
+    return new Products(new LinkedHashMap<>(products), products, Map.copyOf(components), deleted);
   }
 
   /** A product that is not among these, from the text of its schema. */
   public static Product read(String id, String schema) {
-    return new ProductReader(id).add(schema).product();
+    return new ProductReader(id, DeletedFields.NONE).add(schema).product();
   }
 
   static String resource(String name) throws IOException {
@@ -120,12 +127,12 @@ public final class Products {
   public Products only(List<String> typed) {
     var chosen = new TreeMap<String, Product>();
     typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
-    return new Products(chosen, known, components);
+    return new Products(chosen, known, components, deleted);
   }
 
   /** These, and those that {@link #only} has left out. */
   public Products withUnchosen() {
-    return new Products(known, known, components);
+    return new Products(known, known, components, deleted);
   }
 
   /** The names, by id, of the built-in profiles that report only inside another product. */
@@ -143,6 +150,11 @@ public final class Products {
     return Optional.ofNullable(known.get(id))
         .map(Product::name)
         .orElse(components.getOrDefault(id, id));
+  }
+
+  /** The fields that servers of a product may still send, but that its schemas have lost. */
+  public DeletedFields deletedFields(String id) {
+    return deleted.getOrDefault(id, DeletedFields.NONE);
   }
 
   /** All of them, by id. */

@@ -20,7 +20,7 @@ final class SchemaFile {
   /** A schema for each release, the oldest first. They share the parts that are the same. */
   static List<JsonNode> releases(String text) {
     var document = JsonMapper.shared().readTree(text);
-    var patches = document.path("$defs").path(EARLIER).path("const");
+    var patches = patches(document);
     if (patches.size() > MOST_RELEASES) {
       throw new IllegalArgumentException(
           "it has more than %,d earlier releases".formatted(MOST_RELEASES));
@@ -35,6 +35,10 @@ final class SchemaFile {
     }
     Collections.reverse(releases);
     return releases;
+  }
+
+  static JsonNode patches(JsonNode document) {
+    return document.path("$defs").path(EARLIER).path("const");
   }
 
   private static JsonNode patched(JsonNode target, JsonNode patch) {

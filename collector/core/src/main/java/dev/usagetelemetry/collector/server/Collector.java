@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.server;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.intake.Intake;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** Receives messages over HTTP, and serves documents. */
 public final class Collector implements AutoCloseable {
@@ -33,14 +36,20 @@ public final class Collector implements AutoCloseable {
   /** Longer than a message may take. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(20);
 
+  /** What changes with the schemas, the versions and the advisories. */
+  public record Served(MessageReader reader, Documents documents) {}
+
   private final Vertx engine;
   private final HttpServer server;
   private final Intake intake;
+  private final AtomicReference<Served> served;
 
-  private Collector(Vertx engine, HttpServer server, Intake intake) {
+  private Collector(
+      Vertx engine, HttpServer server, Intake intake, AtomicReference<Served> served) {
     this.engine = engine;
     this.server = server;
     this.intake = intake;
+    this.served = served;
   }
 
   /**
@@ -49,11 +58,7 @@ public final class Collector implements AutoCloseable {
    * @throws IOException if it cannot; says why in one line
    */
   public static Collector start(
-      Listening listening,
-      MeterRegistry metrics,
-      MessageReader reader,
-      Destination store,
-      Documents documents)
+      Listening listening, MeterRegistry metrics, Destination store, Served first)
       throws IOException {
     // It serves no files, and so needs no folder to copy them to.
     var files =
@@ -65,24 +70,30 @@ public final class Collector implements AutoCloseable {
                 listening.keyStore() == null ? new ContinueBeforeUpgrade.Choice() : Transport.NIO)
             .build();
     try {
+      var served = new AtomicReference<>(first);
+      Supplier<Served> now = () -> requireNonNull(served.get());
       var intake =
           new Intake(
               engine,
               listening.mostInAMinute(),
               listening.proxies(),
-              reader,
+              () -> now.get().reader(),
               store,
               metrics,
-              documents.notices());
-      return new Collector(
-          engine, listen(engine, listening, new Routes(documents, intake)), intake);
+              () -> now.get().documents().notices());
+      var guard = new Guard(engine, listening, new Routes(() -> now.get().documents(), intake));
+      var server = listen(engine, listening, guard);
+      if (!listening.isLoopback()) {
+        guard.warnIfPublic();
+      }
+      return new Collector(engine, server, intake, served);
     } catch (IOException | RuntimeException unusable) {
       await(engine.close());
       throw unusable;
     }
   }
 
-  private static HttpServer listen(Vertx engine, Listening listening, Routes routes)
+  private static HttpServer listen(Vertx engine, Listening listening, Guard guard)
       throws IOException {
     var options =
         new HttpServerOptions()
@@ -93,20 +104,20 @@ public final class Collector implements AutoCloseable {
     options.getInitialSettings().setMaxHeaderListSize(LONGEST_HEADERS);
     var keyStore = listening.keyStore();
     if (keyStore == null) {
-      return listen(engine.createHttpServer(options), listening, routes);
+      return listen(engine.createHttpServer(options), listening, guard);
     }
     var certificate = new Certificate(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
     options.setSsl(true).setUseAlpn(true);
     options.setKeyCertOptions(certificate.options().getKeyCertOptions());
-    var server = listen(engine.createHttpServer(options), listening, routes);
+    var server = listen(engine.createHttpServer(options), listening, guard);
     certificate.follow(engine, server);
     return server;
   }
 
-  private static HttpServer listen(HttpServer server, Listening listening, Routes routes)
+  private static HttpServer listen(HttpServer server, Listening listening, Guard guard)
       throws IOException {
     try {
-      return await(server.requestHandler(routes).listen(listening.port(), listening.host()));
+      return await(server.requestHandler(guard).listen(listening.port(), listening.host()));
     } catch (CompletionException failure) {
       var cause = requireNonNullElse(failure.getCause(), failure);
       throw new IOException(
@@ -118,6 +129,11 @@ public final class Collector implements AutoCloseable {
 
   private static <T> T await(Future<T> future) {
     return future.toCompletionStage().toCompletableFuture().join();
+  }
+
+  /** Takes effect with the next request. */
+  public void serve(Served next) {
+    served.set(next);
   }
 
   /** The port that it listens on. */

@@ -44,13 +44,15 @@ public final class Documents {
   }
 
   /** Adds the page and what belongs to it. */
-  public Documents with(CurrentPage page, Products products) {
+  public Documents with(CurrentPage page, Products products, boolean withServices) {
     put(HTML, headers -> page.html(), "/", "/index.html");
     put(JSON, headers -> page.json(), "/figures.json");
     put(METRICS, headers -> Scrapes.metrics(page, headers), "/figures.txt");
     for (var product : products.all()) {
       for (var end : new String[] {"", ".html"}) {
-        put("/what-we-collect/" + product.id() + end, () -> html(DictionaryPage.html(product)));
+        put(
+            "/what-we-collect/" + product.id() + end,
+            () -> html(DictionaryPage.html(product, withServices)));
       }
     }
     return this;

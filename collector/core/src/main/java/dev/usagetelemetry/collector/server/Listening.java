@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.server;
 
 import dev.usagetelemetry.collector.intake.Networks;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -14,4 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param keyStore with the certificate for TLS, null for none; its password is in the environment
  */
 public record Listening(
-    String host, int port, int mostInAMinute, Networks proxies, @Nullable Path keyStore) {}
+    String host,
+    int port,
+    int mostInAMinute,
+    Networks proxies,
+    @Nullable Path keyStore,
+    Access access) {
+  /** Whether only this machine can connect. */
+  public boolean isLoopback() {
+    try {
+      return !host.isEmpty() && InetAddress.getByName(host).isLoopbackAddress();
+    } catch (UnknownHostException failsToListen) {
+      return false;
+    }
+  }
+}

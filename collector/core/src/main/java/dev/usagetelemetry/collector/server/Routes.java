@@ -5,18 +5,19 @@ import static java.util.Objects.requireNonNullElse;
 import dev.usagetelemetry.collector.intake.Intake;
 import dev.usagetelemetry.collector.intake.NoticeReplies;
 import dev.usagetelemetry.collector.intake.Post;
+import dev.usagetelemetry.collector.intake.RefusedRequest;
 import dev.usagetelemetry.collector.intake.Reply;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds who answers a request: documents are read, and messages are posted to their product. */
-final class Routes implements Handler<HttpServerRequest> {
+final class Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
   private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
@@ -24,16 +25,42 @@ final class Routes implements Handler<HttpServerRequest> {
   /** {@code /}, {@code /PRODUCT}, and both with the end that OpenTelemetry's exporters add. */
   private static final Pattern ENDPOINT = Pattern.compile("/|(?:/([^/]+))??(/v1/logs)?");
 
-  private final Documents documents;
+  /** What anybody may read. Every other path needs the password, also one that is added later. */
+  private static final Pattern OPEN =
+      Pattern.compile("/health(/live|/ready)?|/what-we-collect/[^/]+|/notices/[^/]+");
+
+  private final Supplier<Documents> documents;
   private final Intake intake;
 
-  Routes(Documents documents, Intake intake) {
+  Routes(Supplier<Documents> documents, Intake intake) {
     this.documents = documents;
     this.intake = intake;
   }
 
-  @Override
-  public void handle(HttpServerRequest request) {
+  /** Whom the answer to a request is for. A post never reads a document. */
+  Audience audience(HttpServerRequest request) {
+    if (request.method().equals(HttpMethod.POST)) {
+      return Audience.SENDERS;
+    }
+    return asksForNotices(request)
+            || (READS.contains(request.method()) && OPEN.matcher(path(request)).matches())
+        ? Audience.ANYBODY
+        : Audience.READERS;
+  }
+
+  boolean hasPage() {
+    return documents.get().at("/").isPresent();
+  }
+
+  /** The answer to a request without the right credentials. */
+  Reply refusal(HttpServerRequest request, RefusedRequest refused) {
+    return request.method().equals(HttpMethod.POST)
+        ? intake.refuseStranger(post(request), refused)
+        : Reply.failed(refused);
+  }
+
+  /** Answers a request of its {@link #audience}. */
+  void answer(HttpServerRequest request) {
     reply(request)
         .recover(failure -> Future.succeededFuture(Reply.failed(failure)))
         .onSuccess(reply -> reply.to(request))
@@ -41,30 +68,47 @@ final class Routes implements Handler<HttpServerRequest> {
   }
 
   private Future<Reply> reply(HttpServerRequest request) {
-    var path = requireNonNullElse(request.path(), "").replaceFirst("(?<=.)/$", "");
-    var document = documents.at(path);
-    var endpoint = ENDPOINT.matcher(path);
-    var isEndpoint = endpoint.matches();
-    var product = isEndpoint ? requireNonNullElse(endpoint.group(1), "") : "";
-    if (isEndpoint
-        && request.method().equals(HttpMethod.GET)
-        && NoticeReplies.areAskedFor(request.headers())
-        && (document.isEmpty() || product.isEmpty())) {
-      return Future.succeededFuture(intake.notices(Post.of(product, false, request.headers())));
+    var path = path(request);
+    var document = documents.get().at(path);
+    var isEndpoint = ENDPOINT.matcher(path).matches();
+    var post = post(request);
+    if (asksForNotices(request)) {
+      return Future.succeededFuture(intake.notices(post));
     } else if (document.isPresent() && READS.contains(request.method())) {
       return document.get().apply(request.headers());
     } else if (isEndpoint && request.method().equals(HttpMethod.POST)) {
-      return intake.receive(
-          request, Post.of(product, endpoint.group(2) != null, request.headers()));
+      return intake.receive(request, post);
     } else if (document.isPresent()) {
       return Future.succeededFuture(Reply.notAllowed("GET, HEAD"));
-    } else if (isEndpoint
-        && (intake.knows(product) || (product.isEmpty() && endpoint.group(2) != null))) {
+    } else if (intake.knows(post.product()) || (post.product().isEmpty() && post.isAtLogsPath())) {
       return Future.succeededFuture(Reply.notAllowed("POST"));
     }
     if (request.method().equals(HttpMethod.POST)) {
-      intake.countMisdirected(Post.of("", false, request.headers()));
+      intake.countMisdirected(post);
     }
     return Future.succeededFuture(Reply.text(404, "there is nothing here"));
+  }
+
+  /** The agent's command asks at the URL for messages, which may be that of the page. */
+  private boolean asksForNotices(HttpServerRequest request) {
+    if (!request.method().equals(HttpMethod.GET) || !NoticeReplies.areAskedFor(request.headers())) {
+      return false;
+    }
+    var path = path(request);
+    return path.equals("/")
+        || (ENDPOINT.matcher(path).matches() && documents.get().at(path).isEmpty());
+  }
+
+  private static Post post(HttpServerRequest request) {
+    var endpoint = ENDPOINT.matcher(path(request));
+    return endpoint.matches()
+        ? Post.of(
+            requireNonNullElse(endpoint.group(1), ""), endpoint.group(2) != null, request.headers())
+        : Post.of("", false, request.headers());
+  }
+
+  private static String path(HttpServerRequest request) {
+    var path = requireNonNullElse(request.path(), "");
+    return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 }

@@ -37,7 +37,7 @@ public final class Archive {
   /** Products with messages but without a schema, each told once. */
   private final Set<String> unknown = new HashSet<>();
 
-  private final ParquetWriter writer;
+  private volatile ParquetWriter writer;
   private final Expiry expiry;
 
   public Archive(DataFolder data, Products products) {
@@ -47,16 +47,24 @@ public final class Archive {
     this.expiry = new Expiry(data, Clock.systemUTC());
   }
 
+  /** Takes new schemas. */
+  public void use(Products products) {
+    writer = new ParquetWriter(data, products);
+  }
+
   /** Packs the days before today, and removes those that are older than {@code keep}. */
   public synchronized void tidy(LocalDate today, Period keep) throws IOException {
-    // First, since a day that could never be packed has to go too.
-    expiry.remove(today, keep);
-    for (var day : data.openDays()) {
-      if (day.isBefore(today)) {
-        pack(day);
+    var lock = data.filesLock().share();
+    try (lock) {
+      // First, since a day that could never be packed has to go too.
+      expiry.remove(today, keep);
+      for (var day : data.openDays()) {
+        if (day.isBefore(today)) {
+          pack(day);
+        }
       }
+      data.removeOrphanedSummaries();
     }
-    data.removeOrphanedSummaries();
   }
 
   private void pack(LocalDate day) throws IOException {
@@ -90,7 +98,15 @@ public final class Archive {
   public synchronized <T> T read(LocalDate today, @Nullable MessageStore store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
     NativeLibrary.load(data.scratch());
-    var files = files(today, store);
+    var lock = data.filesLock().share();
+    try (lock) {
+      return readOnce(files(today, store), reading);
+    }
+  }
+
+  /** Removes the temporary copies afterward. */
+  private <T> T readOnce(Map<String, List<Path>> files, Reading<T> reading)
+      throws IOException, SQLException {
     files.keySet().forEach(this::tellIfUnknown);
     try {
       return readIntact(files, reading);

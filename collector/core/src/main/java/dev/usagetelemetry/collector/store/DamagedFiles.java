@@ -43,7 +43,7 @@ final class DamagedFiles {
   }
 
   /** Reads all values of a file. */
-  private static boolean isIntact(Connection connection, Path file) throws SQLException {
+  static boolean isIntact(Connection connection, Path file) throws SQLException {
     try {
       Rows.of(connection, "SELECT max(hash(*COLUMNS(*))) FROM " + DuckDb.messages(List.of(file)));
       return true;

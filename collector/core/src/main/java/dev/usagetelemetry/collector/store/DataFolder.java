@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -27,6 +29,11 @@ public final class DataFolder {
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb" + Pattern.quote(DAMAGED) + ".*");
   private static final Pattern PACKED_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.parquet");
 
+  private static final Pattern BESIDE_A_DAY =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb\\.(wal|damaged).*");
+  private static final String SCRATCH = ".scratch";
+  private static final String FILES_LOCK = "files.lock";
+  private static final String WRITING_LOCK = "writing.lock";
   private static final String SUMMARIES = ".summaries";
   private static final Pattern SUMMARY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.json");
 
@@ -35,17 +42,32 @@ public final class DataFolder {
 
   private final Path root;
   private final Scratch temporary;
+  private final FolderLock filesLock;
+  private final FolderLock writingLock;
   private volatile List<LocalDate> skipped = List.of();
 
   private DataFolder(Path root, Scratch temporary) {
     this.root = root;
     this.temporary = temporary;
+    this.filesLock = new FolderLock(root.resolve(SCRATCH).resolve(FILES_LOCK));
+    this.writingLock = new FolderLock(root.resolve(SCRATCH).resolve(WRITING_LOCK));
   }
 
   /** Opens this folder, or creates it. */
   public static DataFolder in(Path folder) throws IOException {
     var root = Files.createDirectories(folder).toAbsolutePath();
-    return new DataFolder(root, Scratch.among(root.resolve(".scratch")));
+    var shared = root.resolve(SCRATCH);
+    if (Files.notExists(shared)) {
+      Ownership.makeReadable(Files.createDirectories(shared), root);
+    }
+    for (var lock : List.of(Scratch.LOCK, FILES_LOCK, WRITING_LOCK)) {
+      try {
+        Ownership.makeReadable(Files.createFile(shared.resolve(lock)), root);
+      } catch (FileAlreadyExistsException usual) {
+        // Another process has made it.
+      }
+    }
+    return new DataFolder(root, Scratch.among(shared));
   }
 
   /** Opens a folder that this process only reads. It may lack the right to write there. */
@@ -60,6 +82,32 @@ public final class DataFolder {
   /** For files that DuckDB writes when memory is short, and for incomplete files. */
   public Path scratch() {
     return temporary.folder();
+  }
+
+  Path root() {
+    return root;
+  }
+
+  /**
+   * Shared while files are read or packed, so that nothing is derived from what is being deleted.
+   */
+  FolderLock filesLock() {
+    return filesLock;
+  }
+
+  /** Shared while a day is opened for writing. A writer closes its day while a deletion has it. */
+  FolderLock writingLock() {
+    return writingLock;
+  }
+
+  /** A file that each deletion replaces. */
+  public Path deletionMark() {
+    return root.resolve(SCRATCH).resolve("last-deletion");
+  }
+
+  /** The list of the fields that are deleted for good; it may not exist. */
+  public Path deletedFields() {
+    return root.resolve("deleted-fields.txt");
   }
 
   Path openDay(LocalDate day) {
@@ -111,6 +159,34 @@ public final class DataFolder {
     }
   }
 
+  /** Removes all summaries of some products. */
+  void removeSummaries(Predicate<String> products) throws IOException {
+    for (var folder : list(root.resolve(SUMMARIES))) {
+      if (products.test(String.valueOf(folder.getFileName()))) {
+        Scratch.remove(folder);
+      }
+    }
+  }
+
+  /**
+   * What crashes and copies have left of some days, and no collector reads: damaged files, and logs
+   * without their file.
+   */
+  List<Path> leftovers(Predicate<LocalDate> days) throws IOException {
+    return list(root).stream()
+        .filter(
+            file ->
+                day(file, BESIDE_A_DAY)
+                    .filter(days)
+                    .filter(
+                        day ->
+                            day(file, DAMAGED_DAY).isPresent()
+                                || file.toString().endsWith(".new")
+                                || Files.notExists(openDay(day)))
+                    .isPresent())
+        .toList();
+  }
+
   /** Removes the file of a day that is packed. */
   void removeOpenDay(LocalDate day) throws IOException {
     // The log first: DuckDB would read a leftover log into an empty file.
@@ -130,6 +206,16 @@ public final class DataFolder {
 
       Files.deleteIfExists(packedDay(product, day));
     }
+  }
+
+  /** Whether anything is stored here, or was until a deletion. */
+  public boolean hasDays() throws IOException {
+    for (var product : products()) {
+      if (!packedDays(product).isEmpty()) {
+        return true;
+      }
+    }
+    return !openDays().isEmpty() || !damagedDays().isEmpty() || Files.exists(deletionMark());
   }
 
   /** Days that have not been packed, in order. */

@@ -36,7 +36,10 @@ public final class DayFiles implements DayStore {
   @Override
   public void store(LocalDate day, List<StoredMessage> messages) throws NotStored, SQLException {
     var current = open;
-    if (current == null || !current.day().equals(day) || !current.isInPlace()) {
+    if (current == null
+        || !current.day().equals(day)
+        || !current.isInPlace()
+        || data.writingLock().isTaken()) {
       close();
       current = open(day);
       open = current;
@@ -58,7 +61,7 @@ public final class DayFiles implements DayStore {
   /** Keeps today's file open, since the next message is for it. */
   @Override
   public void rest() throws SQLException {
-    if (open != null && !open.day().equals(today)) {
+    if (open != null && (!open.day().equals(today) || data.writingLock().isTaken())) {
       close();
     }
   }

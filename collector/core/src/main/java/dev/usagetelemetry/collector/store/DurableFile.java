@@ -13,6 +13,12 @@ import java.nio.file.StandardOpenOption;
 final class DurableFile {
   private DurableFile() {}
 
+  /** Keeps the owner and the rights of the file that is there. */
+  static void replace(Path complete, Path to) throws IOException {
+    Ownership.copy(to, complete);
+    move(complete, to);
+  }
+
   static void move(Path complete, Path to) throws IOException {
     var folder = Files.createDirectories(requireNonNull(to.getParent()));
     try (var written = FileChannel.open(complete, StandardOpenOption.WRITE)) {

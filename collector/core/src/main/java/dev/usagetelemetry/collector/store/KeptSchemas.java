@@ -26,16 +26,21 @@ public final class KeptSchemas {
     for (var id : data.products()) {
       files(data, id).forEach(file -> kept.add(new NamedSchema(id, file)));
     }
-    return Products.withNamed(given, kept);
+    return Products.withNamed(given, kept, DeletedFieldsFile.read(data));
   }
 
   /** The same for a process that stores messages: it first keeps the schemas that are new. */
   public static Products keep(DataFolder data, List<NamedSchema> given) throws IOException {
-    var products = read(data, given);
-    for (var schema : given) {
-      keep(data, schema.id(), TextFile.read(schema.file()).getBytes(UTF_8));
+    var lock = data.filesLock().share();
+    try (lock) {
+      var products = read(data, given);
+      for (var schema : given) {
+        var text =
+            products.deletedFields(schema.id()).removeFromSchema(TextFile.read(schema.file()));
+        keep(data, schema.id(), text.getBytes(UTF_8));
+      }
+      return products;
     }
-    return products;
   }
 
   private static void keep(DataFolder data, String id, byte[] schema) throws IOException {
@@ -51,7 +56,7 @@ public final class KeptSchemas {
         incomplete, data.schemas(id).resolve(String.format(Locale.ROOT, "%06d.json", last + 1)));
   }
 
-  private static List<Path> files(DataFolder data, String id) throws IOException {
+  static List<Path> files(DataFolder data, String id) throws IOException {
     return DataFolder.list(data.schemas(id)).stream()
         .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
         .toList();

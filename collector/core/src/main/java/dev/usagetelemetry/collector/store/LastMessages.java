@@ -28,13 +28,14 @@ final class LastMessages {
       """;
 
   /**
-   * A retry has the same text. A span without a fraction is of a coarse message, whose counts must
-   * stay on their steps, so of those the largest stands for all.
+   * A retry has the same text, but for its time of arrival. A span without a fraction is of a
+   * coarse message, whose counts must stay on their steps, so of those the largest stands for all.
    */
   private static final String ADDED =
       """
       WITH repeated AS (
-        SELECT DISTINCT node, body, body ->> 'countedFor' AS span, %5$s AS era FROM messages
+        SELECT DISTINCT node, json_merge_patch(body, '{"%7$s":null}')::VARCHAR AS body,
+          body ->> 'countedFor' AS span, %5$s AS era FROM messages
         WHERE product = %2$s AND node IN
           (SELECT node FROM messages WHERE product = %2$s GROUP BY node HAVING count(*) > 1)
         %6$s
@@ -89,7 +90,8 @@ final class LastMessages {
             product.fields().stream()
                     .anyMatch(field -> isCounter(field) && product.history().isRetyped(field))
                 ? SAME_VERSION
-                : "");
+                : "",
+            ServiceColumns.ARRIVED);
   }
 
   private static boolean isCounter(SchemaField field) {

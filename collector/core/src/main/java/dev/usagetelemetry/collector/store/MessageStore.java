@@ -127,6 +127,7 @@ public final class MessageStore implements Destination, AutoCloseable {
     while (!closed || !queue.isEmpty()) {
       try {
         var first = queue.poll(100, TimeUnit.MILLISECONDS);
+        yieldToADeletion();
         if (first != null) {
           group.add(first);
           queue.drainTo(group, LARGEST_GROUP - 1);
@@ -176,6 +177,18 @@ public final class MessageStore implements Destination, AutoCloseable {
     var opened = OpenDay.open(data, today);
     open = opened;
     return opened;
+  }
+
+  /** Waits until it is done. The open file then keeps a second collector out again. */
+  private void yieldToADeletion() {
+    if (open != null && data.writingLock().isTaken()) {
+      closeDay();
+      try {
+        var unused = dayOfNow();
+      } catch (SQLException | RuntimeException failure) {
+        LOG.warn("Today's file cannot be opened after a deletion: {}", firstLine(failure));
+      }
+    }
   }
 
   /** Other processes can read a day only when it is closed, and no message may come at night. */

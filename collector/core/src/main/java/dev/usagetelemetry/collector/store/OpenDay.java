@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.store;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.schema.DeletedFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +10,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.duckdb.DuckDBConnection;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The messages of a day that is not packed yet: one table in the day's own DuckDB file. */
 final class OpenDay implements AutoCloseable {
@@ -31,21 +35,41 @@ final class OpenDay implements AutoCloseable {
   private final DuckDBConnection connection;
 
   private final Path file;
+  private final Map<String, DeletedFields> deleted;
   private final Optional<Object> identity;
 
-  private OpenDay(LocalDate day, DuckDBConnection connection, Path file) {
+  private OpenDay(
+      LocalDate day, DuckDBConnection connection, Path file, Map<String, DeletedFields> deleted) {
+    this.deleted = deleted;
     this.file = file;
     this.identity = identity(file);
     this.day = day;
     this.connection = connection;
   }
 
+  /**
+   * Waits while a deletion is at work. Each one makes a writer open its day anew, so it knows all
+   * deleted fields.
+   */
   static OpenDay open(DataFolder data, LocalDate day) throws SQLException {
-    var connection = DayFile.open(data.openDay(day), data.scratch());
+    try {
+      var lock = data.writingLock().share();
+      try (lock) {
+        return open(data, day, data.openDay(day));
+      }
+    } catch (IOException failure) {
+      throw new SQLException(failure.getMessage(), failure);
+    }
+  }
+
+  /** The same in another file. */
+  static OpenDay open(DataFolder data, LocalDate day, Path file) throws SQLException, IOException {
+    var deleted = DeletedFieldsFile.read(data);
+    var connection = DayFile.open(file, data.scratch());
     try (var statement = connection.createStatement()) {
       statement.execute(TABLE);
       statement.execute(FORMAT);
-      return new OpenDay(day, connection, data.openDay(day));
+      return new OpenDay(day, connection, file, deleted);
     } catch (SQLException unusable) {
       connection.close();
       throw unusable;
@@ -66,7 +90,7 @@ final class OpenDay implements AutoCloseable {
         appender.beginRow();
         appender.append(message.product());
         appender.append(message.node());
-        appender.append(message.body());
+        appender.append(body(message));
         appender.endRow();
       }
       appender.flush();
@@ -80,6 +104,16 @@ final class OpenDay implements AutoCloseable {
     if (!isInPlace()) {
       throw new SQLException(file + " was removed or replaced");
     }
+  }
+
+  /** An intake that writes to Kafka does not know what was deleted here. */
+  private String body(StoredMessage message) {
+    var fields = deleted.get(message.product());
+    return fields != null
+            && JsonMapper.shared().readTree(message.body()) instanceof ObjectNode json
+            && fields.removeFromMessage(json)
+        ? json.toString()
+        : message.body();
   }
 
   /** Whether its file still has its name. Unix lets a process write on to a removed file. */

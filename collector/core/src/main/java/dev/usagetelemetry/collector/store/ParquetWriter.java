@@ -23,11 +23,13 @@ final class ParquetWriter {
    */
   private static final String ROWS =
       """
-      COPY (
-        WITH newest AS (%s),
-        rows AS (SELECT DATE %s AS day, node, %s FROM newest)
-        FROM (SELECT * FROM rows %s) %s
-      ) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE %d,
+      WITH newest AS (%s), rows AS (SELECT DATE %s AS day, node, %s FROM newest)
+      FROM (SELECT * FROM rows %s) %s
+      """;
+
+  private static final String COPY =
+      """
+      COPY (%s) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE %d,
         KV_METADATA {format: '1'})
       """;
 
@@ -125,22 +127,38 @@ final class ParquetWriter {
                       .isPresent()
               ? BY_CLUSTER
               : "node";
-      try (var statement = connection.createStatement()) {
-        statement.execute(
-            ROWS.formatted(
-                columns.parsed(
-                    "FROM (%s) %s"
-                        .formatted(LastMessages.of(product), isWide ? "ORDER BY node" : "")),
-                DuckDb.quoteLiteral(day),
-                columns.select(hasOlder ? StoredColumn.in(connection, existing) : Map.of()),
-                older,
-                isWide ? "" : "ORDER BY " + order,
-                DuckDb.quoteLiteral(incomplete),
-                isWide ? CELLS_IN_A_WIDE_GROUP / columns.count() : ROWS_IN_A_GROUP));
-      }
+      var rows =
+          ROWS.formatted(
+              columns.parsed(
+                  "FROM (%s) %s"
+                      .formatted(LastMessages.of(product), isWide ? "ORDER BY node" : "")),
+              DuckDb.quoteLiteral(day),
+              columns.select(hasOlder ? StoredColumn.in(connection, existing) : Map.of()),
+              older,
+              isWide ? "" : "ORDER BY " + order);
+      write(connection, rows, columns.count(), incomplete);
       DurableFile.move(incomplete, file);
     } finally {
       Files.deleteIfExists(incomplete);
+    }
+  }
+
+  /** Writes some columns of some rows in the format of a packed day. */
+  static void write(Connection connection, List<String> columns, String from, Path file)
+      throws SQLException {
+    write(
+        connection,
+        "SELECT %s FROM %s".formatted(String.join(", ", columns), from),
+        columns.size(),
+        file);
+  }
+
+  private static void write(Connection connection, String query, int columns, Path file)
+      throws SQLException {
+    var inAGroup =
+        columns > DuckDb.MANY_COLUMNS ? CELLS_IN_A_WIDE_GROUP / columns : ROWS_IN_A_GROUP;
+    try (var statement = connection.createStatement()) {
+      statement.execute(COPY.formatted(query, DuckDb.quoteLiteral(file), inAGroup));
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.Comparator;
  */
 public final class Scratch {
 
-  private static final String LOCK = "lock";
+  static final String LOCK = "lock";
   private static final Duration ABANDONED = Duration.ofDays(1);
 
   private final Path folder;

@@ -109,6 +109,9 @@ final class Shape {
     for (var entry : object.properties()) {
       if (entry.getKey().equals(SchemaField.UNKNOWN)) {
         hasUnknown = true;
+      } else if (entry.getKey().equals(ServiceColumns.SERVICE)) {
+        // Even if it looks like an id or a time span.
+        below(ServiceColumns.SERVICE).kinds.add(Kind.WORD);
       } else {
         below(entry.getKey()).add(entry.getValue());
       }

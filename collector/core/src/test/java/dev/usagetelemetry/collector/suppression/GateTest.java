@@ -24,6 +24,7 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.services.Services;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.Use;
 import java.nio.file.Files;
@@ -73,6 +74,7 @@ class GateTest {
                 Row.class,
                 Point.class,
                 Inventory.class,
+                Services.class,
                 Chart.class,
                 Headline.class,
                 Use.class,

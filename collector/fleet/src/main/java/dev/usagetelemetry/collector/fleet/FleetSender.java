@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.fleet;
 
+import dev.usagetelemetry.collector.server.Access;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -97,6 +98,10 @@ public final class FleetSender {
       connection.setReadTimeout(TIMEOUT_MILLIS);
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/json; charset=utf-8");
+      var token = System.getenv(Access.TOKEN);
+      if (token != null) {
+        connection.setRequestProperty("Authorization", "Bearer " + token.strip());
+      }
       try (var out = connection.getOutputStream()) {
         out.write(message.getBytes(StandardCharsets.UTF_8));
       }

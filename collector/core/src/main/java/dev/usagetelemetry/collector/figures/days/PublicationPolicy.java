@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param versions the listed releases; null if there is no list
  * @param crossed the fields to show by version, size, environment and Java version
  * @param withTests whether the shares count tests too
+ * @param withServices whether service labels are shown
  */
 public record PublicationPolicy(
     Threshold threshold,
     @Nullable ReleasedVersions versions,
     Advisories advisories,
     List<String> crossed,
-    boolean withTests) {
+    boolean withTests,
+    boolean withServices) {
 
   /** Without advisories. */
   public PublicationPolicy(
@@ -33,7 +35,7 @@ public record PublicationPolicy(
       @Nullable ReleasedVersions versions,
       List<String> crossed,
       boolean withTests) {
-    this(threshold, versions, Advisories.NONE, crossed, withTests);
+    this(threshold, versions, Advisories.NONE, crossed, withTests, false);
   }
 
   /** Without crossed fields and tests. */
@@ -62,7 +64,13 @@ public record PublicationPolicy(
 
   /** The same with these advisories. */
   public PublicationPolicy with(Advisories known) {
-    return new PublicationPolicy(threshold, versions, known, crossed, withTests);
+    return new PublicationPolicy(threshold, versions, known, crossed, withTests, withServices);
+  }
+
+  /** The same with these versions and advisories. */
+  public PublicationPolicy with(Catalog known) {
+    return new PublicationPolicy(
+        threshold, known.versions(), known.advisories(), crossed, withTests, withServices);
   }
 
   public boolean isCrossed(String field) {

@@ -1,0 +1,213 @@
+package dev.usagetelemetry.collector.figures.services;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.NodeRisk;
+import dev.usagetelemetry.collector.advisory.Verdict;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Figure;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the nodes of all products together by their labels (docs/decisions/0038). */
+public final class ServicesMaker {
+  /** A browser shows no more without a pause. */
+  private static final int MOST_ROWS = 5_000;
+
+  private static final List<Support> WORST_SUPPORT_FIRST =
+      List.of(Support.ENDED, Support.UNKNOWN, Support.SUPPORTED);
+
+  private static final Comparator<Services.Risk> WORST_FIRST =
+      Comparator.comparing(Services.Risk::severity, Comparator.nullsLast(Comparator.naturalOrder()))
+          .thenComparing(risk -> WORST_SUPPORT_FIRST.indexOf(risk.support()))
+          .thenComparing(
+              Services.Risk::advisories, Comparator.nullsFirst(Comparator.reverseOrder()));
+
+  /** Many services run the same. */
+  private record Versions(
+      String product, @Nullable String version, Map<String, String> components) {}
+
+  private final Products products;
+  private final PublicationPolicy policy;
+  private final LocalDate today;
+  private final List<Sighting> sightings = new ArrayList<>();
+  private final Map<Versions, NodeRisk> risks = new HashMap<>();
+  private long unread;
+
+  public ServicesMaker(Products products, PublicationPolicy policy, LocalDate today) {
+    this.products = products;
+    this.policy = policy;
+    this.today = today;
+  }
+
+  /** Reads the labels of a product, if they may be shown. */
+  public void add(Product product, StoredDays days) throws SQLException {
+    if (policy.withServices()) {
+      var own = Sighting.of(product, days);
+      sightings.addAll(own);
+      unread += own.isEmpty() ? 0 : own.get(0).ofProduct() - own.size();
+    }
+  }
+
+  /**
+   * Null unless labels may be shown.
+   *
+   * @param day the last one that is over, or today if there is no other
+   */
+  public @Nullable Services make(LocalDate day) {
+    if (!policy.withServices()) {
+      return null;
+    }
+    var byLabel = new TreeMap<String, List<Sighting>>();
+    var unlabeled = new ArrayList<Sighting>();
+    for (var each : sightings) {
+      if (each.service() != null && each.day().isAfter(day.minusDays(Sighting.DAYS))) {
+        byLabel.computeIfAbsent(each.service(), none -> new ArrayList<>()).add(each);
+      } else if (each.service() == null && !each.day().isBefore(day)) {
+        unlabeled.add(each);
+      }
+    }
+    var labeled =
+        byLabel.entrySet().stream()
+            .map(each -> service(each.getKey(), running(each.getValue()), day))
+            .toList();
+    var all = new ArrayList<>(labeled);
+    if (!unlabeled.isEmpty()) {
+      all.add(service(null, unlabeled, day));
+    }
+    all.sort(Comparator.comparing(Services.Service::risk, WORST_FIRST));
+    var rows = all.stream().mapToLong(each -> each.stacks().size()).sum();
+    return new Services(
+        count(labeled.size()),
+        answer(labeled, risk -> risk.worst() != null, risk -> risk.advisories() == null),
+        answer(
+            labeled,
+            risk -> risk.support() == Support.ENDED,
+            risk -> risk.support() == Support.UNKNOWN),
+        count(unlabeled.stream().mapToLong(Sighting::nodes).sum()),
+        firstRows(all),
+        count(unread + Math.max(0, rows - MOST_ROWS)));
+  }
+
+  /**
+   * A process reports every 24 hours. So it is gone once its service has reported that much later,
+   * or on a later day that is over.
+   */
+  private List<Sighting> running(List<Sighting> ofService) {
+    var latest = Collections.max(ofService, Comparator.comparingLong(Sighting::from));
+    var since =
+        latest.day().isBefore(today)
+            ? latest.day().toEpochDay() * Sighting.DAY
+            : latest.from() - Sighting.DAY + 1;
+    return ofService.stream().filter(each -> each.until() >= since).toList();
+  }
+
+  private static List<Services.Service> firstRows(List<Services.Service> all) {
+    var listed = new ArrayList<Services.Service>();
+    var room = MOST_ROWS;
+    for (var each : all) {
+      var stacks = each.stacks().stream().limit(room).toList();
+      room -= stacks.size();
+      if (!stacks.isEmpty()) {
+        listed.add(new Services.Service(each.name(), each.risk(), stacks));
+      }
+    }
+    return List.copyOf(listed);
+  }
+
+  private Services.Service service(@Nullable String name, List<Sighting> running, LocalDate day) {
+    var stacks =
+        running.stream()
+            .map(each -> stack(each, day))
+            .sorted(Comparator.comparing(Services.Stack::risk, WORST_FIRST));
+    return new Services.Service(name, risk(running, day), stacks.toList());
+  }
+
+  private Services.Stack stack(Sighting nodes, LocalDate day) {
+    var parts = riskOf(nodes, day).parts().stream().map(this::part).toList();
+    return new Services.Stack(
+        parts.get(0),
+        parts.subList(1, parts.size()),
+        java(nodes, day),
+        risk(List.of(nodes), day),
+        riskOf(nodes, day).advisories().stream().map(Advisory::id).toList(),
+        nodes.day());
+  }
+
+  private Services.Part part(NodeRisk.Part part) {
+    var version = part.version();
+    return new Services.Part(
+        part.id(),
+        products.nameOf(part.id()),
+        version == null ? null : policy.shownVersion(part.id(), version),
+        part.support());
+  }
+
+  private Services.Part java(Sighting nodes, LocalDate day) {
+    var release = nodes.java();
+    return new Services.Part(
+        ReleasedVersions.JAVA,
+        "Java",
+        release,
+        release == null
+            ? Support.UNKNOWN
+            : policy.release(ReleasedVersions.JAVA, release).supportOn(day));
+  }
+
+  private NodeRisk riskOf(Sighting nodes, LocalDate day) {
+    return risks.computeIfAbsent(
+        new Versions(nodes.product(), nodes.version(), nodes.components().byKey()),
+        key -> policy.catalog().riskOf(key.product(), key.version(), key.components(), day));
+  }
+
+  private Services.Risk risk(List<Sighting> some, LocalDate day) {
+    var ofNodes = some.stream().map(each -> riskOf(each, day)).toList();
+    var advisories = ofNodes.stream().flatMap(each -> each.advisories().stream()).toList();
+    var worst = advisories.stream().min(Comparator.comparing(Advisory::severity));
+    var isKnown =
+        worst.isPresent()
+            || ofNodes.stream().allMatch(each -> each.verdict() == Verdict.UNAFFECTED);
+    var support =
+        Stream.concat(
+                ofNodes.stream().map(NodeRisk::support),
+                some.stream().map(each -> java(each, day).support()))
+            .min(Comparator.comparing(WORST_SUPPORT_FIRST::indexOf));
+    return new Services.Risk(
+        isKnown ? count(advisories.stream().map(Advisory::id).distinct().count()) : null,
+        worst.map(Advisory::severity).orElse(null),
+        worst.map(Advisory::id).orElse(null),
+        support.orElseThrow());
+  }
+
+  private Services.Answer answer(
+      List<Services.Service> all,
+      Predicate<Services.Risk> isYes,
+      Predicate<Services.Risk> isUnknown) {
+    var yes = all.stream().map(Services.Service::risk).filter(isYes).count();
+    var unknown = all.stream().map(Services.Service::risk).filter(isUnknown).count();
+    return new Services.Answer(
+        yes == 0 && (unknown > 0 || all.isEmpty()) ? null : count(yes),
+        count(all.size() - yes - unknown),
+        count(unknown));
+  }
+
+  private Figure count(long number) {
+    return requireNonNull(policy.threshold().countOrZero(number));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.usagetelemetry.collector.figures.services;
+
+import dev.usagetelemetry.collector.figures.days.Components;
+import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.ServiceColumns;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes of a service that run the same versions. Times are in seconds since 1970.
+ *
+ * @param service null for nodes without a label
+ * @param from the last of them reported at this time or later
+ * @param until and at this time or earlier
+ * @param nodes on the day that had most
+ * @param ofProduct how many sightings the product has, with those that were not read
+ */
+record Sighting(
+    String product,
+    @Nullable String service,
+    @Nullable String version,
+    @Nullable String java,
+    Components components,
+    long from,
+    long until,
+    long nodes,
+    long ofProduct) {
+  /** A service that sleeps over a weekend is still one. */
+  static final int DAYS = 7;
+
+  static final long DAY = 86_400;
+
+  /** Only labels that change with each pod make more. */
+  private static final int MOST = 20_000;
+
+  /**
+   * A node with a lasting id counts with its latest message. Nodes without a label are of the last
+   * day and today.
+   */
+  private static final String SQL =
+      """
+      SELECT %1$s, service, version, java, parts, versions, max(first), max(last), max(nodes), count(*) OVER ()
+      FROM (
+        SELECT day, service, version, java, parts, versions, count(*) AS nodes,
+          max(midnight + coalesce(arrived, 0)) AS first,
+          max(midnight + coalesce(arrived, 86399)) AS last
+        FROM (
+          SELECT day, epoch(day)::BIGINT, version, %2$s::VARCHAR, %3$s::BIGINT, %4$s::VARCHAR, %5$s
+          FROM %6$s QUALIFY NOT (%9$s) OR day = max(day) OVER (PARTITION BY node)
+        ) AS latest(day, midnight, version, service, arrived, java, parts, versions)
+        WHERE service IS NOT NULL OR day >= DATE %7$s
+        GROUP BY ALL)
+      GROUP BY 2, 3, 4, 5, 6 ORDER BY 8 DESC, 2, 3, 4, 5, 6 LIMIT %8$s
+      """;
+
+  /** Those of a product in its last week, the latest first. */
+  static List<Sighting> of(Product product, StoredDays days) throws SQLException {
+    var messages = days.source().during(days.lately(DAYS));
+    var present = messages.columns();
+    UnaryOperator<String> column =
+        name -> present.contains(name) ? DuckDb.quoteIdentifier(name) : "NULL";
+
+    var sql =
+        SQL.formatted(
+            DuckDb.quoteLiteral(product.id()),
+            column.apply(ServiceColumns.SERVICE),
+            column.apply(ServiceColumns.ARRIVED),
+            column.apply("environment.javaVersion"),
+            Components.columns(product, days.lastDay()),
+            messages,
+            DuckDb.quoteLiteral(days.span().to()),
+            MOST,
+            NodeIdentity.HAS_ID);
+    return Records.of(Sighting.class, messages.derive(sql));
+  }
+
+  LocalDate day() {
+    return LocalDate.ofEpochDay(from / DAY);
+  }
+}

@@ -1,0 +1,50 @@
+package dev.usagetelemetry.collector.server;
+
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who may read, and who may send.
+ *
+ * @param password of readers; null if anybody may read
+ * @param token of senders; null if anybody may send
+ * @param isOwnFleet whether it has the names of services, which must never be public
+ */
+public record Access(@Nullable Secret password, @Nullable Secret token, boolean isOwnFleet) {
+  public static final String PASSWORD = "COLLECTOR_PAGE_PASSWORD";
+  public static final String TOKEN = "COLLECTOR_SENDER_TOKEN";
+
+  /**
+   * Reads the secrets from environment variables.
+   *
+   * @throws IllegalArgumentException if one would protect nothing, or could not be sent
+   */
+  public static Access of(Map<String, String> variables, boolean isOwnFleet) {
+    var password = read(variables, PASSWORD);
+    var token = read(variables, TOKEN);
+    if (password.isPresent() && password.equals(token)) {
+      throw new IllegalArgumentException(
+          PASSWORD + " and " + TOKEN + " must differ, or every sender could read the page");
+    }
+    if (token.isPresent() && !token.get().matches("[ -~]+")) {
+      throw new IllegalArgumentException(
+          TOKEN + " must be one line of ASCII, since it is sent in a header field");
+    }
+    return new Access(
+        password.map(Secret::new).orElse(null), token.map(Secret::new).orElse(null), isOwnFleet);
+  }
+
+  /** A secret that comes from a file often ends with a line break. */
+  private static Optional<String> read(Map<String, String> variables, String name) {
+    var value = Optional.ofNullable(variables.get(name)).map(String::strip);
+    if (value.filter(String::isEmpty).isPresent()) {
+      throw new IllegalArgumentException(name + " is empty: give it a value, or do not set it");
+    }
+    if (value.filter(text -> text.contains("\ufffd")).isPresent()) {
+      throw new IllegalArgumentException(
+          name + " has a character that this locale lacks: use ASCII, or set LC_ALL=C.UTF-8");
+    }
+    return value;
+  }
+}

@@ -1,0 +1,66 @@
+package dev.usagetelemetry.collector.server;
+
+import dev.usagetelemetry.collector.intake.Reply;
+import dev.usagetelemetry.collector.intake.Senders;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets a request through to its route if it is of that route's {@link Audience}. */
+final class Guard implements Handler<HttpServerRequest> {
+  private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
+
+  /** Through a proxy, others reach even a collector that listens on loopback. */
+  private static final List<String> OF_A_PROXY =
+      List.of("X-Forwarded-For", "Forwarded", "X-Real-IP");
+
+  private final Access access;
+  private final Routes routes;
+  private final Map<Audience, Login> logins = new EnumMap<>(Audience.class);
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  Guard(Vertx engine, Listening listening, Routes routes) {
+    this.access = listening.access();
+    this.routes = routes;
+    var senders = new Senders(listening.proxies());
+    if (access.password() != null) {
+      logins.put(Audience.READERS, Login.withPassword(access.password(), engine, senders, routes));
+    }
+    if (access.token() != null) {
+      logins.put(Audience.SENDERS, Login.withToken(access.token(), engine, senders, routes));
+    }
+  }
+
+  @Override
+  public void handle(HttpServerRequest request) {
+    var audience = routes.audience(request);
+    var login = logins.get(audience);
+    var isForwarded = OF_A_PROXY.stream().anyMatch(request.headers()::contains);
+    if (isForwarded) {
+      warnIfPublic();
+    }
+    if (login != null) {
+      login.admit(request);
+    } else if (audience == Audience.READERS && isForwarded && access.isOwnFleet()) {
+      Reply.text(403, "behind a proxy, --own-fleet needs " + Access.PASSWORD).to(request);
+    } else {
+      routes.answer(request);
+    }
+  }
+
+  /** For when it shows that others can reach the collector. */
+  void warnIfPublic() {
+    if (access.password() == null && !access.isOwnFleet() && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "{} public: whoever can reach this collector can read it. Set {} to close it",
+          routes.hasPage() ? "The page is" : "/metrics is",
+          Access.PASSWORD);
+    }
+  }
+}

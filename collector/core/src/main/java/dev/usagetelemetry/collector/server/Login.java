@@ -1,0 +1,119 @@
+package dev.usagetelemetry.collector.server;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.intake.RefusedRequest;
+import dev.usagetelemetry.collector.intake.Senders;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.auth.User;
+import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.AuthenticationHandler;
+import io.vertx.ext.web.handler.BasicAuthHandler;
+import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the credentials of a request with one of Vert.x's handlers, and limits wrong guesses. */
+final class Login {
+  private static final String REALM = "Usage telemetry";
+  private static final String BEARER = "Bearer ";
+
+  private final Router router;
+  private final Senders senders;
+  private final Routes routes;
+  private final Guesses guesses = new Guesses(Clock.systemUTC());
+
+  private Login(
+      Vertx engine,
+      Senders senders,
+      Routes routes,
+      AuthenticationHandler handler,
+      String challenge,
+      String reason) {
+    this.senders = senders;
+    this.routes = routes;
+    this.router = Router.router(engine);
+    router
+        .route()
+        .handler(handler)
+        .handler(context -> routes.answer(context.request()))
+        .failureHandler(context -> refuse(context.request(), challenge, reason));
+  }
+
+  /** HTTP Basic authentication, under any user name. */
+  static Login withPassword(Secret password, Vertx engine, Senders senders, Routes routes) {
+    var handler =
+        BasicAuthHandler.create(
+            given -> check(password, ((UsernamePasswordCredentials) given).getPassword()), REALM);
+    return new Login(
+        engine,
+        senders,
+        routes,
+        handler,
+        "Basic realm=\"" + REALM + "\", charset=\"UTF-8\"",
+        "this needs the password of the page, under any user name");
+  }
+
+  /** A bearer token. */
+  static Login withToken(Secret token, Vertx engine, Senders senders, Routes routes) {
+    var handler =
+        SimpleAuthenticationHandler.create()
+            .authenticate(context -> check(token, bearer(credentials(context.request()))));
+    return new Login(
+        engine,
+        senders,
+        routes,
+        handler,
+        "Bearer realm=\"" + REALM + "\"",
+        "this needs the senders' token, as Authorization: Bearer TOKEN");
+  }
+
+  private static @Nullable String bearer(String credentials) {
+    return credentials.regionMatches(true, 0, BEARER, 0, BEARER.length())
+        ? credentials.substring(BEARER.length()).strip()
+        : null;
+  }
+
+  private static Future<User> check(Secret secret, @Nullable String guess) {
+    return guess != null && secret.is(guess)
+        ? Future.succeededFuture(User.create(new JsonObject()))
+        : Future.failedFuture("wrong");
+  }
+
+  /** Has the request answered, or refused. */
+  void admit(HttpServerRequest request) {
+    if (guesses.allow(address(request), credentials(request))) {
+      router.handle(request);
+    } else {
+      routes
+          .refusal(
+              request, new RefusedRequest(429, "too many wrong credentials, wait for a minute"))
+          .with("Retry-After", "60")
+          .to(request);
+    }
+  }
+
+  private void refuse(HttpServerRequest request, String challenge, String reason) {
+    // A browser first asks without any.
+    if (!credentials(request).isEmpty()) {
+      guesses.countWrong(address(request), credentials(request));
+    }
+    routes
+        .refusal(request, new RefusedRequest(401, reason))
+        .with("WWW-Authenticate", challenge)
+        .to(request);
+  }
+
+  private String address(HttpServerRequest request) {
+    return senders.address(request.remoteAddress().hostAddress(), request.headers());
+  }
+
+  private static String credentials(HttpServerRequest request) {
+    return requireNonNullElse(request.getHeader(HttpHeaders.AUTHORIZATION), "");
+  }
+}

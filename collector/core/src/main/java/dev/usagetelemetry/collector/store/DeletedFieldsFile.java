@@ -1,0 +1,53 @@
+package dev.usagetelemetry.collector.store;
+
+import dev.usagetelemetry.collector.schema.DeletedFields;
+import dev.usagetelemetry.collector.schema.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The file with a line such as {@code kafka configuration.insecure} for each field that is deleted
+ * for good.
+ */
+final class DeletedFieldsFile {
+  private DeletedFieldsFile() {}
+
+  /** The fields by the id of their product. */
+  static Map<String, DeletedFields> read(DataFolder data) throws IOException {
+    var names = new TreeMap<String, List<String>>();
+    for (var line : lines(data)) {
+      var words = line.split("\\s+", -1);
+      if (words.length != 2) {
+        throw new IOException(
+            data.deletedFields() + " has a line that is not a product and a field");
+      }
+      names.computeIfAbsent(words[0], none -> new ArrayList<>()).add(words[1]);
+    }
+    var fields = new TreeMap<String, DeletedFields>();
+    names.forEach((product, own) -> fields.put(product, new DeletedFields(List.copyOf(own))));
+    return fields;
+  }
+
+  static void add(DataFolder data, String product, DeletedFields fields) throws IOException {
+    var lines = new TreeSet<>(lines(data));
+    fields.names().forEach(name -> lines.add(product + " " + name));
+    var complete = Files.write(data.scratch().resolve("deleted-fields"), lines);
+    Ownership.makeReadable(complete, data.root());
+    DurableFile.move(complete, data.deletedFields());
+  }
+
+  private static List<String> lines(DataFolder data) throws IOException {
+    return Files.notExists(data.deletedFields())
+        ? List.of()
+        : TextFile.read(data.deletedFields())
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .toList();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.usagetelemetry.collector.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Finds a selection in a day that is not packed, and writes its file anew without it: SQL's DELETE
+ * would leave the values in free blocks. The caller has the lock for writing.
+ */
+final class OpenDayEraser {
+  /** The driver holds a whole result in memory. */
+  private static final int AT_A_TIME = 5_000;
+
+  /** A collector closes its file within a second, unless it is busy. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final DataFolder data;
+  private final LocalDate day;
+  private final Path file;
+  private final Selection selection;
+
+  OpenDayEraser(DataFolder data, LocalDate day, Selection selection) {
+    this.data = data;
+    this.day = day;
+    this.file = data.openDay(day);
+    this.selection = selection;
+  }
+
+  /** Empty if the file can stay as it is. */
+  Optional<Finding> find() throws SQLException, IOException, InterruptedException {
+    var messages = 0L;
+    try (var connection = connect()) {
+      var last = lastRow(connection);
+      for (var from = 0L; from <= last; from += AT_A_TIME) {
+        messages += read(connection, from).stream().filter(selection::matches).count();
+      }
+    } catch (JacksonException damaged) {
+      throw new SQLException("a stored message is not JSON", damaged);
+    }
+    return messages == 0
+        ? Optional.empty()
+        : Optional.of(new Finding(file, Finding.Kind.DAY, messages));
+  }
+
+  /** {@link OpenDay} itself leaves out the deleted fields. */
+  void erase() throws SQLException, IOException {
+    var rest = data.scratch().resolve("rest.duckdb");
+    try {
+      try (var old = DuckDb.file(file, data.scratch());
+          var kept = OpenDay.open(data, day, rest)) {
+        var last = lastRow(old);
+        for (var from = 0L; from <= last; from += AT_A_TIME) {
+          kept.append(
+              read(old, from).stream()
+                  .filter(each -> selection instanceof Selection.Fields || !selection.matches(each))
+                  .toList());
+        }
+      }
+      // Closing moves a log into its file, but tells of no failure. One rename must replace all.
+      if (Files.exists(log(file)) || Files.exists(log(rest))) {
+        throw new IOException(file + " cannot be written anew: check the free space of its disk");
+      }
+      DurableFile.replace(rest, file);
+    } finally {
+      Files.deleteIfExists(log(rest));
+      Files.deleteIfExists(rest);
+    }
+  }
+
+  private static Path log(Path file) {
+    return Path.of(file + ".wal");
+  }
+
+  private Connection connect() throws SQLException, IOException, InterruptedException {
+    var until = Instant.now().plus(PATIENCE);
+    while (true) {
+      try {
+        return DayFile.read(file, data.scratch());
+      } catch (SQLException failure) {
+        if (!DayFile.isInUse(failure)) {
+          throw failure;
+        } else if (Instant.now().isAfter(until)) {
+          throw new IOException(
+              file
+                  + " is kept open by another program, such as a collector of release 1.0.0: stop it, and run this again",
+              failure);
+        }
+      }
+      Thread.sleep(100);
+    }
+  }
+
+  private static long lastRow(Connection connection) throws SQLException {
+    return Rows.number(Rows.of(connection, "SELECT max(rowid) FROM messages").get(0).get(0));
+  }
+
+  /** In the order of their arrival, since the last message of a node counts. */
+  private static List<StoredMessage> read(Connection connection, long from) throws SQLException {
+    var sql =
+        "SELECT product, node, body FROM messages WHERE rowid >= %s AND rowid < %s ORDER BY rowid"
+            .formatted(from, from + AT_A_TIME);
+    return Records.of(StoredMessage.class, Relation.of(connection, sql));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.schema.DeletedFields;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Finds a selection in a Parquet file, and writes the file anew without it. */
+final class PackedDayEraser {
+  private final Connection connection;
+  private final Path file;
+  private final String rows;
+  private final Map<StoredColumn, String> columns;
+  private final Selection selection;
+
+  PackedDayEraser(Connection connection, Path file, Selection selection) throws SQLException {
+    this.connection = connection;
+    this.file = file;
+    this.rows = DuckDb.messages(List.of(file));
+    this.columns = StoredColumn.in(connection, file);
+    this.selection = selection;
+  }
+
+  /** Empty if the file can stay as it is. Even an empty column has to go. */
+  Optional<Finding> find() throws SQLException {
+    var messages = count(isSelected());
+    return messages > 0 || keptColumns().size() < columns.size()
+        ? Optional.of(new Finding(file, Finding.Kind.DAY, messages))
+        : Optional.empty();
+  }
+
+  void erase(Path scratch) throws SQLException, IOException {
+    var isKept =
+        selection instanceof Selection.Fields ? "true" : "(%s) IS NOT TRUE".formatted(isSelected());
+    if (count(isKept) == 0) {
+      Files.delete(file);
+      return;
+    }
+    var rest = scratch.resolve("rest.parquet");
+    try {
+      ParquetWriter.write(connection, keptColumns(), rows + " WHERE " + isKept, rest);
+      DurableFile.replace(rest, file);
+    } finally {
+      Files.deleteIfExists(rest);
+    }
+  }
+
+  private long count(String condition) throws SQLException {
+    return Relation.of(connection, "FROM " + rows).where(condition).count();
+  }
+
+  private String isSelected() {
+    if (selection instanceof Selection.Messages messages) {
+      var conditions = new ArrayList<>(List.of("true"));
+      messages
+          .values()
+          .forEach(
+              (field, values) ->
+                  conditions.add(
+                      any(
+                          field::equals,
+                          column -> "%s::VARCHAR IN %s".formatted(column, list(values)))));
+      return String.join(" AND ", conditions);
+    }
+    return any(deleted()::cover, column -> column + " IS NOT NULL")
+        + " OR "
+        + any(SchemaField.UNKNOWN::equals, column -> column + " <> " + keptUnknown());
+  }
+
+  /** A field that has changed its type has several columns. */
+  private String any(Predicate<String> fields, UnaryOperator<String> condition) {
+    return columns.entrySet().stream()
+        .filter(each -> fields.test(each.getKey().sentAs()))
+        .map(each -> " OR " + condition.apply(DuckDb.quoteIdentifier(each.getValue())))
+        .collect(joining("", "(false", ")"));
+  }
+
+  private List<String> keptColumns() {
+    return columns.entrySet().stream()
+        .filter(each -> !deleted().cover(each.getKey().sentAs()))
+        .map(Map.Entry::getValue)
+        .map(
+            name ->
+                name.equals(SchemaField.UNKNOWN)
+                    ? keptUnknown() + " AS " + name
+                    : DuckDb.quoteIdentifier(name))
+        .toList();
+  }
+
+  private String keptUnknown() {
+    var isKept =
+        deleted().names().stream()
+            .map(
+                name ->
+                    " AND NOT starts_with(field || '.', %s)"
+                        .formatted(DuckDb.quoteLiteral(name + ".")))
+            .collect(joining());
+    return "list_filter(%s, lambda field: true%s)".formatted(SchemaField.UNKNOWN, isKept);
+  }
+
+  private DeletedFields deleted() {
+    return selection instanceof Selection.Fields some ? some.fields() : DeletedFields.NONE;
+  }
+
+  private static String list(List<String> values) {
+    return values.stream().map(DuckDb::quoteLiteral).collect(joining(", ", "(", ")"));
+  }
+}

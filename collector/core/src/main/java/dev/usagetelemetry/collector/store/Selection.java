@@ -1,0 +1,120 @@
+package dev.usagetelemetry.collector.store;
+
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.schema.DeletedFields;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What {@link Deletion} is to remove. */
+public sealed interface Selection {
+  boolean concerns(String product);
+
+  boolean concerns(LocalDate day);
+
+  /** Whether it has a stored message, or a part of it. */
+  boolean matches(StoredMessage message);
+
+  /**
+   * The messages that meet all conditions. An empty set is no condition.
+   *
+   * @param product its id; empty for all products
+   */
+  record Messages(String product, Set<LocalDate> days, Set<String> versions, Set<UUID> receipts)
+      implements Selection {
+    @Override
+    public boolean concerns(String id) {
+      return product.isEmpty() || product.equals(id);
+    }
+
+    @Override
+    public boolean concerns(LocalDate day) {
+      return days.isEmpty() || days.contains(day);
+    }
+
+    @Override
+    public boolean matches(StoredMessage message) {
+      return concerns(message.product())
+          && values().entrySet().stream()
+              .allMatch(field -> has(message.body(), field.getKey(), field.getValue()));
+    }
+
+    /** Few messages match, so most are not parsed. */
+    private static boolean has(String body, String field, List<String> values) {
+      return values.stream().anyMatch(body::contains)
+          && values.contains(JsonMapper.shared().readTree(body).path(field).stringValue(""));
+    }
+
+    /**
+     * The fields that it looks at, with the values that it looks for. The page shows {@code v4.4.0}
+     * as {@code 4.4.0}.
+     */
+    Map<String, List<String>> values() {
+      var values = new TreeMap<String, List<String>>();
+      values.put(
+          "version",
+          versions.stream()
+              .map(ReleasedVersions::plain)
+              .flatMap(each -> Stream.of(each, "v" + each, "V" + each))
+              .toList());
+      values.put("receipt", receipts.stream().map(UUID::toString).toList());
+      values.values().removeIf(List::isEmpty);
+      return values;
+    }
+  }
+
+  /** Fields of a product, on all days and for good. */
+  record Fields(String product, DeletedFields fields) implements Selection {
+    /** Without them, a message cannot be told from others, or its counts mean nothing. */
+    private static final List<String> NEEDED =
+        List.of(
+            "day",
+            "node",
+            "version",
+            "uptime",
+            "cluster.nodeId",
+            SchemaField.COUNTED_FOR,
+            SchemaField.UNKNOWN);
+
+    /** Refuses what cannot be deleted by itself. */
+    public Fields {
+      for (var needed : NEEDED) {
+        if (fields.cover(needed)) {
+          throw new IllegalArgumentException(
+              needed
+                  + " cannot be deleted from a message: delete the messages, by --day or --version");
+        }
+      }
+      for (var name : fields.names()) {
+        if (name.matches("(components|gossip)\\..*|.*\\.\\d.*")) {
+          throw new IllegalArgumentException(
+              name + " is an entry of a field: delete " + name.substring(0, name.indexOf('.')));
+        }
+      }
+    }
+
+    @Override
+    public boolean concerns(String id) {
+      return product.equals(id);
+    }
+
+    @Override
+    public boolean concerns(LocalDate day) {
+      return true;
+    }
+
+    @Override
+    public boolean matches(StoredMessage message) {
+      return concerns(message.product())
+          && JsonMapper.shared().readTree(message.body()) instanceof ObjectNode json
+          && fields.removeFromMessage(json);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.usagetelemetry.collector.store;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What is stored beside a message that came with a service label (docs/decisions/0038). */
+public final class ServiceColumns {
+  /** The label. */
+  public static final String SERVICE = "_service";
+
+  /**
+   * When the message arrived, in seconds since midnight. It tells a pod that was replaced from one
+   * whose report is not due yet.
+   */
+  public static final String ARRIVED = "_arrived";
+
+  private ServiceColumns() {}
+
+  /**
+   * Reads files without these columns. Free SQL can open each file behind its tables, so a view
+   * would not hide them.
+   */
+  public static <T> T hiddenFrom(
+      Archive.Reading<T> reading, Map<String, List<Path>> files, Path scratch) throws SQLException {
+    try {
+      var copies = Files.createTempDirectory(Files.createDirectories(scratch), "unlabeled");
+      try {
+        return reading.of(unlabeled(files, copies));
+      } finally {
+        Scratch.remove(copies);
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private static Map<String, List<Path>> unlabeled(Map<String, List<Path>> files, Path copies)
+      throws SQLException, IOException {
+    var unlabeled = new TreeMap<String, List<Path>>();
+    try (var connection = DuckDb.inMemory(copies.resolve(".spill"))) {
+      for (var product : files.entrySet()) {
+        var folder = Files.createDirectory(copies.resolve(product.getKey()));
+        var days = new ArrayList<Path>();
+        for (var file : product.getValue()) {
+          days.add(unlabeled(connection, file, folder.resolve(file.getFileName())));
+        }
+        unlabeled.put(product.getKey(), days);
+      }
+    }
+    return unlabeled;
+  }
+
+  private static Path unlabeled(Connection connection, Path file, Path copy) throws SQLException {
+    var messages = DuckDb.messages(List.of(file));
+    var columns = DuckDb.columns(connection, messages).keySet();
+    if (!columns.contains(SERVICE)) {
+      return file;
+    }
+    var kept =
+        columns.stream()
+            .filter(name -> !name.equals(SERVICE) && !name.equals(ARRIVED))
+            .map(DuckDb::quoteIdentifier)
+            .toList();
+    ParquetWriter.write(connection, kept, messages, copy);
+    return copy;
+  }
+}

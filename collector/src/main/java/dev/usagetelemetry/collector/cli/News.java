@@ -1,0 +1,76 @@
+package dev.usagetelemetry.collector.cli;
+
+import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.advisory.Catalog;
+import dev.usagetelemetry.collector.notice.NoticeDocuments;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.schema.Products;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/**
+ * The schemas, versions and advisories of a running collector. A broken file of one kind does not
+ * hold back the others.
+ */
+final class News {
+  /** All that they say on one day. */
+  record State(
+      Products all, Products chosen, Catalog catalog, NoticeDocuments notices, LocalDate day) {}
+
+  private final Reloaded<Products> schemas;
+  private final Reloaded<Optional<ReleasedVersions>> versions;
+  private final Reloaded<Advisories> advisories;
+  private final ProductChoice choice;
+  private final Clock clock;
+  private volatile State state;
+
+  News(
+      Reloaded<Products> schemas,
+      ProductChoice choice,
+      ReleaseOptions releases,
+      MeterRegistry metrics,
+      Clock clock)
+      throws IOException {
+    this.schemas = schemas;
+    this.choice = choice;
+    this.clock = clock;
+    this.versions = releases.versions(schemas::get, metrics);
+    this.advisories = releases.advisories(schemas::get, metrics);
+    this.state = combined();
+  }
+
+  State state() {
+    return state;
+  }
+
+  /**
+   * Whether there is a new state. Each day has one, since notices leave out the releases of later
+   * days.
+   */
+  boolean refresh() {
+    var hasSchemas = schemas.refresh(false);
+    var hasVersions = versions.refresh(hasSchemas);
+    var hasAdvisories = advisories.refresh(hasSchemas);
+    var isNew =
+        hasSchemas || hasVersions || hasAdvisories || !LocalDate.now(clock).equals(state.day());
+    if (isNew) {
+      state = combined();
+    }
+    return isNew;
+  }
+
+  private State combined() {
+    var chosen = choice.of(schemas.get());
+    var catalog = new Catalog(versions.get().orElse(null), advisories.get());
+    var today = LocalDate.now(clock);
+    return new State(
+        schemas.get(),
+        chosen,
+        catalog,
+        NoticeDocuments.of(chosen, catalog, today, ReleaseOptions::warn),
+        today);
+  }
+}
