@@ -1,5 +1,6 @@
 import static java.lang.Boolean.FALSE;
 import static java.lang.Boolean.TRUE;
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.gson.Gson;
@@ -10,12 +11,16 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1PodSecurityContext;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1SecurityContext;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -107,6 +112,17 @@ class ReadManifest {
     pod.getContainers().forEach(ReadManifest::print);
   }
 
+  /** A Secret is a file of variables in the folder "secrets". */
+  private static String secret(V1SecretKeySelector wanted) {
+    try (var in = Files.newBufferedReader(Path.of("secrets", wanted.getName()))) {
+      var values = new Properties();
+      values.load(in);
+      return requireNonNull(values.getProperty(wanted.getKey()), wanted.getKey());
+    } catch (IOException missing) {
+      throw new UncheckedIOException(missing);
+    }
+  }
+
   /** Whether the models have read every given value. They add empty lists. */
   private static boolean has(JsonElement read, JsonElement given) {
     if (given.isJsonObject()) {
@@ -129,14 +145,20 @@ class ReadManifest {
       words.add("--volume=" + folder + ":" + mount.getMountPath() + readOnly);
     }
     for (var variable : container.getEnv()) {
-      words.add("--env=" + variable.getName() + "=" + variable.getValue());
+      var value =
+          variable.getValueFrom() == null
+              ? variable.getValue()
+              : secret(variable.getValueFrom().getSecretKeyRef());
+      words.add("--env=" + variable.getName() + "=" + value);
     }
     words.add(container.getImage());
     words.addAll(container.getCommand());
     words.addAll(container.getArgs());
     System.out.println(String.join(" ", words));
     Stream.of(
-            container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())
+            container.getStartupProbe(),
+            container.getLivenessProbe(),
+            container.getReadinessProbe())
         .filter(probe -> probe != null)
         .map(probe -> probe.getHttpGet())
         .forEach(get -> System.out.println(get.getPort() + get.getPath()));

@@ -24,6 +24,10 @@ spec:
           image: my-registry.example/usage-telemetry-collector:1.0.0
           # The network of your Ingress controller. Without it, all senders share one rate limit.
           args: ["--trusted-proxies=10.0.0.0/8"]
+          env:
+            - name: COLLECTOR_PAGE_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: usage-telemetry-collector, key: COLLECTOR_PAGE_PASSWORD}
           ports:
             - containerPort: 8321
           volumeMounts:

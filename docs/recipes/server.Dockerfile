@@ -2,7 +2,8 @@
 FROM my-registry.example/my-server:2.4.1
 
 # Readable for the server's user: a JVM does not start when it cannot read its agent.
-COPY --chmod=644 usage-telemetry-agent.jar /opt/usage-telemetry-agent.jar
+# Not 644: if the image has no /opt, COPY creates that folder with the same mode.
+COPY --chmod=755 usage-telemetry-agent.jar /opt/usage-telemetry-agent.jar
 ENV JAVA_TOOL_OPTIONS="-javaagent:/opt/usage-telemetry-agent.jar"
 
 # To opt out, take the # away:

@@ -3,14 +3,19 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.document.FleetGuide;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,16 +29,16 @@ class FleetGuideIT {
   @TempDir Path directory;
 
   @Test
-  void known_and_unknown_servers_reach_the_page_with_a_policy_and_without() throws Exception {
+  void known_and_unknown_servers_reach_the_page_as_their_services() throws Exception {
     var classes = ClientSources.compile(Built.jdk(), ".", "jvm/Listener.java", directory);
     var one = directory.resolve("one");
     var other = directory.resolve("other");
     try (var guide = new FleetGuide(directory);
         var unknown = guide.inImage(listener(classes)).start();
-        var redirectedUnknown = guide.inImageWithPolicy(listener(classes)).start();
+        var otherUnknown =
+            guide.inImage(listener(classes)).variable("OTEL_SERVICE_NAME", "ledger").start();
         var tomcat = new EmbeddedServer(one).start(guide.inImage(new JavaCommand(one)));
-        var redirectedTomcat =
-            new EmbeddedServer(other).start(guide.inImageWithPolicy(new JavaCommand(other)))) {
+        var otherTomcat = new EmbeddedServer(other).start(guide.inImage(new JavaCommand(other)))) {
       Wait.patiently("two messages of each product")
           .pollInterval(Duration.ofSeconds(2))
           .untilAsserted(
@@ -44,12 +49,40 @@ class FleetGuideIT {
 
       assertThat(guide.get(""))
           .contains("All products", "Apache Tomcat", "Java server", "out of support");
-      assertThat(tomcat.console()).contains("Your platform team collects usage data");
-      assertThat(redirectedTomcat.console()).contains("Your organization collects usage data");
-      for (var server : List.of(unknown, redirectedUnknown, tomcat, redirectedTomcat)) {
-        assertThat(OurLines.complaints(server.console())).isEmpty();
+      assertThat(guide.get("figures.txt"))
+          .contains(
+              "usage_telemetry_services{question=\"reported\",answer=\"yes\"} 2",
+              "usage_telemetry_service_advisories{service=\"shop\",severity=\"high\"} 1");
+      tomcat.awaitOnConsole("CVE-2026-1");
+      assertThat(
+              KeyStore.getInstance(
+                      guide.trustInImage(OldJava.jdk(8), "jre/lib").toFile(),
+                      Certificate.PASSWORD.toCharArray())
+                  .size())
+          .as("authorities that Java 8 has added")
+          .isOne();
+      assertThat(otherTomcat.console()).contains("Your organization collects usage data");
+      for (var server : List.of(unknown, otherUnknown, tomcat, otherTomcat)) {
+        assertThat(FleetGuide.complaints(server.console())).isEmpty();
       }
     }
+  }
+
+  /** BuildKit gives a folder that COPY creates the mode of the file, and some images lack /opt. */
+  @Test
+  void no_copy_into_an_image_locks_others_out_of_a_folder() throws IOException {
+    var lines = new ArrayList<String>();
+    try (var files = Files.walk(Built.documents())) {
+      for (var file :
+          files.filter(each -> each.toString().matches(".*\\.(md|Dockerfile)")).toList()) {
+        lines.addAll(Files.readAllLines(file));
+      }
+    }
+
+    assertThat(lines)
+        .filteredOn(line -> line.matches("COPY .* /\\S+/\\S*"))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("--chmod=755"));
   }
 
   private JavaCommand listener(Path classes) {

@@ -2,9 +2,12 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
@@ -18,6 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class PolicyIT {
 
+  private static final String LABEL = "planted-checkout";
+  private static final String LABELING =
+      "mode=redirect\nservice-from=OTEL_SERVICE_NAME\nheaders=Authorization=Bearer%20s3cret\nendpoint=";
+
   @TempDir Path directory;
 
   @Test
@@ -30,6 +37,66 @@ class PolicyIT {
       assertThat(process.console())
           .contains("Your organization collects usage data about ")
           .contains("It is sent to your organization's own collector only.");
+    }
+  }
+
+  @Test
+  void a_label_is_shown_and_reaches_the_organization_but_not_the_vendor_or_the_ledger()
+      throws Exception {
+    try (var theirs = new Receiver();
+        var own = new Receiver();
+        var process = start(LABELING + own.url(), theirs)) {
+      own.awaitAny();
+
+      assertThat(own.headerFields())
+          .contains("usage-telemetry-service: " + LABEL, "authorization: Bearer s3cret");
+      assertThat(theirs.headerFields()).isEmpty();
+      assertThat(own.bodies() + Files.readString(directory.resolve("ledger")))
+          .contains("uptime")
+          .doesNotContain(LABEL, "s3cret");
+      assertThat(process.console() + new EventStore(directory).log())
+          .contains("It is labeled with the service name \"" + LABEL + "\".")
+          .contains(
+              "as the service \""
+                  + LABEL
+                  + "\", with the header fields Authorization, Usage-Telemetry-Service:")
+          .doesNotContain("no names", "s3cret");
+      assertThat(AgentTool.in(directory).run("status", Long.toString(process.pid())).out())
+          .containsPattern("Service.*" + LABEL);
+    }
+  }
+
+  @Test
+  void a_ledger_is_sent_with_the_token_but_not_under_the_label_of_the_sending_machine()
+      throws Exception {
+    var ledger = directory.resolve("ledger");
+    try (var own = new Receiver()) {
+      try (var process =
+          new EmbeddedServer(directory)
+              .start(
+                  new JavaCommand(directory)
+                      .variable(
+                          "JAVA_TOOL_OPTIONS",
+                          "-javaagent:"
+                              + Built.agent()
+                              + "=first-report=PT0.1S,ledger="
+                              + ledger))) {
+        process.awaitOnConsole("not sent, since no endpoint is set");
+        Wait.until(
+            () ->
+                Files.exists(ledger) && Files.readString(ledger).contains("not sent: no endpoint"));
+      }
+      var policy = Files.writeString(directory.resolve("policy.properties"), LABELING + own.url());
+
+      new JavaCommand(directory)
+          .variable("USAGE_TELEMETRY_POLICY", policy.toString())
+          .variable("OTEL_SERVICE_NAME", LABEL)
+          .jar(Built.agent(), "ledger", "send", ledger.toString(), "--endpoint", own.url())
+          .succeed();
+
+      assertThat(own.headerFields())
+          .contains("authorization: Bearer s3cret")
+          .noneMatch(field -> field.contains(LABEL));
     }
   }
 
@@ -71,6 +138,11 @@ class PolicyIT {
   private JavaProcess start(String policy, Receiver theirs) throws Exception {
     var file = Files.writeString(directory.resolve("policy.properties"), policy);
     var store = new EventStore(directory);
-    return store.start(store.command(theirs).variable("USAGE_TELEMETRY_POLICY", file.toString()));
+    return store.start(
+        store
+            .command(theirs)
+            .variable("OTEL_SERVICE_NAME", LABEL)
+            .variable("USAGE_TELEMETRY_LEDGER", directory.resolve("ledger").toString())
+            .variable("USAGE_TELEMETRY_POLICY", file.toString()));
   }
 }

@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ public final class Receiver implements AutoCloseable {
   private final String url;
   private final Supplier<List<String>> bodies;
   private final AutoCloseable server;
+  private final List<String> headerFields = new CopyOnWriteArrayList<>();
 
   /** Starts an endpoint in this JVM. */
   public Receiver() throws IOException {
@@ -75,6 +77,11 @@ public final class Receiver implements AutoCloseable {
   /** All messages so far, in the order of their arrival. */
   public List<String> bodies() {
     return bodies.get();
+  }
+
+  /** The header fields of all requests to an endpoint in this JVM, with names in lower case. */
+  public List<String> headerFields() {
+    return headerFields;
   }
 
   /** Waits for the next message that meets a condition. */
@@ -133,8 +140,14 @@ public final class Receiver implements AutoCloseable {
     }
   }
 
-  private static void take(HttpExchange exchange, List<String> received) throws IOException {
+  private void take(HttpExchange exchange, List<String> received) throws IOException {
     try (exchange) {
+      exchange
+          .getRequestHeaders()
+          .forEach(
+              (name, values) ->
+                  headerFields.add(
+                      name.toLowerCase(Locale.ROOT) + ": " + String.join(",", values)));
       received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
       exchange.sendResponseHeaders(204, -1);
     }

@@ -122,17 +122,23 @@ public final class CollectorJar implements AutoCloseable {
         .formatted(UUID.randomUUID());
   }
 
-  /** Posts a message; returns the status of the answer, or 0 if no answer came. */
-  public int post(String product, String message) {
-    return post(URI.create(url() + product), message);
+  /**
+   * Posts a message, if wanted with the name and value of a header field; returns the status of the
+   * answer, or 0 if no answer came.
+   */
+  public int post(String product, String message, String... header) {
+    return post(URI.create(url() + product), message, header);
   }
 
-  public static int post(URI to, String message) {
+  public static int post(URI to, String message, String... header) {
     try {
       var connection = (HttpURLConnection) to.toURL().openConnection();
       connection.setReadTimeout(20_000);
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/json; charset=utf-8");
+      if (header.length > 0) {
+        connection.setRequestProperty(header[0], header[1]);
+      }
       connection.getOutputStream().write(message.getBytes(UTF_8));
       return connection.getResponseCode();
     } catch (IOException noAnswer) {

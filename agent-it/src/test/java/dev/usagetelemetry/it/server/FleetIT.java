@@ -106,7 +106,7 @@ class FleetIT {
     var message = entry.at("/message");
     ExpectedMessage.part(member.expected()).assertMatches(message);
     assertThat(message.at("/environment/javaVersion").asInt()).isEqualTo(member.java());
-    assertThat(OurLines.complaints(process.console())).isEmpty();
+    assertThat(FleetGuide.complaints(process.console())).isEmpty();
     System.out.println(member.name() + " as " + member.product() + ": " + message);
   }
 

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
@@ -11,7 +13,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.LocalDate;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** An OpenSearch server for messages, set up with the commands in docs/scaling.md. */
 final class OpenSearchOfMessages {
@@ -79,5 +83,26 @@ final class OpenSearchOfMessages {
   /** Whether a user may read this path. */
   boolean canRead(String name, String path) throws Exception {
     return server.security().user(server.url(), "telemetry-" + name, PASSWORD).isServed(path);
+  }
+
+  /**
+   * Sends the requests that docs/running.md has for deleting, with this day in place of its own.
+   */
+  void deleteAsDocumented(LocalDate day) throws Exception {
+    var administrator = server.security().administrator(server.url());
+    var page =
+        Files.readString(Built.documents().resolve("running.md"))
+            .replace("2026-11-27", day.toString());
+    for (var request :
+        Pattern.compile("POST (/[^\\s`]+)(?:\n(.*))?").matcher(page).results().toList()) {
+      administrator.send("POST", request.group(1), requireNonNullElse(request.group(2), ""));
+    }
+  }
+
+  /** All documents of a product. */
+  String documents(String product) throws Exception {
+    var administrator = server.security().administrator(server.url());
+    administrator.send("POST", "/telemetry-*/_refresh");
+    return administrator.send("GET", "/telemetry-" + product + "-*/_search?size=1000");
   }
 }

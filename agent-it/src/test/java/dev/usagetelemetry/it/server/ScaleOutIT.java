@@ -10,6 +10,8 @@ import dev.usagetelemetry.it.process.CollectorJar;
 import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class ScaleOutIT {
     try (var engine = search.launch();
         var broker = kafka.start("");
         var first = CollectorJar.startIntake(directory.resolve("first"), topic);
-        var second = CollectorJar.startIntake(directory.resolve("second"), topic);
+        var second = CollectorJar.startIntake(directory.resolve("second"), topic, "--own-fleet");
         var files = CollectorJar.startStore(folder, topic)) {
       sendFleet(first);
       files.kill();
@@ -67,9 +69,54 @@ class ScaleOutIT {
           assertThat(search.canRead("publish", "/telemetry-*/_search")).isTrue();
           assertThat(search.canRead("store", "/telemetry-*/_search")).isFalse();
           assertThat(List.of(engineAgain, brokerAgain, documents)).allMatch(each -> each.isAlive());
+
+          try (var store = CollectorJar.startStore(folder, topic)) {
+            labelAndDelete(second, store, search, clients);
+          }
         }
       }
     }
+  }
+
+  /** A label reaches both stores, and each loses what the manual says, while they go on reading. */
+  private void labelAndDelete(
+      CollectorJar intake, CollectorJar store, OpenSearchOfMessages search, KafkaClients clients)
+      throws Exception {
+    var receipt = "5f2b1c1e-6a0f-4a57-9d43-0c8f5b1f7f10";
+    for (var message :
+        List.of(
+            "{\"version\":\"9.9.9\"}",
+            "{\"version\":\"4.4.0\",\"receipt\":\"" + receipt + "\"}",
+            "{\"version\":\"4.4.0\",\"environment\":{\"totalMemory\":1024}}")) {
+      assertThat(intake.post("kafka", message, "Usage-Telemetry-Service", "checkout"))
+          .isEqualTo(204);
+    }
+    awaitRead(clients, "usage-telemetry-store");
+    var delete =
+        CollectorJar.command(
+            directory,
+            "delete",
+            "--data=folder/messages",
+            "--product=kafka",
+            "--version=9.9.9",
+            "--yes");
+    assertThat(delete.succeed().out()).contains("Deleted 1 message");
+    send(intake, intake);
+    awaitRead(clients, "usage-telemetry-store");
+    awaitRead(clients, "usage-telemetry-opensearch");
+    assertThat(store.publish("--own-fleet").resolveSibling("figures.json"))
+        .content()
+        .contains("checkout")
+        .doesNotContain("9.9.9");
+
+    var today = LocalDate.now(ZoneOffset.UTC);
+    assertThat(search.documents("kafka")).contains(receipt, "9.9.9", "totalMemory");
+    search.deleteAsDocumented(today.minusDays(2));
+    assertThat(search.documents("kafka"))
+        .contains("checkout")
+        .doesNotContain(receipt, "9.9.9", "totalMemory");
+    search.deleteAsDocumented(today);
+    assertThat(search.documents("kafka")).doesNotContain(today.toString());
   }
 
   /** Sends messages of a product without ids, each of which counts as a node. */

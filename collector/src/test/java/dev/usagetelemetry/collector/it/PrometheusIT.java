@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.server.Access;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,28 +14,21 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The dashboard's queries have answers in a real Prometheus that has only just started. */
+/**
+ * The dashboard's queries have answers in a real Prometheus that has only just started, with the
+ * manual's configuration and the page's password.
+ */
 @Tag("full")
 class PrometheusIT {
 
   private static final int DAYS = 9;
-
-  /** As in docs/receiving.md, but more often. */
-  private static final String CONFIGURATION =
-      """
-      scrape_configs:
-        - job_name: usage
-          metrics_path: /figures.txt
-          scrape_interval: 1s
-          static_configs:
-            - targets: ["127.0.0.1:%d"]
-      """;
 
   @TempDir Path temporary;
 
@@ -45,7 +39,8 @@ class PrometheusIT {
     var data = temporary.resolve("data");
     var schema = "--schema=" + JobMq.SCHEMA;
     RunningCollector.command("fleet", "--nodes=600", "--days=" + DAYS, schema, "--to=" + data);
-    try (var collector = RunningCollector.start(data, schema)) {
+    try (var collector =
+        RunningCollector.start(List.of(Access.PASSWORD + "=s3cret"), data, schema)) {
       var prometheus = start(collector);
       try {
         await()
@@ -76,6 +71,12 @@ class PrometheusIT {
         assertThat(ask("min_over_time(scrape_samples_scraped[1h]) == 0 and up == 1"))
             .as("the first scrape did not wait for the page")
             .isNotEmpty();
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(
+                () ->
+                    ask("telemetry_reload_failed{job='collector'} == 0").size() == 3
+                        && !ask("ALERTS{alertname='CollectorGetsNoMessages'}").isEmpty());
       } finally {
         prometheus.destroyForcibly().waitFor();
       }
@@ -86,9 +87,16 @@ class PrometheusIT {
     try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = "127.0.0.1:" + free.getLocalPort();
     }
+    Files.writeString(temporary.resolve("page-password"), "s3cret\n");
+    Files.copy(Path.of("../docs/recipes/alerts.yml"), temporary.resolve("alerts.yml"));
+    var ofTheManual = yaml("running.md") + yaml("receiving.md").replace("scrape_configs:\n", "");
     var file =
         Files.writeString(
-            temporary.resolve("prometheus.yml"), CONFIGURATION.formatted(collector.port()));
+            temporary.resolve("prometheus.yml"),
+            "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
+                + ofTheManual
+                    .replace(": 1m", ": 1s")
+                    .replace("8321", String.valueOf(collector.port())));
     return new ProcessBuilder(
             "prometheus",
             "--config.file=" + file,
@@ -97,6 +105,11 @@ class PrometheusIT {
         .redirectErrorStream(true)
         .redirectOutput(temporary.resolve("prometheus.log").toFile())
         .start();
+  }
+
+  private static String yaml(String page) throws IOException {
+    return Files.readString(Path.of("../docs", page))
+        .replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
   }
 
   private JsonNode ask(String query) throws IOException {
