@@ -56,6 +56,11 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
   }
 
   @Test
+  void a_property_does_not_change_its_version() throws Exception {
+    assertReportsItsVersionDespite("hazelcast.internal.override.version=5.7.99");
+  }
+
+  @Test
   void three_members_agree_and_the_next_oldest_follows_the_one_that_is_killed() throws Exception {
     try (var cluster = Cluster.start(Hazelcast.cluster(newest(), directory, 3))) {
       var oldest = cluster.awaitAgreement();

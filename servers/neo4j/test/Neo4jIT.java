@@ -62,6 +62,11 @@ class Neo4jIT extends ServerTrial<Neo4j> {
   }
 
   @Test
+  void a_property_does_not_change_its_version() throws Exception {
+    assertReportsItsVersionDespite("internal.neo4j.custom.version=5.1.0");
+  }
+
+  @Test
   void without_passwords_it_is_insecure_whatever_is_set_for_a_bolt_that_is_off() throws Exception {
     assertReports(
         server(newest(), directory)

@@ -89,13 +89,13 @@ class SpringBootOthersIT {
   }
 
   @Test
-  void an_old_application_in_somebody_elses_server_is_not_the_server() throws IOException {
+  void an_old_application_in_somebody_elses_server_is_only_a_component() throws IOException {
     var shop = new SpringBootShop("1.5.22.RELEASE", Shape.DEPLOYED);
     shop.build(directory);
     try (var receiver = new Receiver();
         var process =
             shop.withAgent(new Setup(), directory, QuickSettings.reportingTo(receiver)).start()) {
-      receiver.awaitAny();
+      receiver.awaitNext("{components: {springBoot: '1.5.22.RELEASE'}}");
       assertThat(AgentTool.in(directory).succeed("status " + process.pidOfJvm()))
           .contains("Apache Tomcat");
     }

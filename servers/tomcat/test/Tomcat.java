@@ -113,6 +113,13 @@ public final class Tomcat implements RealServer {
     return this;
   }
 
+  /** Replaces what it says about its version, as guides to hardening advise. */
+  public Tomcat withServerInfo(String properties) throws IOException {
+    var folder = Files.createDirectories(base.resolve("lib/org/apache/catalina/util"));
+    Files.writeString(folder.resolve("ServerInfo.properties"), properties);
+    return this;
+  }
+
   /** Deploys an application, whether or not Tomcat is running. */
   public Tomcat deploy(String name, WebArchive application) throws IOException {
     application.write(Files.createDirectories(webapps()).resolve(name + ".war"));

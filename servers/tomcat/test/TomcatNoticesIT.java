@@ -22,6 +22,8 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * From records and a list of versions, through the collector, into the log of a Tomcat that needs
@@ -71,6 +73,14 @@ class TomcatNoticesIT {
       var asked = command("notices", "tomcat", "10.1.30.0", "--endpoint", collector.url());
       assertThat(asked.out()).containsPattern(AFFECTED).containsPattern("24813 +critical +10.1.35");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"server.info=Web", "server.info=Apache Tomcat/10.1.301\nserver.number=10.1.301.0"})
+  void a_mask_does_not_change_its_version(String mask) throws Exception {
+    ServerTrial.assertReports(
+        new Tomcat(Run.of("10.1.30"), directory).withServerInfo(mask), "{version: '10.1.30'}");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.usagetelemetry.it.assertion.QuietLog;
 import dev.usagetelemetry.it.assertion.SeenValues;
 import dev.usagetelemetry.it.assertion.Silence;
 import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.host.RealServer;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
@@ -155,6 +156,20 @@ abstract class ServerTrial<S extends RealServer> {
     try (var node = RunningServer.start(server)) {
       node.receiver().awaitMatch(ExpectedMessage.part(part));
       node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  /** Starts the newest version with a system property that makes it show another one. */
+  void assertReportsItsVersionDespite(String property) throws Exception {
+    var server = server(newest(), directory);
+    try (var receiver = server.receiver();
+        var process =
+            server
+                .commandWithAgent(QuickSettings.reportingTo(receiver))
+                .option("-D" + property)
+                .start()) {
+      server.awaitUp(process);
+      receiver.awaitNext("{version: '%s'}".formatted(server.version()));
     }
   }
 

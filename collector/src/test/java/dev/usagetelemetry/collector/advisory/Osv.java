@@ -54,4 +54,10 @@ public final class Osv {
     return Advisories.in(
         List.of(source), products, Instant.parse("2026-11-27T00:00:00Z"), warnings);
   }
+
+  /** Reads records whose packages tell whose they are. */
+  public static Advisories export(Path path, Products products, Consumer<String> warnings)
+      throws IOException {
+    return read(null, path, products, warnings);
+  }
 }

@@ -95,6 +95,60 @@ class NoticeDocumentsTest {
         .containsExactly("The notices of tomcat have only its most severe advisories");
   }
 
+  @Test
+  void an_ancient_bound_is_an_unclear_range_and_an_endless_doubt_an_incomplete_list()
+      throws IOException {
+    var ancient = ofRecords(Osv.record("A", "", "introduced=6.1.0pre1 fixed=6.1.0pre3"));
+
+    assertThat(ancient.has("incomplete")).isFalse();
+    assertThat(ancient.path("unclear"))
+        .hasToString("[{\"introduced\":\"6.1.0-alpha\",\"limit\":\"6.1.1-alpha\"}]");
+    assertThat(ofRecords(Osv.record("A", "", "introduced=6.1.0 fixed=soon")).has("incomplete"))
+        .isTrue();
+  }
+
+  @Test
+  void support_has_ended_before_the_oldest_line_only_if_it_has_for_that() throws IOException {
+    assertThat(ofVersions("[{\"cycle\": \"7\", \"eol\": true}]").path("endedBefore").asString())
+        .isEqualTo("7");
+    assertThat(ofVersions("[{\"cycle\": \"7\", \"eol\": \"2099-01-01\"}]").has("endedBefore"))
+        .isFalse();
+  }
+
+  @Test
+  void an_answer_has_the_components_that_fit_even_if_the_collector_takes_no_messages_of_them()
+      throws IOException {
+    var both =
+        new String[] {
+          Osv.affected("org.apache.tomcat:tomcat", "introduced=1.0"),
+          Osv.affected("io.netty:netty-all", "introduced=1.0")
+        };
+    var file =
+        Files.write(
+            folder.resolve("osv.json"),
+            IntStream.range(0, 2_000)
+                .mapToObj(at -> Osv.with("CVE-2026-" + at, "", both))
+                .toList());
+    var chosen = products.only(List.of("spring-boot", "kafka"));
+    var documents =
+        NoticeDocuments.of(
+            chosen,
+            new Catalog(null, Osv.export(file, chosen, warnings::add)),
+            JobMq.TODAY,
+            warnings::add);
+
+    var text = documents.about("spring-boot", List.of("hikaricp", "tomcat", "netty")).orElseThrow();
+
+    var answer = JsonMapper.shared().readTree(text);
+    assertThat(text.length()).isLessThan(256 * 1024);
+    assertThat(answer.findValuesAsString("product"))
+        .containsExactly("spring-boot", "tomcat", "netty");
+    assertThat(answer.at("/components/0/advisories")).hasSize(2_000);
+    assertThat(answer.at("/components/1/incomplete").asBoolean()).isTrue();
+    assertThat(documents.about("spring-boot", List.of())).isEmpty();
+    assertThat(documents.files()).containsOnlyKeys("spring-boot");
+  }
+
   private JsonNode ofVersions(String text) throws IOException {
     var file = Files.writeString(folder.resolve("tomcat.json"), text);
     return document(ReleasedVersions.in(List.of(file), products), Advisories.NONE);

@@ -1,0 +1,131 @@
+package dev.usagetelemetry.collector.advisory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.schema.Products;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CatalogTest {
+
+  private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
+  private static final String TOMCAT = "org.apache.tomcat:tomcat";
+
+  private static final String SUPPORT =
+      """
+      {"result": [
+       {"name": "apache-pulsar", "releases": [{"name": "4.0", "eolFrom": "2026-10-21", "eoesFrom": "2027-10-21"}],
+        "labels": {"eoes": "Security Support"}},
+       {"name": "spring-boot", "labels": {"eoes": "Commercial Support"},
+        "releases": [{"name": "3.5", "isEol": false}, {"name": "2.7", "eolFrom": "2023-06-30", "eoesFrom": "2029-06-30"}]},
+       {"name": "eclipse-temurin", "releases": [{"name": "20", "isEol": true}]},
+       {"name": "tomcat", "releases": [{"name": "10.1", "isEol": false}]}]}
+      """;
+
+  private static Products products;
+
+  @TempDir Path folder;
+  private final List<String> warnings = new ArrayList<>();
+
+  @BeforeAll
+  static void readProducts() throws IOException {
+    products = Products.with(List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          introduced=0 fixed=4.0b7                   | 3.3.1     | 4.0.0 4.0.6     | 4.1.0 10.1.59
+          introduced=6.1.0pre1 fixed=6.1.0pre3       |           | 6.1.0 6.1       | 6.0.9 6.1.1
+          introduced=8.x last_affected=9.0.x         |           | 8.5.1 9.0.99    | 7.0.1 9.1.0
+          introduced=3.0.0 fixed=soon                |           | 3.0.0 11.0.0    | 2.9.9
+          introduced=9.4.0 fixed=9.3.5               |           | 9.3.6 9.4.0     | 9.5.0
+          introduced=0 fixed=10.1.20                 | 10.0 9    | 10.1 10 0.0.0.0 | 10.2 11
+          introduced=10.1.5 fixed=10.1.20            | 10.1.5    | 10.1            | 10.0 10.1.0
+          introduced=0 last_affected=2.0.0           | 2.0.0     | 2.0 1.0.0+build | 2.1
+          introduced=470 fixed=476                   | 470 475   |                 | 476
+          introduced=3.15.0 fixed=3.15.3.1           | 3.15.3    |                 | 3.15.3.1
+          introduced=24.0.0.2 fixed=24.0.0.6         | 24.0.0.5  | 24.0.0          | 25.0.0
+          """)
+  void an_unclear_bound_and_a_short_version_leave_doubt_only_where_it_matters(
+      String events, String affected, String unknown, String unaffected) throws IOException {
+    var catalog = catalog(Osv.about("A", "", TOMCAT, events));
+
+    assertVerdict(catalog, affected, Verdict.AFFECTED);
+    assertVerdict(catalog, unknown, Verdict.UNKNOWN);
+    assertVerdict(catalog, unaffected, Verdict.UNAFFECTED);
+  }
+
+  private static void assertVerdict(Catalog catalog, String versions, Verdict expected) {
+    for (var version : versions == null ? new String[0] : versions.split(" ", -1)) {
+      assertThat(catalog.riskOf("tomcat", version, Map.of(), DAY).verdict())
+          .as(version)
+          .isEqualTo(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.1.40, springBoot, 2.7.14, AFFECTED, 1, ENDED",
+    "10.1.20, springBoot, 2.7.14, AFFECTED, 1, ENDED",
+    "10.1.40, springBoot, 3.5.0, UNAFFECTED, 0, SUPPORTED",
+    "10.1.40, springBoot, 3.5.0+build, UNKNOWN, 0, SUPPORTED",
+    "10.1.40, hikaricp, 5.0.1, UNAFFECTED, 0, SUPPORTED",
+    ", springBoot, 3.5.0, UNKNOWN, 0, UNKNOWN"
+  })
+  void a_node_has_the_risks_of_its_components_and_each_advisory_once(
+      String version, String key, String inside, Verdict verdict, int advisories, Support support)
+      throws IOException {
+    var record =
+        Osv.with(
+            "A",
+            "",
+            Osv.affected(TOMCAT, "introduced=0 fixed=10.1.35"),
+            Osv.affected("org.springframework.boot:spring-boot", "introduced=0 fixed=3.0.0"));
+
+    var risk = catalog(record).riskOf("tomcat", version, Map.of(key, inside), DAY);
+
+    assertThat(risk.verdict()).isEqualTo(verdict);
+    assertThat(risk.advisories()).hasSize(advisories);
+    assertThat(risk.support()).isEqualTo(support);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pulsar, 4.0.13, SUPPORTED",
+    "spring-boot, 2.7.18, ENDED",
+    "spring-boot, 1.5.22.RELEASE, ENDED",
+    "spring-boot, 3.0.0, UNKNOWN",
+    "tomcat, 9.0.1, UNKNOWN",
+    "tomcat-jdbc, 10.1.1, SUPPORTED",
+    "java, 17, UNKNOWN"
+  })
+  void support_is_free_fixes_and_ends_no_later_than_that_of_the_oldest_line(
+      String product, String version, Support support) throws IOException {
+    assertThat(catalog("[]").release(product, version).supportOn(DAY)).isEqualTo(support);
+  }
+
+  private Catalog catalog(String records) throws IOException {
+    var source =
+        new Advisories.Source(null, Files.writeString(folder.resolve("osv.json"), records));
+    return Catalog.read(
+        List.of(Files.writeString(folder.resolve("support.json"), SUPPORT)),
+        List.of(source),
+        products,
+        Instant.EPOCH,
+        warnings::add);
+  }
+}
