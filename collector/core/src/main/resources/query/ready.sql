@@ -39,7 +39,7 @@ FROM trends WHERE chart = 'advisories.spread' ORDER BY ALL
 SELECT product, value AS java, nodes, installations
 FROM groups WHERE field = 'environment.javaVersion' ORDER BY product, nodes DESC
 
--- fleet: How many nodes of all products are insecure, out of support, or not recognized?
+-- fleet: How many nodes of all products are exposed, insecure, out of support, or not recognized?
 SELECT * FROM fleet_answers
 
 -- inventory: Which versions run, also inside other products, and do they have support?

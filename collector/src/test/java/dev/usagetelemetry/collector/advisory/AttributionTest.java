@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,11 @@ class AttributionTest {
   @Test
   void a_product_that_names_its_packages_gets_no_others_even_if_they_are_given_for_it()
       throws IOException {
-    assertThat(ids("spring-boot", "org.apache.tomcat:tomcat")).isEmpty();
+    var advisories =
+        Osv.read("spring-boot", records("org.apache.tomcat:tomcat"), products, warnings::add);
+
+    assertThat(advisories.of("spring-boot")).contains(List.of());
+    assertThat(advisories.unclear("spring-boot")).containsExactly(VersionRange.ALL);
     assertThat(warnings).singleElement().asString().contains("are not spring-boot");
   }
 
@@ -113,6 +118,17 @@ class AttributionTest {
         .contains(
             "pkg:maven/com.acme/job-mq-server, pkg:maven/com.acme/store",
             "\"packages\" in its profile");
+  }
+
+  @Test
+  void it_takes_a_few_of_any_name_but_not_a_database() throws IOException {
+    assertThat(ids("job-mq", "com.acme:broker", "com.acme.store:disk")).hasSize(2);
+    assertThat(
+            ids(
+                "job-mq",
+                IntStream.range(0, 11).mapToObj(at -> "org" + at + ":core").toArray(String[]::new)))
+        .isEmpty();
+    assertThat(warnings).hasSize(2).allMatch(line -> line.contains("names no package"));
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +68,33 @@ class CatalogTest {
     assertVerdict(catalog, affected, Verdict.AFFECTED);
     assertVerdict(catalog, unknown, Verdict.UNKNOWN);
     assertVerdict(catalog, unaffected, Verdict.UNAFFECTED);
+  }
+
+  @Test
+  void a_package_that_came_later_does_not_undo_the_fix_of_an_earlier_line() throws IOException {
+    var early = Osv.affected(TOMCAT, "introduced=9.0.0 fixed=9.4.52");
+    var late = Osv.affected(TOMCAT + "-util", "introduced=0 fixed=12.0.2");
+
+    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.51 12.0.1", Verdict.AFFECTED);
+    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.52", Verdict.UNAFFECTED);
+    assertVerdict(
+        catalog(Osv.with("A", "", early, listing(late, "9.4.1"))), "9.4.52", Verdict.AFFECTED);
+  }
+
+  @Test
+  void a_package_that_the_product_no_longer_has_does_not_affect_it_for_ever() throws IOException {
+    var unfixed =
+        Osv.with("A", "", listing(Osv.affected(TOMCAT + "-util", "introduced=0"), "2.4.8"));
+    var later =
+        Osv.with("B", "", listing(Osv.affected(TOMCAT, "introduced=3.0.0 fixed=3.0.1"), "3.0.0"));
+
+    assertVerdict(catalog(unfixed + later), "2.4.8", Verdict.AFFECTED);
+    assertVerdict(catalog(unfixed + later), "3.5.0", Verdict.UNAFFECTED);
+    assertVerdict(catalog(unfixed), "3.5.0", Verdict.AFFECTED);
+  }
+
+  private static String listing(String entry, String release) {
+    return entry.replace("\"ranges\"", "\"versions\": [\"%s\"], \"ranges\"".formatted(release));
   }
 
   private static void assertVerdict(Catalog catalog, String versions, Verdict expected) {

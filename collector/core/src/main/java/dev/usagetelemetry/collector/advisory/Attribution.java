@@ -116,7 +116,16 @@ final class Attribution {
   private void addTo(String id, List<OsvRecord> records) throws IOException {
     var all = records.stream().flatMap(each -> each.packages().stream()).collect(toSet());
     var own = recordsOf(id);
-    GivenPackages.of(id, products.nameOf(id), all, packages, warnings).forEach(own::own);
+    var taken = GivenPackages.of(id, products.nameOf(id), all, packages, warnings);
+    taken.forEach(own::own);
+    var areOfOthers =
+        records.stream()
+            .allMatch(
+                each -> each.packages().stream().anyMatch(of -> !packages.owners(of).isEmpty()));
+    if (taken.isEmpty() && !all.isEmpty() && (areOfOthers || !packages.areNamedBy(id))) {
+      // The wrong file must not clear a product.
+      own.markIncomplete();
+    }
     records.forEach(own::add);
   }
 

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  */
 final class GivenPackages {
 
+  /** Records of more Maven groups are a database, and not those of one vendor. */
+  private static final int MOST_GROUPS = 10;
+
   private GivenPackages() {}
 
   /**
@@ -47,14 +50,16 @@ final class GivenPackages {
     var others = some(all, each -> !own.contains(each) && !each.isUnnamed());
     var urls = own.stream().flatMap(each -> each.urls().stream().limit(1)).collect(toSet());
     if (isGuessed
-        && !own.isEmpty()
+        && !upstream.isEmpty()
         && (urls.size() > 1
             || !others.isEmpty()
             || own.stream().noneMatch(each -> hasWords(each, names)))) {
       warnings.accept(
           "The schema of %s names no package, so these count as it: %s%s. Name its own under \"packages\" in its profile"
               .formatted(
-                  id, Few.of(urls), others.isEmpty() ? "" : "; these do not: " + Few.of(others)));
+                  id,
+                  urls.isEmpty() ? "none" : Few.of(urls),
+                  others.isEmpty() ? "" : "; these do not: " + Few.of(others)));
     } else if (!others.isEmpty()) {
       warnings.accept(
           "These packages are not %s, and are left out: %s".formatted(id, Few.of(others)));
@@ -80,7 +85,10 @@ final class GivenPackages {
     var groups =
         (alike.isEmpty() ? some(all, each -> hasWords(each, names)) : alike)
             .stream().map(GivenPackages::group).collect(toSet());
-    return some(all, each -> groups.isEmpty() || groups.contains(group(each)));
+    var takesAll =
+        groups.isEmpty()
+            && all.stream().map(GivenPackages::group).distinct().count() <= MOST_GROUPS;
+    return some(all, each -> takesAll || groups.contains(group(each)));
   }
 
   private static boolean hasWords(OsvPackage of, List<String> names) {

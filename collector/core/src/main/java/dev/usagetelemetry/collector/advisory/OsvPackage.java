@@ -18,6 +18,10 @@ record OsvPackage(String ecosystem, String name, String purl) {
     return name.isEmpty() && purl.isEmpty() && hasUpstreamVersions();
   }
 
+  boolean isOfMaven() {
+    return type().equals("maven");
+  }
+
   /** The numbers of a distribution's package, or of another language's, mean something else. */
   boolean hasUpstreamVersions() {
     return UPSTREAM.contains(type());

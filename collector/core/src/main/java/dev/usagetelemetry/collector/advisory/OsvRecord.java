@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -60,13 +61,16 @@ record OsvRecord(
    * The affected versions of one package.
    *
    * @param unclear those that may be affected too
+   * @param firstListed the oldest of the releases that it lists; null, like the newest, without any
    */
   record Affected(
       OsvPackage of,
       Severity scored,
       List<VersionRange> ranges,
       Set<String> otherVersions,
-      List<VersionRange> unclear) {}
+      List<VersionRange> unclear,
+      @Nullable PlacedVersion firstListed,
+      @Nullable PlacedVersion lastListed) {}
 
   /** Whether some JSON is a record at all. */
   static boolean matches(JsonNode json) {
@@ -117,14 +121,14 @@ record OsvRecord(
       }
     }
     var others = new HashSet<String>();
-    var listsReleases = false;
+    var releases = new TreeSet<PlacedVersion>();
     for (var listed : json.path("versions")) {
       var version = PlacedVersion.of(line(listed)).orElse(null);
       if (version == null) {
         others.add(line(listed));
       } else {
         ranges.add(new VersionRange(version, new End(version, Kind.LAST_AFFECTED)));
-        listsReleases = true;
+        releases.add(version);
       }
     }
     if (ranges.isEmpty() && unclear.isEmpty()) {
@@ -136,7 +140,9 @@ record OsvRecord(
         score(json),
         VersionRange.joined(ranges),
         Set.copyOf(others),
-        listsReleases ? List.of() : VersionRange.joined(unclear));
+        releases.isEmpty() ? VersionRange.joined(unclear) : List.of(),
+        releases.isEmpty() ? null : releases.first(),
+        releases.isEmpty() ? null : releases.last());
   }
 
   private static Severity score(JsonNode owner) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,16 +54,18 @@ final class ProductRecords {
                     each.packages().isEmpty()
                         || each.packages().stream().anyMatch(packages::contains))
             .toList();
+    var open = new OpenRanges(current.stream().flatMap(each -> ownEntries(each).stream()).toList());
     var all =
         Aliases.groups(current).stream()
-            .map(group -> advisory(group, packages::contains))
+            .map(group -> advisory(group, open))
             .sorted(Advisory.MOST_SEVERE_FIRST)
             .toList();
     var silent = new ArrayList<String>();
     var loose = new ArrayList<String>();
     var unclear = new ArrayList<VersionRange>();
     for (var each : all) {
-      if (unclear.addAll(each.unclear())) {
+      unclear.addAll(each.unclear());
+      if (!each.isComplete()) {
         (each.unclear().contains(VersionRange.ALL) ? silent : loose).add(each.id());
       }
     }
@@ -82,17 +83,23 @@ final class ProductRecords {
         all, lacksSome ? List.of(VersionRange.ALL) : VersionRange.joined(unclear));
   }
 
+  private List<Affected> ownEntries(OsvRecord of) {
+    return of.affected().stream().filter(entry -> packages.contains(entry.of())).toList();
+  }
+
   /** If one record tells all affected versions, another one may have only commits. */
-  private static Advisory advisory(List<OsvRecord> group, Predicate<OsvPackage> counts) {
+  private Advisory advisory(List<OsvRecord> group, OpenRanges open) {
     var severity = Severity.UNKNOWN;
     var isComplete = false;
     var affected = new ArrayList<Affected>();
+    var ranges = new ArrayList<VersionRange>();
     for (var each : group) {
-      var own = each.affected().stream().filter(entry -> counts.test(entry.of())).toList();
+      var own = ownEntries(each);
       var scored = own.stream().map(Affected::scored).reduce(each.scored(), Severity::orWorse);
       severity = severity.orWorse(each.rated() == Severity.UNKNOWN ? scored : each.rated());
       isComplete |= !own.isEmpty() && own.stream().allMatch(entry -> entry.unclear().isEmpty());
       affected.addAll(own);
+      ranges.addAll(open.closed(own));
     }
     var unclear =
         affected.isEmpty()
@@ -111,7 +118,7 @@ final class ProductRecords {
             .sorted()
             .findFirst()
             .orElse(null),
-        VersionRange.joined(affected.stream().flatMap(each -> each.ranges().stream()).toList()),
+        VersionRange.joined(ranges),
         affected.stream()
             .flatMap(each -> each.otherVersions().stream())
             .collect(Collectors.toUnmodifiableSet()),

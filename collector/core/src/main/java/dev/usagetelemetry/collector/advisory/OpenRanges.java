@@ -1,0 +1,87 @@
+package dev.usagetelemetry.collector.advisory;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.advisory.OsvRecord.Affected;
+import dev.usagetelemetry.collector.advisory.VersionRange.End;
+import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
+import dev.usagetelemetry.version.PlacedVersion;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes ranges that are open only because a package is in some major versions of its product.
+ * "From 0" in a module that came with Jetty 12 says nothing about Jetty 9, and "never fixed" in
+ * Spark's build for Scala 2.11 nothing about Spark 3.
+ */
+final class OpenRanges {
+
+  private final Map<OsvPackage, PlacedVersion> newestMajor = new HashMap<>();
+  private final @Nullable PlacedVersion newestOfAll;
+
+  /**
+   * From all entries of a product. Only those of Maven list each release that their package has.
+   */
+  OpenRanges(List<Affected> all) {
+    for (var entry : all) {
+      if (entry.lastListed() != null && entry.of().isOfMaven()) {
+        newestMajor.merge(
+            entry.of(),
+            entry.lastListed().line(1),
+            BinaryOperator.maxBy(Comparator.naturalOrder()));
+      }
+    }
+    newestOfAll = newestMajor.values().stream().max(Comparator.naturalOrder()).orElse(null);
+  }
+
+  /** The versions of the product that the entries of one record affect. */
+  List<VersionRange> closed(List<Affected> entries) {
+    var fixes = new TreeMap<PlacedVersion, OsvPackage>();
+    for (var entry : entries) {
+      entry.ranges().stream()
+          .flatMap(range -> Stream.ofNullable(range.end()))
+          .filter(end -> end.kind() == Kind.FIXED)
+          .forEach(end -> fixes.put(end.version(), entry.of()));
+    }
+    return entries.stream()
+        .flatMap(
+            entry ->
+                entry.ranges().stream()
+                    .map(range -> withEnd(withStart(range, entry, fixes.firstEntry()), entry)))
+        .toList();
+  }
+
+  /**
+   * Another package has the fix in an earlier major version, of which this one lists no release.
+   */
+  private static VersionRange withStart(
+      VersionRange range, Affected entry, Map.@Nullable Entry<PlacedVersion, OsvPackage> firstFix) {
+    var end = range.end();
+    if (range.introduced() != null
+        || end == null
+        || firstFix == null
+        || !entry.of().isOfMaven()
+        || firstFix.getValue().equals(entry.of())) {
+      return range;
+    }
+    var major = requireNonNullElse(entry.firstListed(), end.version()).line(1);
+    return firstFix.getKey().line(1).isBefore(major)
+        ? new VersionRange(PlacedVersion.of(major + "-alpha").orElseThrow(), end)
+        : range;
+  }
+
+  /** Another package has releases in a later major version than any that is listed for this one. */
+  private VersionRange withEnd(VersionRange range, Affected entry) {
+    var last = entry.lastListed();
+    var own = newestMajor.get(entry.of());
+    return range.end() == null && last != null && own != null && !own.equals(newestOfAll)
+        ? new VersionRange(range.introduced(), new End(last, Kind.LAST_AFFECTED))
+        : range;
+  }
+}
