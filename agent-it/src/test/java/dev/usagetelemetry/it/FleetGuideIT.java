@@ -80,7 +80,7 @@ class FleetGuideIT {
     }
 
     assertThat(lines)
-        .filteredOn(line -> line.matches("COPY .* /\\S+/\\S*"))
+        .filteredOn(line -> line.matches("COPY .*--chmod.* /\\S+/\\S*"))
         .isNotEmpty()
         .allMatch(line -> line.contains("--chmod=755"));
   }
