@@ -83,11 +83,17 @@ final class ServerReaders {
     return readings;
   }
 
-  /** An application in somebody else's server never starts as a server, but its context is open. */
+  /**
+   * An application in somebody else's server never starts as a server, but its context is open. Of
+   * several, readings reach only the last one, whose class loader must still be in use.
+   */
   private static boolean isDeployed(Server framework) {
+    var captured = framework.captured();
     for (var hook : framework.configurationHooks()) {
-      if (framework.captured().all(hook.slot()).stream().anyMatch(SpringContexts::isOpen)) {
-        return !framework.hasEverStarted();
+      for (var each : captured.all(hook.slot())) {
+        if (each.getClass().getClassLoader() == captured.loader() && SpringContexts.isOpen(each)) {
+          return !framework.hasEverStarted();
+        }
       }
     }
     return false;

@@ -48,7 +48,7 @@ class InventoryTest {
       1 tomcat 8.50.1 - false -
       1 spring-boot 2.3.12.RELEASE 8 true "tomcat":"8.5.43","hikaricp":"3.4.5"
       1 spring-boot 3.5.7 21 - "tomcat":"11.0.14"
-      1 spring-boot 3.5.7 21 - "tomcat":"11.0.14","tomcatJdbc":"11.0.14"
+      1 spring-boot 3.5.7 21 - "tomcat":"11.0.14","tomcatJdbc":"11.0.14","hikaricp":"6.3.3"
       1 jetty 9.4.53.v20231009 8 true -
       1 jetty 9.4.30.v20200611 8 true -
       1 jetty 9.3.1 8 true -
@@ -128,7 +128,7 @@ class InventoryTest {
 
   @Test
   void unknown_is_a_group_of_its_own_and_a_product_that_is_gone_does_not_count() throws Exception {
-    assertThat(ask(own, "FROM fleet_answers"))
+    assertThat(ask(own, "SELECT question, nodes, others, unknown FROM fleet_answers"))
         .containsExactly(
             "reported 14 null null",
             "unrecognized 1 null null",
@@ -148,7 +148,7 @@ class InventoryTest {
             "tomcat 8.5.99.0 null 8 1 null 1 ended 2024-03-31",
             "tomcat 8.5.98.0 null 8 1 0 0 ended 2024-03-31",
             "tomcat 8.5.43 spring-boot 8 1 null null ended 2024-03-31",
-            "tomcat-jdbc 11.0.14 spring-boot 21 1 null null unknown null",
+            "tomcat-jdbc 11.0.14 spring-boot 21 1 null null supported 2030-01-01",
             "jvm unknown null 21 1 null 1 unknown null");
   }
 
@@ -214,7 +214,7 @@ class InventoryTest {
 
   @Test
   void a_product_that_is_hidden_is_in_no_total() throws Exception {
-    assertThat(ask(published, "FROM fleet_answers"))
+    assertThat(ask(published, "SELECT question, nodes, others, unknown FROM fleet_answers"))
         .startsWith("reported 12 null null", "unrecognized null null null");
     assertThat(Page.html(published)).contains("data-answer=\"nodes\"><b>12</b>");
   }
