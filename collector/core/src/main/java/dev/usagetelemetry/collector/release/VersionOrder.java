@@ -14,7 +14,7 @@ public final class VersionOrder implements Comparator<String> {
 
   private static final Pattern BEFORE_RELEASE =
       Pattern.compile(
-          "(?i)[-.+_](snapshot|alpha|beta|b|m|milestone|cr|rc|ea|pre|preview|dev)(?![a-z])");
+          "(?i)[-.+_](snapshot|alpha|a|beta|b|m|milestone|cr|rc|ea|pre|preview|dev)(?![a-z])");
 
   private static final Comparator<String> ORDER =
       Comparator.comparing(
