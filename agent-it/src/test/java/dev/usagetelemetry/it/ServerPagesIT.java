@@ -110,10 +110,18 @@ class ServerPagesIT {
         """
             .formatted(product, id, TestedVersions.exist(id) ? tested(id) : "")
         + (TestedVersions.exist(id) ? ownSwitch(product, profile) : "")
-        + SHARED.matcher(dictionary(id)).replaceFirst(ELSEWHERE)
+        + ownFields(id)
         + "\n"
         + differences(id)
         + KIND.matcher(ownText(id)).replaceFirst("");
+  }
+
+  /** A profile without fields of its own gets no empty table. */
+  private static String ownFields(String id) throws IOException {
+    return SHARED
+        .matcher(dictionary(id))
+        .replaceFirst(ELSEWHERE)
+        .replace("| field | value | meaning |\n|---|---|---|\n\nAlso", "Only");
   }
 
   private static String tested(String id) throws IOException {

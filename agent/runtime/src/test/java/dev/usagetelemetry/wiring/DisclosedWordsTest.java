@@ -110,6 +110,15 @@ class DisclosedWordsTest {
   }
 
   @Test
+  void with_notices() throws Exception {
+    set("notices=true");
+
+    assertDisclosed(
+        "The answer can tell you of advisories, newer releases and the end of support, unless you"
+            + " set USAGE_TELEMETRY_NOTICES=false.");
+  }
+
+  @Test
   void with_an_unclear_answer() throws Exception {
     jvm.brand.put("consent", "opt-in");
     jvm.variable("KAFKA_TELEMETRY_OPTIN", "maybe");
