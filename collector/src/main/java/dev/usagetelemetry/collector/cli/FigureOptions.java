@@ -41,7 +41,7 @@ final class FigureOptions {
 
   @Option(
       names = "--with-tests",
-      description = "Keeps test installations, which ran for less than a day, in the shares.")
+      description = "Counts short-lived nodes, which were up for less than a day, in all figures.")
   private boolean withTests;
 
   @Option(

@@ -101,8 +101,8 @@ public final class BrandCommand extends Command {
       names = "--release",
       paramLabel = "VERSION",
       description = {
-        "The version that the servers of this release report, for the schema. By it, a collector"
-            + " knows what a server can report. The setting version counts before it."
+        "The version that the servers of this release report. The schema names it, so that a"
+            + " collector knows which fields they have. A version given with --set wins."
       })
   private String release = "";
 
@@ -111,7 +111,7 @@ public final class BrandCommand extends Command {
       paramLabel = "DATE",
       description = {
         "The first day without support for the release that this jar comes with, such as"
-            + " 2028-06-30. The log says it from 90 days before, also after an opt-out."
+            + " 2028-06-30. The log announces it 90 days ahead, also after an opt-out."
       })
   private @Nullable String supportEnds;
 

@@ -58,8 +58,8 @@ public final class CheckCommand extends Command {
       names = "--accept",
       paramLabel = "FIELD[@VERSION]",
       description = {
-        "A field or section that some versions are known to lack, or only the named version. That"
-            + " difference no longer fails the check."
+        "A field or section that some versions are known to lack, so that it does not fail the"
+            + " check. With @VERSION, only that version may lack it."
       })
   private List<String> accepted = List.of();
 

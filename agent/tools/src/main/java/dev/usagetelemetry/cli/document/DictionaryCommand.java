@@ -84,8 +84,8 @@ public final class DictionaryCommand extends Command {
       paramLabel = "CHANGE",
       split = ",",
       description =
-          "With --diff: exits with 1 if a field was added, changed or removed. In place of changed,"
-              + " you can name grown or shrunk, for a list of tokens, and retyped.")
+          "With --diff: the changes of a field that exit with 1: added, removed, grown (a new token),"
+              + " shrunk (a token is gone), retyped, or changed (any of the last three).")
   private List<FieldChanges.Kind> forbidden = List.of();
 
   @Option(

@@ -29,12 +29,12 @@ import picocli.CommandLine.Parameters;
     name = "notices",
     description = {
       "Asks the endpoint for advisories, newer releases and the end of support.",
-      "It sends no message and not the version. It ends with 1 if an advisory affects the version,"
-          + " or if its support has ended."
+      "It sends neither a message nor your version. It exits with 1 if an advisory affects that"
+          + " version, or if its support has ended."
     })
 public final class NoticesCommand extends Command {
 
-  @Parameters(index = "0", paramLabel = "PRODUCT", description = "Its id, such as tomcat.")
+  @Parameters(index = "0", paramLabel = "PRODUCT", description = "The product's id, such as tomcat.")
   private String product;
 
   @Parameters(index = "1", paramLabel = "VERSION", description = "The version that you run.")
@@ -43,7 +43,7 @@ public final class NoticesCommand extends Command {
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = "Whom to ask, if not the endpoint of this jar or of the environment.")
+      description = "The URL to ask. Default: the endpoint of this jar or of the environment.")
   private @Nullable String endpoint;
 
   @Override
