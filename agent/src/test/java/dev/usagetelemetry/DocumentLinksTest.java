@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that every link between documents resolves, including its heading. */
+/** Checks that every link between documents resolves, and that the index lacks no page. */
 class DocumentLinksTest {
 
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -25,14 +25,45 @@ class DocumentLinksTest {
   void every_link_resolves() throws IOException {
     var broken = new ArrayList<String>();
     for (var page : pages()) {
-      var links = LINK.matcher(CODE.matcher(Files.readString(page)).replaceAll(""));
-      while (links.find()) {
-        if (!links.group(1).contains("://") && !resolves(page, links.group(1))) {
-          broken.add(PROJECT.relativize(page) + ": " + links.group(1));
+      for (var link : localLinks(page)) {
+        if (!resolves(page, link)) {
+          broken.add(PROJECT.relativize(page) + ": " + link);
         }
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void the_index_lists_every_page_itself_or_through_the_index_of_its_folder() throws IOException {
+    var index = PROJECT.resolve("docs/README.md");
+    var unlisted = new HashSet<>(pages());
+    unlisted.remove(index);
+    for (var listed : linkedFrom(index)) {
+      unlisted.remove(listed);
+      var folder = listed.getParent();
+      if (listed.endsWith("README.md") && index.getParent().equals(folder.getParent())) {
+        linkedFrom(listed).stream()
+            .filter(page -> page.startsWith(folder))
+            .forEach(unlisted::remove);
+      }
+    }
+
+    assertThat(unlisted).as("pages that docs/README.md does not lead to").isEmpty();
+  }
+
+  private static List<Path> linkedFrom(Path page) throws IOException {
+    return localLinks(page).stream()
+        .map(link -> page.resolveSibling(link.replaceFirst("#.*", "")).normalize())
+        .toList();
+  }
+
+  private static List<String> localLinks(Path page) throws IOException {
+    return LINK.matcher(CODE.matcher(Files.readString(page)).replaceAll(""))
+        .results()
+        .map(link -> link.group(1))
+        .filter(link -> !link.contains("://"))
+        .toList();
   }
 
   private static List<Path> pages() throws IOException {
