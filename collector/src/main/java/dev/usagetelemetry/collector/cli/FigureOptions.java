@@ -41,7 +41,7 @@ final class FigureOptions {
 
   @Option(
       names = "--with-tests",
-      description = "Counts short-lived nodes, which were up for less than a day, in all figures.")
+      description = "Keeps short-lived nodes, which were up for less than a day, in the shares.")
   private boolean withTests;
 
   @Option(

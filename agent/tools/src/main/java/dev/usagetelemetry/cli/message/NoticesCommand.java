@@ -34,7 +34,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class NoticesCommand extends Command {
 
-  @Parameters(index = "0", paramLabel = "PRODUCT", description = "The product's id, such as tomcat.")
+  @Parameters(
+      index = "0",
+      paramLabel = "PRODUCT",
+      description = "The product's id, such as tomcat.")
   private String product;
 
   @Parameters(index = "1", paramLabel = "VERSION", description = "The version that you run.")
