@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Compares the processor time of starts: {@code mvn verify -Dmeasure=benchmark}. It runs pairs
- * until each {@link Ratio} is resolved or its time is up, this agent's first.
+ * until each {@link Ratio} is resolved or its time is up.
  */
 public final class Benchmark {
 
@@ -50,8 +50,7 @@ public final class Benchmark {
         addRows(new Place(feature, jdk.get(), network), directory.resolve("on" + feature));
       }
     }
-    resolve(List.of(OURS));
-    resolve(ComparedAgent.COMPARED);
+    resolve();
     rows.sort(Comparator.comparing(Pairs::title, String.CASE_INSENSITIVE_ORDER).reversed());
     PerformancePage.showStarts(rows.stream().filter(Pairs::hasStarted).toList(), selection);
   }
@@ -62,7 +61,10 @@ public final class Benchmark {
     add(place, EmbeddedTomcatProgram.on(place, folder), agents);
     if (isUsual) {
       add(place, HelloProgram.on(place, folder), agents);
-      add(place, SpringBootProgram.in(Files.createDirectory(folder.resolve("shop"))), agents);
+      add(
+          place,
+          SpringBootProgram.in(Files.createDirectory(folder.resolve("shop"))),
+          List.of(OURS, ComparedAgent.JMX_EXPORTER));
       var routes = ManyRoutes.build(Files.createDirectory(folder.resolve("routes")), 1000);
       add(place, new ManyHooksProgram(routes, routes.brand()), List.of(OURS));
     }
@@ -75,16 +77,16 @@ public final class Benchmark {
   }
 
   /** The rows share the time, so that a noisy one cannot take it all. */
-  private void resolve(List<ComparedAgent> agents) throws IOException {
+  private void resolve() throws IOException {
     while (progress.hasTime()) {
       var next =
           rows.stream()
-              .filter(row -> !row.unresolved(agents).isEmpty())
+              .filter(row -> !row.unresolved().isEmpty())
               .min(Comparator.comparing(Pairs::spent));
       if (next.isEmpty()) {
         return;
       }
-      next.get().runRound(next.get().unresolved(agents), progress);
+      next.get().runRound(next.get().unresolved(), progress);
     }
   }
 }

@@ -59,9 +59,9 @@ final class Pairs {
     return Ratio.of(ratios.getOrDefault(attached, List.of()));
   }
 
-  /** Those of some agents that need more pairs. */
-  List<ComparedAgent> unresolved(List<ComparedAgent> among) {
-    return among.stream().filter(this::compares).filter(each -> !ratio(each).isResolved()).toList();
+  /** The agents that need more pairs. */
+  List<ComparedAgent> unresolved() {
+    return agents.stream().filter(each -> !ratio(each).isResolved()).toList();
   }
 
   /** Starts the program once with the transformer, and once with each of some agents. */
