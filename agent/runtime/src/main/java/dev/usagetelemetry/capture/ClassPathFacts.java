@@ -53,10 +53,20 @@ final class ClassPathFacts {
     }
   }
 
-  /** The URL of the jar or the folder that a class came from; empty if it is not known. */
+  /**
+   * The URL of the jar or the folder that a class came from, with links resolved; empty if it is
+   * not known.
+   */
   static String location(@Nullable Class<?> of) {
     var source = of == null ? null : of.getProtectionDomain().getCodeSource();
-    return source == null || source.getLocation() == null ? "" : source.getLocation().toString();
+    if (source == null || source.getLocation() == null) {
+      return "";
+    }
+    try {
+      return new File(file(source.getLocation().toURI())).getCanonicalFile().toURI().toString();
+    } catch (IOException | URISyntaxException | IllegalArgumentException noFile) {
+      return source.getLocation().toString();
+    }
   }
 
   /** A main attribute in the manifest of the jar or the application that a class came from. */
