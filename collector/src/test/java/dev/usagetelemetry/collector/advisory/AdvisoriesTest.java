@@ -234,4 +234,17 @@ class AdvisoriesTest {
     var affected = index.affectedBy(advisory);
     return List.of(versions).stream().filter(each -> affected.get(index.position(each))).toList();
   }
+
+  @Test
+  void a_folder_with_only_its_readme_has_none_yet_but_one_with_other_texts_is_refused()
+      throws IOException {
+    Files.writeString(folder.resolve("README.md"), "No advisories yet");
+    Files.writeString(folder.resolve("LICENSE"), "CC0");
+    assertThat(Osv.read("tomcat", folder, products, warnings::add).of("tomcat"))
+        .contains(List.of());
+
+    Files.writeString(folder.resolve("CVE-2026-1.md"), "All versions");
+    assertThatThrownBy(() -> Osv.read("tomcat", folder, products, warnings::add))
+        .hasMessageContaining("has no advisory");
+  }
 }

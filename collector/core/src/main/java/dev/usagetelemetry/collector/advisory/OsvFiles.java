@@ -40,6 +40,10 @@ final class OsvFiles {
   /** In one file. As a tree, they take up to 200 MB. */
   private static final int MOST_TOKENS = 3_000_000;
 
+  private static final Pattern ABOUT_A_REPOSITORY =
+      Pattern.compile(
+          "(?i)(^|[/\\\\])(readme|licen[cs]e|notice|contributing|security|codeowners)(\\.(md|txt|rst|adoc))?$");
+
   private static final JsonMapper MAPPER =
       JsonMapper.builder(
               JsonFactory.builder()
@@ -134,7 +138,9 @@ final class OsvFiles {
   /** Whether a file is JSON by its name. It notes any other one. */
   private boolean takes(String name) {
     var isJson = endsWith(name, ".json", ".jsonl");
-    hasOtherFiles |= !isJson;
+    // A product's own repository has these before its first advisory. An export is never empty.
+    var isExpected = source.product() != null && ABOUT_A_REPOSITORY.matcher(name).find();
+    hasOtherFiles |= !isJson && !isExpected;
     if (endsWith(name, ".yaml", ".yml", ".zip", ".gz", ".tgz")) {
       unread.add(OsvRecord.line(name));
     }
