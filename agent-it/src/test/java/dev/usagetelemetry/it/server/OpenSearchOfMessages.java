@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
@@ -14,8 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An OpenSearch server for messages, set up with the commands in docs/scaling.md. */
 final class OpenSearchOfMessages {
@@ -86,17 +88,21 @@ final class OpenSearchOfMessages {
   }
 
   /**
-   * Sends the requests that docs/running.md has for deleting, with this day in place of its own.
+   * How many documents each query for deleting in docs/running.md selects, with today as its day.
+   * This distribution lacks the module that would delete them.
    */
-  void deleteAsDocumented(LocalDate day) throws Exception {
+  List<Integer> selectedForDeletion() throws Exception {
     var administrator = server.security().administrator(server.url());
     var page =
         Files.readString(Built.documents().resolve("running.md"))
-            .replace("2026-11-27", day.toString());
+            .replace("2026-11-27", LocalDate.now(ZoneOffset.UTC).toString());
+    var counts = new ArrayList<Integer>();
     for (var request :
-        Pattern.compile("POST (/[^\\s`]+)(?:\n(.*))?").matcher(page).results().toList()) {
-      administrator.send("POST", request.group(1), requireNonNullElse(request.group(2), ""));
+        Pattern.compile("POST (\\S+)/_delete_by_query.*\n(.*)").matcher(page).results().toList()) {
+      var answer = administrator.send("POST", request.group(1) + "/_count", request.group(2));
+      counts.add(JsonMapper.shared().readTree(answer).path("count").asInt());
     }
+    return counts;
   }
 
   /** All documents of a product. */

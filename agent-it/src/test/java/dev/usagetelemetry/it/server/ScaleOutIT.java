@@ -10,8 +10,6 @@ import dev.usagetelemetry.it.process.CollectorJar;
 import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -78,7 +76,10 @@ class ScaleOutIT {
     }
   }
 
-  /** A label reaches both stores, and each loses what the manual says, while they go on reading. */
+  /**
+   * A label reaches both stores, a folder loses a version while it is filled, and the manual's
+   * queries fit OpenSearch's documents.
+   */
   private void labelAndDelete(
       CollectorJar intake, CollectorJar store, OpenSearchOfMessages search, KafkaClients clients)
       throws Exception {
@@ -109,14 +110,12 @@ class ScaleOutIT {
         .contains("checkout")
         .doesNotContain("9.9.9");
 
-    var today = LocalDate.now(ZoneOffset.UTC);
-    assertThat(search.documents("kafka")).contains(receipt, "9.9.9", "totalMemory");
-    search.deleteAsDocumented(today.minusDays(2));
-    assertThat(search.documents("kafka"))
-        .contains("checkout")
-        .doesNotContain(receipt, "9.9.9", "totalMemory");
-    search.deleteAsDocumented(today);
-    assertThat(search.documents("kafka")).doesNotContain(today.toString());
+    assertThat(search.documents("kafka")).contains("checkout");
+    assertThat(search.selectedForDeletion())
+        .satisfiesExactly(
+            byReceipt -> assertThat(byReceipt).isOne(),
+            byDay -> assertThat(byDay).isGreaterThanOrEqualTo(nodes),
+            byVersion -> assertThat(byVersion).isOne());
   }
 
   /** Sends messages of a product without ids, each of which counts as a node. */
