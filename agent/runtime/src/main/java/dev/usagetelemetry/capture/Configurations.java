@@ -70,20 +70,13 @@ public final class Configurations {
    * Call it on a thread of its own: it sets the context class loader, by which a servlet container
    * knows whose JNDI entries are meant.
    *
-   * @throws ReadingFailed if one is no configuration, or the framework fails
+   * @return empty if the application has ended
+   * @throws ReadingFailed if it is no configuration, or the framework fails
    */
-  public List<Map.Entry<String, String>> valuesIn(List<Object> applications) {
-    var values = new ArrayList<Map.Entry<String, String>>(0);
-    for (var each : applications) {
-      values.addAll(valuesInOne(each));
-    }
-    return values;
-  }
-
-  private List<Map.Entry<String, String>> valuesInOne(Object captured) {
+  public Optional<List<Map.Entry<String, String>>> valuesIn(Object captured) {
     var configuration = SpringContexts.environmentOf(captured, members);
     if (configuration == null) {
-      return List.of();
+      return Optional.empty();
     }
     Thread.currentThread().setContextClassLoader(configuration.getClass().getClassLoader());
     var api = apiOf(configuration);
@@ -108,7 +101,7 @@ public final class Configurations {
         values.add(Map.entry(name, value));
       }
     }
-    return values;
+    return Optional.of(values);
   }
 
   private static Api apiOf(Object configuration) {

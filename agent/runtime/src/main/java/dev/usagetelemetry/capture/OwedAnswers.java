@@ -1,7 +1,13 @@
 package dev.usagetelemetry.capture;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the applications that were asked for their configuration and have never answered. One that
@@ -11,8 +17,9 @@ public final class OwedAnswers {
 
   private final WeakIdentitySet asked = new WeakIdentitySet();
   private final WeakIdentitySet owing = new WeakIdentitySet();
+  private final Set<Map.Entry<String, String>> heard = new LinkedHashSet<>();
 
-  /** Unlike the set, this includes those that the garbage collector has taken. */
+  /** How many owe an answer, including those that the garbage collector has taken. */
   private int owed;
 
   /** Notes that these are asked now, and returns those that were never asked before. */
@@ -29,48 +36,59 @@ public final class OwedAnswers {
     return newcomers;
   }
 
+  /** An application runs that cannot be asked. The answer of a later one is not its answer. */
+  public synchronized void expectFromUnseen() {
+    owed++;
+  }
+
   /**
-   * The applications that can answer. This calls their code, so it belongs on a reader's thread.
+   * Asks each application, also after one has failed. This calls their code, so it belongs on a
+   * reader's thread.
    *
    * @param newcomers of which one that has ended already owes nothing
-   * @throws ReadingFailed if one has gone that owes an answer
+   * @param question gives the values of one application; empty if that has ended
+   * @return all values so far, also those of a round that has failed or was late
+   * @throws ReadingFailed if one fails, or one has gone that owes an answer
    */
-  public List<Object> open(List<Object> applications, List<Object> newcomers) {
+  public List<Map.Entry<String, String>> ask(
+      List<Object> applications,
+      List<Object> newcomers,
+      Function<Object, Optional<List<Map.Entry<String, String>>>> question) {
     for (var each : newcomers) {
       if (SpringContexts.hasEnded(each)) {
-        release(each);
+        answered(each, List.of());
       }
     }
-    var open = new ArrayList<Object>();
+    @Nullable ReadingFailed failure = null;
     for (var each : applications) {
-      if (!SpringContexts.hasEnded(each)) {
-        open.add(each);
+      ReadingFailed.throwIfCancelled();
+      try {
+        var values = question.apply(each);
+        if (values.isPresent()) {
+          answered(each, values.get());
+        }
+      } catch (ReadingFailed unknown) {
+        failure = unknown;
       }
     }
-    requireAllOwingAmong(open);
-    return open;
+    if (failure != null) {
+      throw failure;
+    }
+    return allAnswers();
   }
 
-  private synchronized void requireAllOwingAmong(List<Object> open) {
-    var gone = owed;
-    for (var each : open) {
-      gone -= owing.contains(each) ? 1 : 0;
+  private synchronized void answered(Object application, List<Map.Entry<String, String>> values) {
+    heard.addAll(values);
+    if (owing.contains(application)) {
+      owing.remove(application);
+      owed--;
     }
-    if (gone > 0) {
+  }
+
+  private synchronized List<Map.Entry<String, String>> allAnswers() {
+    if (owed > 0) {
       throw new ReadingFailed("an application has gone without an answer");
     }
-  }
-
-  /** All that are open have answered, and in time. */
-  public synchronized void received() {
-    for (var each : owing.liveElements()) {
-      owing.remove(each);
-    }
-    owed = 0;
-  }
-
-  private synchronized void release(Object application) {
-    owing.remove(application);
-    owed--;
+    return new ArrayList<>(heard);
   }
 }

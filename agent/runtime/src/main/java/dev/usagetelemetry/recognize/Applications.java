@@ -36,6 +36,15 @@ public final class Applications {
     return all;
   }
 
+  /** Whether an application has started although no configuration was ever captured. */
+  public static boolean runsUnseen(Server framework) {
+    var isUnseen = framework.isRunning();
+    for (var hook : framework.configurationHooks()) {
+      isUnseen &= !framework.hasCaptured(hook);
+    }
+    return isUnseen;
+  }
+
   /**
    * The hook itself does not count: it may be in place in another application's copy of a class.
    */

@@ -13,6 +13,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** Reads a product's own switch, and the configuration of its applications. It decides nothing. */
@@ -33,6 +36,9 @@ final class Switches {
 
   /** By product, once its switch has answered or was asked while the product ran. */
   private final Map<String, Boolean> hasAnswered = new HashMap<>();
+
+  /** The readers fill it, since a no counts even if it comes after the deadline. */
+  private final Set<String> haveSaidNo = ConcurrentHashMap.newKeySet();
 
   /** By product and subject. */
   private final Map<String, OwedAnswers> owed = new HashMap<>();
@@ -66,7 +72,14 @@ final class Switches {
     var profile = profileOf(server);
     var readings = new ServerReaders(context, server).readings(profile, false);
     var condition = profile.optOut();
-    if (switches.read(profile.id() + ".optOut", () -> readings.holds(condition))) {
+    Callable<Boolean> reading =
+        () -> {
+          if (readings.holds(condition)) {
+            haveSaidNo.add(profile.id());
+          }
+          return haveSaidNo.contains(profile.id());
+        };
+    if (haveSaidNo.contains(profile.id()) || switches.read(profile.id() + ".optOut", reading)) {
       return true;
     } else if (!server.isRunning() && readings.lackAllCaptures(condition)) {
       // "options exists and options.quiet" is false, too, before there are any options.
@@ -103,16 +116,26 @@ final class Switches {
    */
   synchronized List<Map.Entry<String, String>> configured(
       String product, String subject, Predicate<String> isSought) {
-    var all = Applications.configurationsIn(serverOf(product));
+    var server = serverOf(product);
+    var answers = owed.get(product + " " + subject);
+    if (answers == null) {
+      answers = new OwedAnswers();
+      owed.put(product + " " + subject, answers);
+    }
+    if (Applications.runsUnseen(server)) {
+      answers.expectFromUnseen();
+    }
+    return ask(server, answers, isSought);
+  }
+
+  private List<Map.Entry<String, String>> ask(
+      Server server, OwedAnswers answers, Predicate<String> isSought) {
+    var all = Applications.configurationsIn(server);
     var reader =
         new Configurations(
             isSought, USUAL_NAMES, type -> Modules.open(context.instrumentation(), type));
-    var answers = owed.computeIfAbsent(product + " " + subject, first -> new OwedAnswers());
     var newcomers = answers.expectFrom(all);
-    var values =
-        configurations.read(
-            product + ".configuration", () -> reader.valuesIn(answers.open(all, newcomers)));
-    answers.received();
-    return values;
+    return configurations.read(
+        server.profile() + ".configuration", () -> answers.ask(all, newcomers, reader::valuesIn));
   }
 }

@@ -4,42 +4,87 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OwedAnswersTest {
 
+  private static final String GONE = "an application has gone without an answer";
+  private static final Map.Entry<String, String> NO = Map.entry("do.not.track", "1");
+
+  private enum Answer {
+    NOTHING,
+    NO,
+    FAILS,
+    HAS_ENDED
+  }
+
+  private static final class Application {
+    Answer answer = Answer.NOTHING;
+
+    Optional<List<Map.Entry<String, String>>> values() {
+      return switch (answer) {
+        case NOTHING -> Optional.of(List.of());
+        case NO -> Optional.of(List.of(NO));
+        case FAILS -> throw new ReadingFailed("fails");
+        case HAS_ENDED -> Optional.empty();
+      };
+    }
+  }
+
   private final OwedAnswers answers = new OwedAnswers();
-  private final Object shop = new Object();
-  private final Object blog = new Object();
+  private final Application shop = new Application();
+  private final Application blog = new Application();
 
   @Test
   void an_application_that_has_gone_without_ever_answering_stays_in_doubt() {
-    ask(shop, blog);
+    askWhileTheBlogFails();
+    blog.answer = Answer.HAS_ENDED;
 
-    assertThatThrownBy(() -> ask(shop)).hasMessage("an application has gone without an answer");
-    assertThatThrownBy(() -> ask(shop, new Object())).isInstanceOf(ReadingFailed.class);
+    assertThatThrownBy(() -> ask(shop, blog)).hasMessage(GONE);
+    assertThatThrownBy(() -> ask(shop, new Application())).hasMessage(GONE);
   }
 
   @Test
   void one_answer_is_enough_whatever_fails_before_and_after_it() {
+    askWhileTheBlogFails();
     ask(shop, blog);
-    ask(shop, blog);
-    answers.received();
-    ask(shop, blog);
+    askWhileTheBlogFails();
 
-    assertThat(ask(shop)).containsExactly(shop);
+    assertThat(ask(shop)).isEmpty();
+  }
+
+  @Test
+  void an_answer_counts_although_another_application_has_failed_in_that_round() {
+    shop.answer = Answer.NO;
+    askWhileTheBlogFails();
+
+    assertThat(ask(blog)).containsExactly(NO);
   }
 
   @Test
   void an_application_owes_an_answer_even_if_the_reader_was_stuck_in_another_one() {
-    ask(shop);
     answers.expectFrom(List.of(shop, blog));
 
-    assertThatThrownBy(() -> ask(shop)).isInstanceOf(ReadingFailed.class);
+    assertThatThrownBy(() -> ask(shop)).hasMessage(GONE);
   }
 
-  private List<Object> ask(Object... applications) {
+  @Test
+  void no_application_answers_for_one_that_was_never_seen() {
+    answers.expectFromUnseen();
+
+    assertThatThrownBy(() -> ask(shop)).hasMessage(GONE);
+  }
+
+  private void askWhileTheBlogFails() {
+    blog.answer = Answer.FAILS;
+    assertThatThrownBy(() -> ask(blog, shop)).hasMessage("fails");
+    blog.answer = Answer.NOTHING;
+  }
+
+  private List<Map.Entry<String, String>> ask(Object... applications) {
     var all = List.of(applications);
-    return answers.open(all, answers.expectFrom(all));
+    return answers.ask(all, answers.expectFrom(all), each -> ((Application) each).values());
   }
 }
