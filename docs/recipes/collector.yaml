@@ -21,7 +21,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: collector
-          image: my-registry.example/usage-telemetry-collector:1.0.0
+          image: my-registry.example/usage-telemetry-collector:1.1.0
           # The network of your Ingress controller. Without it, all senders share one rate limit.
           args: ["--trusted-proxies=10.0.0.0/8"]
           env:
