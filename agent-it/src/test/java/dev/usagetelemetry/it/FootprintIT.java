@@ -156,8 +156,8 @@ class FootprintIT {
 
     // Newer JDKs need more classes of their own for the same work, such as reading a class file.
     var isNewer = Built.jdkFeatureRelease() > 17;
-    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1070 : 970);
-    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 176 : 156);
+    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1060 : 960);
+    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 175 : 155);
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }
 
