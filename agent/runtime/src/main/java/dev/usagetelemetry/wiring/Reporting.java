@@ -32,7 +32,11 @@ public final class Reporting implements MessageSender {
   private final AgentContext context;
   private final Server server;
   private final ProfileHeader header;
-  private @Nullable Reporter reporter;
+
+  /** Held while the profiles are read, for which the MBean's readers must not wait. */
+  private final Object creatingReporter = new Object();
+
+  private volatile @Nullable Reporter reporter;
 
   /** Whether a field is marked as deprecated; true until the profiles have been read. */
   private volatile boolean mayHaveMarks = true;
@@ -50,15 +54,17 @@ public final class Reporting implements MessageSender {
   }
 
   /** The reporter for all messages; it creates one message at a time. */
-  public synchronized Reporter reporter() throws IOException {
-    var ready = reporter;
-    if (ready == null) {
-      var readers = new ServerReaders(context, server);
-      ready = readers.newReporter();
-      mayHaveMarks = readers.haveDeprecatedFields();
-      reporter = ready;
+  public Reporter reporter() throws IOException {
+    synchronized (creatingReporter) {
+      var ready = reporter;
+      if (ready == null) {
+        var readers = new ServerReaders(context, server);
+        ready = readers.newReporter();
+        mayHaveMarks = readers.haveDeprecatedFields();
+        reporter = ready;
+      }
+      return ready;
     }
-    return ready;
   }
 
   @Override
@@ -96,8 +102,9 @@ public final class Reporting implements MessageSender {
   }
 
   /** The deprecated features that were found in use so far. */
-  public synchronized List<DeprecatedUse> deprecatedInUse() {
-    return reporter == null ? List.of() : reporter.deprecatedInUse();
+  public List<DeprecatedUse> deprecatedInUse() {
+    var ready = reporter;
+    return ready == null ? List.of() : ready.deprecatedInUse();
   }
 
   /** Name of the set of all fields that may be sent; empty if the jar is gone. */
@@ -142,12 +149,14 @@ public final class Reporting implements MessageSender {
     return outcome;
   }
 
-  private synchronized List<RunningVersion> components() {
-    return reporter == null ? List.of() : reporter.components();
+  private List<RunningVersion> components() {
+    var ready = reporter;
+    return ready == null ? List.of() : ready.components();
   }
 
-  private synchronized String version() {
-    return reporter == null ? "" : reporter.version();
+  private String version() {
+    var ready = reporter;
+    return ready == null ? "" : ready.version();
   }
 
   @Override
