@@ -5,19 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.capture.Absence;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.debug.SwallowedErrors;
-import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -41,11 +38,6 @@ public final class Reporter {
   private static final Duration EACH_SLOW_PART = Duration.ofSeconds(30);
 
   private static final Duration SLOW_IN_ALL = Duration.ofSeconds(60);
-
-  /**
-   * Members of a cluster in one message. Each takes about 50 bytes, and endpoints accept 64 KiB.
-   */
-  private static final int MAX_MEMBERS = 1_000;
 
   private final Profile profile;
   private final Function<Occasion, Readings> newReadings;
@@ -115,21 +107,6 @@ public final class Reporter {
   public record Embedded(Profile profile, Readings readings, boolean addsSections) {}
 
   /**
-   * One part of the message.
-   *
-   * @param value empty if the server has no such subsystem
-   * @param leftOut why fields could not be read
-   * @param absent why other fields have no value
-   */
-  private record PartResult(
-      Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
-
-    PartResult(MessagePart value) {
-      this(Optional.of(value), Map.of(), Map.of());
-    }
-  }
-
-  /**
    * Collects the data and creates the message. Reads the server for at most 10 s, 70 with slow
    * parts, and does not throw.
    *
@@ -150,7 +127,8 @@ public final class Reporter {
               (key, part) -> {
                 leftOut.putAll(part.leftOut());
                 absent.putAll(part.absent());
-                part.value().ifPresent(value -> parts.put(key, fitting(key, value, leftOut)));
+                part.value()
+                    .ifPresent(value -> parts.put(key, SizeLimits.apply(key, value, leftOut)));
               });
       components = ComponentVersions.running(others, parts);
       ComponentVersions.gather(parts);
@@ -269,26 +247,6 @@ public final class Reporter {
     return new PartResult(span.map(Value.Uptime::new), Map.of(), Map.of());
   }
 
-  private static MessagePart fitting(String key, MessagePart part, Map<String, String> leftOut) {
-    if (part instanceof MessagePart.Members all && all.states().size() > MAX_MEMBERS) {
-      leftOut.put(
-          key,
-          "%d of %d members: a message has at most %d"
-              .formatted(all.states().size() - MAX_MEMBERS, all.states().size(), MAX_MEMBERS));
-      return all.first(MAX_MEMBERS);
-    } else if (part instanceof VersionTally all && all.counts().size() > VersionTally.MAX_SIZE) {
-      leftOut.put(
-          key,
-          "the rarest %d of %d versions: a tally has at most %d"
-              .formatted(
-                  all.counts().size() - VersionTally.MAX_SIZE,
-                  all.counts().size(),
-                  VersionTally.MAX_SIZE));
-      return all.bounded();
-    }
-    return part;
-  }
-
   /** How to read these entries, each from the product that has it. */
   private Map<String, Callable<PartResult>> readingsOf(
       Map<String, Profile.Entry> entries,
@@ -307,7 +265,11 @@ public final class Reporter {
                               && other.profile().additionsTo(profile).containsKey(key))
                   .findFirst();
           var gate = new Gate(component.map(Embedded::readings).orElse(own), pseudonyms);
-          all.put(key, () -> part(key, entry, gate, component.isEmpty() ? absence : null));
+          all.put(
+              key,
+              () ->
+                  PartResult.read(
+                      key, entry, gate, component.isEmpty() ? absence : null, swallowed));
         });
     return all;
   }
@@ -324,7 +286,11 @@ public final class Reporter {
     for (var other : others) {
       if (other.profile().message().get("version") instanceof Field field) {
         var key = ComponentVersions.nameOf(other.profile());
-        all.put(key, () -> part(key, field, new Gate(other.readings(), ofThisProcess), null));
+        all.put(
+            key,
+            () ->
+                PartResult.read(
+                    key, field, new Gate(other.readings(), ofThisProcess), null, swallowed));
       }
     }
     all.put(
@@ -348,41 +314,5 @@ public final class Reporter {
     } catch (IllegalArgumentException tooShortToBeRandom) {
       return ofThisProcess.get();
     }
-  }
-
-  /** If a field fails, the rest of its section stays (docs/decisions/0008). */
-  private PartResult part(String key, Profile.Entry entry, Gate gate, @Nullable Absence absence) {
-    var leftOut = new LinkedHashMap<String, String>();
-    var absent = new LinkedHashMap<String, String>();
-    if (entry instanceof Field field) {
-      return new PartResult(value(key, field, gate, absence, absent), leftOut, absent);
-    }
-    var values = new LinkedHashMap<String, Value>();
-    ((Profile.Section) entry)
-        .fields()
-        .forEach(
-            (name, field) -> {
-              var of = key + "." + name;
-              try {
-                value(of, field, gate, absence, absent)
-                    .ifPresent(value -> values.put(name, (Value) value));
-              } catch (Throwable failure) {
-                if (AgentThread.isCancelled()) {
-                  throw failure; // The whole section is late and gets discarded.
-                }
-                swallowed.note("reading " + of, failure);
-                leftOut.put(of, ReadingRunner.reason(failure));
-              }
-            });
-    return new PartResult(Optional.of(new MessagePart.Section(values)), leftOut, absent);
-  }
-
-  private static Optional<MessagePart> value(
-      String name, Field field, Gate gate, @Nullable Absence absence, Map<String, String> absent) {
-    var value = gate.read(field);
-    if (value.isEmpty() && absence != null) {
-      absent.put(name, absence.why(field));
-    }
-    return value;
   }
 }

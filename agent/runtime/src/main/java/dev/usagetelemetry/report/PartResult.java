@@ -1,0 +1,68 @@
+package dev.usagetelemetry.report;
+
+
+import dev.usagetelemetry.capture.Absence;
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Profile;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the reading of one part of a message has given.
+ *
+ * @param value empty if the server has no such subsystem
+ * @param leftOut why fields could not be read
+ * @param absent why other fields have no value
+ */
+record PartResult(
+    Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
+
+  PartResult(MessagePart value) {
+    this(Optional.of(value), Map.of(), Map.of());
+  }
+
+  /** If a field fails, the rest of its section stays (docs/decisions/0008). */
+  static PartResult read(
+      String key,
+      Profile.Entry entry,
+      Gate gate,
+      @Nullable Absence absence,
+      SwallowedErrors swallowed) {
+    var leftOut = new LinkedHashMap<String, String>();
+    var absent = new LinkedHashMap<String, String>();
+    if (entry instanceof Field field) {
+      return new PartResult(readField(key, field, gate, absence, absent), leftOut, absent);
+    }
+    var values = new LinkedHashMap<String, Value>();
+    ((Profile.Section) entry)
+        .fields()
+        .forEach(
+            (name, field) -> {
+              var of = key + "." + name;
+              try {
+                readField(of, field, gate, absence, absent)
+                    .ifPresent(value -> values.put(name, (Value) value));
+              } catch (Throwable failure) {
+                if (AgentThread.isCancelled()) {
+                  throw failure; // The whole section is late and gets discarded.
+                }
+                swallowed.note("reading " + of, failure);
+                leftOut.put(of, ReadingRunner.reason(failure));
+              }
+            });
+    return new PartResult(Optional.of(new MessagePart.Section(values)), leftOut, absent);
+  }
+
+  private static Optional<MessagePart> readField(
+      String name, Field field, Gate gate, @Nullable Absence absence, Map<String, String> absent) {
+    var value = gate.read(field);
+    if (value.isEmpty() && absence != null) {
+      absent.put(name, absence.why(field));
+    }
+    return value;
+  }
+}

@@ -1,0 +1,37 @@
+package dev.usagetelemetry.report;
+
+
+import dev.usagetelemetry.report.MessagePart.VersionTally;
+import java.util.Map;
+
+/** Cuts the parts that grow with a cluster down to what a message can hold. */
+final class SizeLimits {
+
+  /**
+   * Members of a cluster in one message. Each takes about 50 bytes, and endpoints accept 64 KiB.
+   */
+  private static final int MAX_MEMBERS = 1_000;
+
+  private SizeLimits() {}
+
+  /** Notes in {@code leftOut} what it has cut. */
+  static MessagePart apply(String key, MessagePart part, Map<String, String> leftOut) {
+    if (part instanceof MessagePart.Members all && all.states().size() > MAX_MEMBERS) {
+      leftOut.put(
+          key,
+          "%d of %d members: a message has at most %d"
+              .formatted(all.states().size() - MAX_MEMBERS, all.states().size(), MAX_MEMBERS));
+      return all.first(MAX_MEMBERS);
+    } else if (part instanceof VersionTally all && all.counts().size() > VersionTally.MAX_SIZE) {
+      leftOut.put(
+          key,
+          "the rarest %d of %d versions: a tally has at most %d"
+              .formatted(
+                  all.counts().size() - VersionTally.MAX_SIZE,
+                  all.counts().size(),
+                  VersionTally.MAX_SIZE));
+      return all.bounded();
+    }
+    return part;
+  }
+}
