@@ -1,6 +1,5 @@
 package dev.usagetelemetry.report;
 
-
 import dev.usagetelemetry.capture.Absence;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;

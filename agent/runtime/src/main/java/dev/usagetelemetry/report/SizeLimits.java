@@ -1,6 +1,5 @@
 package dev.usagetelemetry.report;
 
-
 import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.util.Map;
 

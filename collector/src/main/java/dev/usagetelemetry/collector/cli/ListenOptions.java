@@ -34,7 +34,7 @@ final class ListenOptions {
       defaultValue = "600",
       converter = Bounds.Count.class,
       description =
-          "How many messages an address may send per minute (${DEFAULT-VALUE}). 0: no limit.")
+          "How many requests an address may send per minute (${DEFAULT-VALUE}). 0: no limit.")
   private int perAddress;
 
   @Option(

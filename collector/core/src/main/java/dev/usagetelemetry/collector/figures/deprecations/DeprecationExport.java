@@ -14,23 +14,34 @@ public final class DeprecationExport {
   private static final Metric DEPRECATED_USERS =
       new Metric("deprecated_users", "Installations, or nodes, that use a deprecated feature");
   private static final Metric DEPRECATED_USERS_FEWER_THAN =
-      new Metric("deprecated_users_fewer_than", "In place of that number, if they are too few");
+      new Metric(
+          "deprecated_users_fewer_than",
+          "The number that the users stay below, if they are too few to be shown");
   private static final Metric DEPRECATED_REPORTING =
-      new Metric("deprecated_reporting", "Those whose messages tell whether they use it");
+      new Metric(
+          "deprecated_reporting",
+          "Installations, or nodes, whose messages have the field of a deprecated feature");
   private static final Metric DEPRECATED_NOT_REPORTING =
-      new Metric("deprecated_not_reporting", "Those whose messages do not");
+      new Metric(
+          "deprecated_not_reporting",
+          "Installations, or nodes, whose messages lack the field of a deprecated feature");
   private static final Metric DEPRECATED_USERS_PERCENT =
       new Metric(
-          "deprecated_users_percent", "The users as a share of those that tell, week by week");
+          "deprecated_users_percent",
+          "The users of a deprecated feature as a share of those that report its field, week by week");
 
   private static final Metric PERIOD_USERS =
-      new Metric("deprecated_period_users", "The users in the last 7, 30 and 90 days");
+      new Metric(
+          "deprecated_period_users",
+          "The users of a deprecated feature in the last 7, 30 and 90 days");
   private static final Metric PERIOD_FEWER_THAN =
       new Metric(
-          "deprecated_period_users_fewer_than", "In place of that number, if they are too few");
+          "deprecated_period_users_fewer_than",
+          "The number that the users stay below, if they are too few to be shown");
   private static final Metric TIME_COUNTED =
       new Metric(
-          "deprecated_time_counted_percent", "The part of these days in which uses were counted");
+          "deprecated_time_counted_percent",
+          "The part of the last 7, 30 and 90 days in which uses were counted");
 
   private static final Table PERIODS =
       new Table(

@@ -16,9 +16,13 @@ public final class ExposureExport {
           "exposure",
           "Installations, or nodes, by the most severe advisory of their version and components");
   private static final Metric EXPOSURE_FEWER_THAN =
-      new Metric("exposure_fewer_than", "In place of that number, if they are too few");
+      new Metric(
+          "exposure_fewer_than",
+          "The number that an exposure stays below, if its group is too small to be shown");
   private static final Metric EXPOSURE_SHORT_LIVED =
-      new Metric("exposure_short_lived", "Those of them that were up for less than a day");
+      new Metric(
+          "exposure_short_lived",
+          "The installations, or nodes, of an exposure that were up for less than a day");
   private static final Metric ADVISORY_AFFECTED =
       new Metric(
           "advisory_affected",

@@ -21,12 +21,16 @@ public final class InventoryExport {
   private static final Metric FLEET_NODES =
       new Metric("fleet_nodes", "Nodes of all products, by their answer to a question");
   private static final Metric FLEET_FEWER_THAN =
-      new Metric("fleet_nodes_fewer_than", "In place of those with a yes, if they are too few");
+      new Metric(
+          "fleet_nodes_fewer_than",
+          "The number that the nodes with a yes stay below, if they are too few to be shown");
   private static final Metric FLEET_VERSION_NODES =
       new Metric(
           "fleet_version_nodes", "Nodes that run a version, by itself or inside another product");
   private static final Metric FLEET_INSECURE_NODES =
-      new Metric("fleet_insecure_nodes", "Of these, the ones that are insecure or do not tell");
+      new Metric(
+          "fleet_insecure_nodes",
+          "Nodes of a version that are insecure, or whose security is unknown");
   private static final Metric FLEET_JAVA_NODES =
       new Metric("fleet_java_nodes", "Nodes of all products on a release of Java");
 
@@ -38,9 +42,11 @@ public final class InventoryExport {
               new Column(
                   "question", "VARCHAR", "such as exposed, insecure, unsupported or unrecognized"),
               new Column(
-                  "nodes", "BIGINT", "for which it is so; NULL in place of 0 if some are unknown"),
-              new Column("others", "BIGINT", "for which it is not so"),
-              new Column("unknown", "BIGINT", "nodes that are in neither"),
+                  "nodes",
+                  "BIGINT",
+                  "for which the answer is yes; NULL in place of 0 if some are unknown"),
+              new Column("others", "BIGINT", "nodes for which the answer is no"),
+              new Column("unknown", "BIGINT", "nodes for which the answer is unknown"),
               new Column("fewer_than", "BIGINT", "in place of nodes, if they are too few")));
 
   private static final Table FLEET_VERSIONS =
@@ -57,7 +63,10 @@ public final class InventoryExport {
                   "insecure",
                   "BIGINT",
                   "NULL in place of 0 if some are unknown; needs --min-group 1"),
-              new Column("security_unknown", "BIGINT", "nodes that do not tell"),
+              new Column(
+                  "security_unknown",
+                  "BIGINT",
+                  "nodes whose messages do not say whether they are insecure"),
               SUPPORT,
               SUPPORT_ENDS));
 

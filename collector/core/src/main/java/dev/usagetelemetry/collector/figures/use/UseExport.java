@@ -14,9 +14,13 @@ public final class UseExport {
   private static final Metric FEATURE_USERS =
       new Metric("feature_users", "Installations, or nodes, that use a feature at all");
   private static final Metric FEATURE_USERS_PERCENT =
-      new Metric("feature_users_percent", "The same as a share of those that count the feature");
+      new Metric(
+          "feature_users_percent",
+          "The users of a feature as a share of those that count its uses");
   private static final Metric FEATURE_USERS_FEWER_THAN =
-      new Metric("feature_users_fewer_than", "In place of both, if the users are too few");
+      new Metric(
+          "feature_users_fewer_than",
+          "The number that a feature's users stay below, if they are too few to be shown");
   private static final Metric FEATURE_USES_PER_DAY =
       new Metric("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
 
