@@ -12,6 +12,9 @@ public final class OurLines {
   private static final String DEPRECATION =
       "Usage telemetry: this server uses a deprecated feature: ";
 
+  /** Follows the disclosure of a server whose stock configuration logs no INFO. */
+  private static final String HINT = "Usage telemetry: this is on standard error, since";
+
   private static final Pattern OURS =
       Pattern.compile(
           // the disclosure; a message with the line before it; a line about what went wrong
@@ -37,11 +40,14 @@ public final class OurLines {
         .toList();
   }
 
-  /** Lines that are not the disclosure, a message or a deprecation: they report a problem. */
+  /**
+   * Lines that are not the disclosure with its hint, a message or a deprecation: they report a
+   * problem.
+   */
   public static List<String> complaints(String log) {
     return in(log).stream()
         .filter(each -> !each.startsWith(HEADING) && !each.endsWith("\n}"))
-        .filter(each -> !each.startsWith(DEPRECATION))
+        .filter(each -> !each.startsWith(DEPRECATION) && !each.startsWith(HINT))
         .toList();
   }
 }
