@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import java.nio.file.Files;
@@ -41,10 +43,12 @@ class GlassFishIT extends ServerTrial<GlassFish> {
   }
 
   @Test
-  void a_payara_server_sends_until_its_phone_home_is_disabled() throws Exception {
+  void a_payara_server_sends_without_a_version_until_its_phone_home_is_disabled() throws Exception {
     var payara = GlassFish.payaraServer(Run.newest("payara-micro"), directory);
     try (var node = RunningServer.start(payara)) {
-      node.receiver().awaitAny();
+      assertThat(node.receiver().awaitAny().propertyNames())
+          .contains("uptime")
+          .doesNotContain("version");
       payara.administer("disable-phone-home");
       OwnSwitch.assertStopsSending(node.process(), node.receiver(), SWITCH);
     }
