@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.PrintedSchema;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -99,6 +103,29 @@ class SpringBootOthersIT {
       assertThat(AgentTool.in(directory).succeed("status " + process.pidOfJvm()))
           .contains("Apache Tomcat");
     }
+  }
+
+  @Test
+  void of_two_deployed_applications_the_older_spring_boot_counts_until_it_is_removed()
+      throws IOException {
+    var newest = TestedVersions.newest("spring-boot");
+    var tomcat = new Tomcat(Run.newest("tomcat"), directory).deploy("old", archive("3.4.5"));
+    var later = archive(newest);
+    try (var receiver = new Receiver();
+        var process = tomcat.start(tomcat.command().agent(QuickSettings.reportingTo(receiver)))) {
+      tomcat.deploy("new", later);
+      process.awaitOnConsole("new.war] has finished");
+      receiver.awaitNext("{webApplications: {count: 2}, components: {springBoot: '3.4.5'}}");
+
+      tomcat.undeploy("old");
+      receiver.awaitNext("{components: {springBoot: '%s'}}".formatted(newest));
+    }
+  }
+
+  private WebArchive archive(String version) throws IOException {
+    var shop = new SpringBootShop(version, Shape.DEPLOYED);
+    shop.build(directory.resolve(version));
+    return shop.archive();
   }
 
   @Test

@@ -37,14 +37,16 @@ record ClassPathShop(Run tomcat, Path libraries, Path classes) {
     }
   }
 
+  WebArchive archive() throws IOException {
+    return WebArchive.running().with("WEB-INF/lib", libraries).with("WEB-INF/classes", classes);
+  }
+
   JavaCommand command(Shape shape, String main, Setup setup, Path directory) throws IOException {
     var configuration = setup.writeTo(directory.resolve("resources"));
     if (shape == Shape.DEPLOYED) {
       var archive =
-          WebArchive.running()
+          archive()
               .with("WEB-INF/web.xml", "<web-app>" + setup.descriptor + "</web-app>")
-              .with("WEB-INF/lib", libraries)
-              .with("WEB-INF/classes", classes)
               .with("WEB-INF/classes", configuration);
       return new Tomcat(tomcat, directory).deploy("shop", archive).command();
     }

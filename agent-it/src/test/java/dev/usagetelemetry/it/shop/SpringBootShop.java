@@ -4,6 +4,7 @@ import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,6 +69,11 @@ public final class SpringBootShop extends Shop {
     } else {
       built.compile(shape, "Engine", "SpringShop");
     }
+  }
+
+  /** The built shop, for a server that is already running. */
+  public WebArchive archive() throws IOException {
+    return built.archive();
   }
 
   @Override

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class CapturedObjects {
 
   /** Single objects, and of a set the one that has started last. */
-  private final Map<String, CapturedObject> singles = new ConcurrentHashMap<>();
+  private final Map<String, CapturedObject> singles;
 
-  private final Map<String, WeakIdentitySet> sets = new ConcurrentHashMap<>();
+  private final Map<String, WeakIdentitySet> sets;
 
   /** Why a hook could not read what it takes or tests, by its slot. */
-  private final Map<String, String> unknown = new ConcurrentHashMap<>(0);
+  private final Map<String, String> unknown;
 
   /** The class whose hook fired last, which counts until the server has started. */
   private volatile @Nullable WeakReference<Class<?>> latest;
@@ -39,6 +39,20 @@ public final class CapturedObjects {
   private @Nullable String runningSlot;
 
   private volatile @Nullable Succession succession;
+
+  public CapturedObjects() {
+    singles = new ConcurrentHashMap<>();
+    sets = new ConcurrentHashMap<>();
+    unknown = new ConcurrentHashMap<>(0);
+  }
+
+  /** The same objects, to be read through one application's copy of a woven class. */
+  CapturedObjects(CapturedObjects all, Class<?> woven) {
+    singles = all.singles;
+    sets = all.sets;
+    unknown = all.unknown;
+    latest = new WeakReference<>(woven);
+  }
 
   /** Keeps the object that a hook has captured. */
   public void keep(Hook hook, Class<?> woven, @Nullable Object object) {

@@ -17,10 +17,10 @@ final class DistributorBuilds {
   /** Where the packages of Debian, Fedora, SUSE and their relatives put jars. */
   private static final Pattern PLACE = Pattern.compile("file:.*/usr/share/(java|maven-repo)/.*");
 
-  /** What distributors add to a version, and the gate would cut off. */
+  /** What distributors and development builds add to a version, and the gate would cut off. */
   private static final Pattern SUFFIX =
       Pattern.compile(
-          "(?i)(?<![a-z])(deb|debian|dfsg|ubuntu|el(?=\\d)|suse|amzn|cdh|mapr|jbossorg|atlassian|tuxcare)(?![a-z])");
+          "(?i)(?<![a-z])(deb|debian|dfsg|ubuntu|el(?=\\d)|suse|amzn|cdh|mapr|jbossorg|atlassian|tuxcare|dev|preview|milestone|nightly)(?![a-z])");
 
   private DistributorBuilds() {}
 

@@ -41,7 +41,7 @@ public final class SpringContexts {
   }
 
   /** Whether an object is a context that has not closed or failed, as far as it tells. */
-  public static boolean isOpen(Object captured) {
+  static boolean isOpen(Object captured) {
     try {
       return contextType(captured) != null && !hasEnded(captured);
     } catch (ReadingFailed unknown) {

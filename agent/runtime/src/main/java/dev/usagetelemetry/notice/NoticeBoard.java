@@ -57,9 +57,13 @@ public final class NoticeBoard {
   public void answered(Optional<Notices> notices, String version, List<RunningVersion> inside) {
     var found = new ArrayList<Map.Entry<String, Standing>>();
     for (var each : inside) {
-      notices
-          .map(all -> all.components().get(each.id()))
-          .ifPresent(own -> found.add(Map.entry(each.name(), about(own, each.version()))));
+      var own = notices.map(all -> all.components().get(each.id()));
+      if (own.isPresent()) {
+        found.add(Map.entry(each.name(), about(own.get(), each.version())));
+      } else if (notices.isPresent() && each.version().isEmpty()) {
+        // The message has not named it, so the answer cannot clear it.
+        found.add(Map.entry(each.name(), Standing.UNKNOWN));
+      }
     }
     found.sort(Comparator.comparing(each -> worst(each.getValue())));
     components = List.copyOf(found);

@@ -1,12 +1,19 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The section {@code "components": {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions of the
@@ -20,24 +27,61 @@ final class ComponentVersions {
   private ComponentVersions() {}
 
   /** For {@code kafka-connect}, it is {@code components.kafkaConnect}. */
-  static String nameOf(Profile component) {
+  private static String nameOf(Profile component) {
     return PREFIX
         + Pattern.compile("-+(.?)")
             .matcher(component.id())
             .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
   }
 
-  /** Those whose version is among parts that have such names. */
-  static List<RunningVersion> running(
-      List<Reporter.Embedded> others, Map<String, MessagePart> parts) {
-    var running = new ArrayList<RunningVersion>();
+  /** Each product has a reading of its own, so that one that fails or hangs costs no other. */
+  static Map<String, Callable<PartResult>> readings(
+      List<Reporter.Embedded> others, Supplier<Pseudonyms> pseudonyms) {
+    var copies = new LinkedHashMap<String, List<Supplier<Optional<MessagePart>>>>();
     for (var other : others) {
-      var of = other.profile();
-      if (parts.get(nameOf(of)) instanceof Value.Version exact) {
-        running.add(new RunningVersion(of.id(), of.product(), exact.text()));
+      if (other.profile().message().get("version") instanceof Field field) {
+        copies
+            .computeIfAbsent(nameOf(other.profile()), none -> new ArrayList<>())
+            .add(() -> other.gate(pseudonyms).read(field));
       }
     }
-    return List.copyOf(running);
+    var all = new LinkedHashMap<String, Callable<PartResult>>();
+    copies.forEach((name, each) -> all.put(name, () -> oldest(each)));
+    return all;
+  }
+
+  /** A message has one version of a product, and the oldest copy is the likeliest to be exposed. */
+  private static PartResult oldest(List<Supplier<Optional<MessagePart>>> copies) {
+    var oldest =
+        copies.stream()
+            .flatMap(each -> each.get().stream())
+            .reduce((kept, next) -> mayBeOlder(next, kept) ? next : kept);
+    return new PartResult(oldest, Map.of(), Map.of());
+  }
+
+  /** A version without a place in the order may be the oldest, and clears nobody. */
+  private static boolean mayBeOlder(MessagePart one, MessagePart other) {
+    return PlacedVersion.ofServer(text(one))
+        .map(placed -> PlacedVersion.ofServer(text(other)).filter(placed::isBefore).isPresent())
+        .orElse(true);
+  }
+
+  private static String text(@Nullable MessagePart version) {
+    return version instanceof Value.Version exact ? exact.text() : "";
+  }
+
+  /** Those whose profile has a version, with the one among parts that have such names. */
+  static List<RunningVersion> running(
+      List<Reporter.Embedded> others, Map<String, MessagePart> parts) {
+    var running = new LinkedHashMap<String, RunningVersion>();
+    for (var other : others) {
+      var of = other.profile();
+      if (of.message().containsKey("version")) {
+        running.put(
+            of.id(), new RunningVersion(of.id(), of.product(), text(parts.get(nameOf(of)))));
+      }
+    }
+    return List.copyOf(running.values());
   }
 
   /** Replaces the parts that have such names with the one section. */

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.report;
 
-import dev.usagetelemetry.capture.Absence;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.Field;
@@ -8,6 +7,7 @@ import dev.usagetelemetry.model.Profile;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +29,12 @@ record PartResult(
       String key,
       Profile.Entry entry,
       Gate gate,
-      @Nullable Absence absence,
+      @Nullable Function<Field, String> whyAbsent,
       SwallowedErrors swallowed) {
     var leftOut = new LinkedHashMap<String, String>();
     var absent = new LinkedHashMap<String, String>();
     if (entry instanceof Field field) {
-      return new PartResult(readField(key, field, gate, absence, absent), leftOut, absent);
+      return new PartResult(readField(key, field, gate, whyAbsent, absent), leftOut, absent);
     }
     var values = new LinkedHashMap<String, Value>();
     ((Profile.Section) entry)
@@ -43,7 +43,7 @@ record PartResult(
             (name, field) -> {
               var of = key + "." + name;
               try {
-                readField(of, field, gate, absence, absent)
+                readField(of, field, gate, whyAbsent, absent)
                     .ifPresent(value -> values.put(name, (Value) value));
               } catch (Throwable failure) {
                 if (AgentThread.isCancelled()) {
@@ -57,10 +57,14 @@ record PartResult(
   }
 
   private static Optional<MessagePart> readField(
-      String name, Field field, Gate gate, @Nullable Absence absence, Map<String, String> absent) {
+      String name,
+      Field field,
+      Gate gate,
+      @Nullable Function<Field, String> whyAbsent,
+      Map<String, String> absent) {
     var value = gate.read(field);
-    if (value.isEmpty() && absence != null) {
-      absent.put(name, absence.why(field));
+    if (value.isEmpty() && whyAbsent != null) {
+      absent.put(name, whyAbsent.apply(field));
     }
     return value;
   }

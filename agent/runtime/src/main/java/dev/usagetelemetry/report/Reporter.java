@@ -101,10 +101,16 @@ public final class Reporter {
 
   /**
    * Another product that runs inside the server and has a profile, such as a servlet container.
+   * Each deployed copy of a framework is one.
    *
    * @param addsSections whether the message has more of it than its version
    */
-  public record Embedded(Profile profile, Readings readings, boolean addsSections) {}
+  public record Embedded(Profile profile, Readings readings, boolean addsSections) {
+
+    Gate gate(Supplier<Pseudonyms> pseudonyms) {
+      return new Gate(readings, pseudonyms);
+    }
+  }
 
   /**
    * Collects the data and creates the message. Reads the server for at most 10 s, 70 with slow
@@ -151,7 +157,7 @@ public final class Reporter {
     return version;
   }
 
-  /** The components of the last report that have a version. */
+  /** The components of the last report. */
   public List<RunningVersion> components() {
     return components;
   }
@@ -252,7 +258,7 @@ public final class Reporter {
       Map<String, Profile.Entry> entries,
       Readings own,
       List<Embedded> others,
-      @Nullable Absence absence) {
+      @Nullable Function<Field, String> whyAbsent) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(own));
     var all = new LinkedHashMap<String, Callable<PartResult>>();
     entries.forEach(
@@ -269,7 +275,7 @@ public final class Reporter {
               key,
               () ->
                   PartResult.read(
-                      key, entry, gate, component.isEmpty() ? absence : null, swallowed));
+                      key, entry, gate, component.isEmpty() ? whyAbsent : null, swallowed));
         });
     return all;
   }
@@ -278,21 +284,11 @@ public final class Reporter {
   private Map<String, Callable<PartResult>> readings(
       Readings readings, List<Embedded> others, boolean explains) {
     var all =
-        readingsOf(entries(others), readings, others, explains ? new Absence(readings) : null);
+        readingsOf(entries(others), readings, others, explains ? new Absence(readings)::why : null);
     if (profile.hasCounters() || others.stream().anyMatch(other -> other.profile().hasCounters())) {
       all.putIfAbsent(Profile.COUNTED_FOR, () -> countedFor(readings, others));
     }
-    // Each has a reading of its own, so that one that fails or hangs costs no other.
-    for (var other : others) {
-      if (other.profile().message().get("version") instanceof Field field) {
-        var key = ComponentVersions.nameOf(other.profile());
-        all.put(
-            key,
-            () ->
-                PartResult.read(
-                    key, field, new Gate(other.readings(), ofThisProcess), null, swallowed));
-      }
-    }
+    all.putAll(ComponentVersions.readings(others, ofThisProcess));
     all.put(
         "environment",
         () ->

@@ -5,5 +5,6 @@ package dev.usagetelemetry.report;
  *
  * @param id of its profile
  * @param name as its profile has it
+ * @param version empty if it could not be read
  */
 public record RunningVersion(String id, String name, String version) {}

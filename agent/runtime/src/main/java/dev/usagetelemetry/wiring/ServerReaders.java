@@ -1,10 +1,12 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.Counts;
+import dev.usagetelemetry.capture.Deployment;
 import dev.usagetelemetry.capture.Readings;
-import dev.usagetelemetry.capture.SpringContexts;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.CountedPlaces;
 import dev.usagetelemetry.recognize.Server;
@@ -23,10 +25,12 @@ final class ServerReaders {
 
   private final AgentContext context;
   private final Server server;
+  private final InstrumentedClasses classes;
 
   ServerReaders(AgentContext context, Server server) {
     this.context = context;
     this.server = server;
+    this.classes = new InstrumentedClasses(context.instrumentation());
   }
 
   Reporter newReporter() throws IOException {
@@ -57,24 +61,30 @@ final class ServerReaders {
    * @param endsPeriod whether they go into a message, so that its counters begin again
    */
   Readings readings(Profile profile, boolean endsPeriod) {
-    var instrumentation = context.instrumentation();
-    var classes = new InstrumentedClasses(instrumentation);
+    return readings(profile, endsPeriod, server.captured(), classes);
+  }
+
+  private Readings readings(
+      Profile profile, boolean endsPeriod, CapturedObjects captured, JvmClasses visible) {
     return new Readings(
         profile.lets(),
-        server.captured(),
+        captured,
         Counts.read(
             server.counters(),
             profile.hooks(),
             server.nanosSinceFirstStart(),
             endsPeriod,
             new CountedPlaces(profile.hooks(), server, classes)::exist),
-        type -> Modules.open(instrumentation, type),
-        classes);
+        type -> Modules.open(context.instrumentation(), type),
+        visible);
+  }
+
+  private Readings forReport(Profile profile, Occasion occasion) {
+    return markingDistributors(profile, readings(profile, occasion == Occasion.MESSAGE));
   }
 
   /** Whoever has written a profile or branded a jar for a product may also package it. */
-  private Readings forReport(Profile profile, Occasion occasion) {
-    var readings = readings(profile, occasion == Occasion.MESSAGE);
+  private Readings markingDistributors(Profile profile, Readings readings) {
     if (!context.profiles().customIds().contains(profile.id())
         && !context.settings().brandedFor().contains(profile.id())
         && profile.message().get("version") instanceof Field version) {
@@ -83,20 +93,21 @@ final class ServerReaders {
     return readings;
   }
 
-  /**
-   * An application in somebody else's server never starts as a server, but its context is open. Of
-   * several, readings reach only the last one, whose class loader must still be in use.
-   */
-  private static boolean isDeployed(Server framework) {
-    var captured = framework.captured();
-    for (var hook : framework.configurationHooks()) {
-      for (var each : captured.all(hook.slot())) {
-        if (each.getClass().getClassLoader() == captured.loader() && SpringContexts.isOpen(each)) {
-          return !framework.hasEverStarted();
-        }
-      }
-    }
-    return false;
+  private List<Readings> ofEachCopy(
+      Profile profile, Occasion occasion, List<Deployment> deployments) {
+    var endsPeriod = occasion == Occasion.MESSAGE;
+    return deployments.isEmpty()
+        ? List.of(forReport(profile, occasion))
+        : deployments.stream()
+            .map(each -> readings(profile, endsPeriod, each.captured(), each.classes()))
+            .map(readings -> markingDistributors(profile, readings))
+            .toList();
+  }
+
+  private List<Deployment> deployments() {
+    return server.hasEverStarted()
+        ? List.of()
+        : Deployment.open(server.captured(), server.configurationHooks(), classes);
   }
 
   /**
@@ -106,16 +117,18 @@ final class ServerReaders {
   private List<Embedded> embedded(Occasion occasion) {
     var embedded = new ArrayList<Embedded>();
     for (var other : new TreeMap<>(context.servers()).values()) {
-      if (other != server && (other.isRunning() || isDeployed(other))) {
+      var readers = new ServerReaders(context, other);
+      var deployments = readers.deployments();
+      if (other != server && (other.isRunning() || !deployments.isEmpty())) {
         try {
           var profile = context.profiles().get(other.profile());
           if (isNeeded(profile, occasion)
               && !context
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {
-            var readers = new ServerReaders(context, other);
-            var readings = readers.forReport(profile, occasion);
-            embedded.add(new Embedded(profile, readings, context.addsSections(profile)));
+            for (var readings : readers.ofEachCopy(profile, occasion, deployments)) {
+              embedded.add(new Embedded(profile, readings, context.addsSections(profile)));
+            }
           }
         } catch (IOException gone) {
           // Somebody has replaced the jar while we run.

@@ -12,6 +12,8 @@ class DistributorBuildsTest {
     "3.8.0, file:/usr/share/java/zookeeper-3.8.0.jar, 3.8.0+build",
     "9.4.57.v20241219, file:/usr/share/java/jetty/server.jar, 9.4.57.v20241219+build",
     "3.3.6-amzn-1, '', 3.3.6+build",
+    "15.0.0.Dev03, '', 15.0.0+build",
+    "4.0.0-preview2, '', 4.0.0-preview2",
     "10.1.6 (Debian), '', 10.1.6+build",
     "7.5.0-ccs, file:/usr/share/java/kafka/kafka.jar, 7.5.0-ccs",
     "3.8.0, file:/opt/zookeeper/lib/zookeeper-3.8.0.jar, 3.8.0",

@@ -162,6 +162,16 @@ class NoticeBoardTest {
   }
 
   @Test
+  void a_component_whose_version_is_unknown_is_not_cleared() {
+    var answer = Answer.read(Answer.WITH_COMPONENTS);
+    board.answered(answer, "4.1.9", List.of(new RunningVersion("tomcat", "Tomcat", "9.0.1")));
+    assertThat(board.advisories()).isEmpty();
+
+    board.answered(answer, "4.1.9", List.of(new RunningVersion("tomcat", "Tomcat", "")));
+    assertThat(board.advisories()).isNull();
+  }
+
+  @Test
   void an_unclear_range_puts_only_its_own_versions_in_doubt() {
     assertThat(saidOfJetty("12.0.9")).isEmpty();
     assertThat(board.advisories()).isEmpty();

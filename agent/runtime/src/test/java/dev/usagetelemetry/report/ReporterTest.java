@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReporterTest {
 
@@ -154,6 +156,26 @@ class ReporterTest {
 
     assertThat(MessageJson.compact(report.message())).contains("\"components\":{\"pool\":\"4.5\"}");
     assertThat(report.leftOut()).containsOnlyKeys("components.web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3.10.1, 3.9.2, 3.9.2",
+    "3.9.2, 3.10.1, 3.9.2",
+    "3.9.2, 4.0.0-ccs, 4.0.0-ccs",
+    "4.0.0-ccs, 3.9.2, 4.0.0-ccs"
+  })
+  void of_two_copies_of_a_component_the_one_that_may_be_older_is_reported(
+      String first, String second, String expected) throws Exception {
+    var version = "\"version\": { \"version\": \"'@'\" }";
+    var copies =
+        List.of(
+            inside("web", "framework", version.replace("@", first)),
+            inside("web", "framework", version.replace("@", second)));
+    var reporter = reporter(new Server(null), "", copies);
+
+    assertThat(compact(reporter)).contains("\"components\":{\"web\":\"" + expected + "\"}");
+    assertThat(reporter.components()).extracting(RunningVersion::version).containsExactly(expected);
   }
 
   @Test

@@ -1,0 +1,35 @@
+package dev.usagetelemetry.capture;
+
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.JvmClasses;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/**
+ * An application in somebody else's server. It never starts as a server, but its context is open,
+ * and it has a copy of its framework, whose version may differ from its neighbor's.
+ *
+ * @param classes only its own, since a search of the whole JVM for each application takes too long
+ */
+public record Deployment(CapturedObjects captured, JvmClasses classes) {
+
+  /** One for each copy of a framework that has an open context. */
+  public static List<Deployment> open(
+      CapturedObjects all, List<Hook> configurationHooks, JvmClasses jvm) {
+    var deployments = new ArrayList<Deployment>();
+    var copies = new HashSet<Class<?>>();
+    for (var hook : configurationHooks) {
+      for (var context : all.all(hook.slot())) {
+        if (SpringContexts.isOpen(context)) {
+          var own = jvm.initiatedBy(context.getClass().getClassLoader());
+          var woven = JvmClasses.ofName(hook.className(), own);
+          if (woven != null && copies.add(woven)) {
+            deployments.add(new Deployment(new CapturedObjects(all, woven), () -> own));
+          }
+        }
+      }
+    }
+    return deployments;
+  }
+}
