@@ -57,6 +57,8 @@
     <!-- For JVMs that end within a minute. The optimizing compiler costs them more than it saves:
          the agent's unit tests took 90 s of processor time with it, and 54 without. -->
     <quick-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick-jvm>
+    <!-- Each JVM pays for its own warm-up, so only the modules that the build waits for have two. -->
+    <test.forks>1</test.forks>
     <!-- -DargLine=... adds JVM options. -->
     <argLine/>
     <lint>-Xlint:all,-processing,-serial,-options,-removal,-classfile,-path</lint>
@@ -204,7 +206,7 @@
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${quick-jvm} ${argLine}</argLine>
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
           </configuration>
         </plugin>
         <plugin>
@@ -317,7 +319,6 @@
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>

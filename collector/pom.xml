@@ -14,6 +14,10 @@
   <!-- The command line and the one jar, with the tests that need that jar, the built-in schemas or a
        synthetic fleet. -->
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.usagetelemetry</groupId>

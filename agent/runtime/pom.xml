@@ -12,6 +12,7 @@
   <name>Usage Telemetry Agent: what runs in a server</name>
 
   <properties>
+    <test.forks>2</test.forks>
     <!-- For OSHI. Version 2 obeys the host's slf4j.provider, and then prints warnings. -->
     <oshi-slf4j.version>1.7.36</oshi-slf4j.version>
     <!-- Libraries that the tests load as a server would, each in its own class loader. Not

@@ -11,6 +11,10 @@
   <artifactId>usage-telemetry-tools</artifactId>
   <name>Usage Telemetry Agent: the command line</name>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.usagetelemetry</groupId>

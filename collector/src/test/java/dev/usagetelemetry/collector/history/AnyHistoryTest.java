@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class AnyHistoryTest {
     return IntStream.range(0, Integer.getInteger("collector.histories", 2));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @MethodSource("seeds")
   void each_listed_value_is_read_back_and_a_page_can_always_be_made(int seed) throws Exception {
