@@ -82,6 +82,13 @@ class OsvExportTest {
   }
 
   @Test
+  void a_failed_download_beside_answers_of_the_api_is_more_than_one_record() throws IOException {
+    var file = zip(Map.of("coyote.json", "{\"vulns\": [" + RECORD + "]}", "catalina.json", ""));
+
+    assertThatThrownBy(() -> read(file)).hasMessageContainingAll("catalina.json", "is empty");
+  }
+
+  @Test
   void a_list_that_is_cut_off_is_more_than_one_record() throws IOException {
     var file = zip(Map.of("a.json", RECORD, "b.json", "{\"vulns\": [" + RECORD));
 

@@ -98,7 +98,8 @@ final class OsvFiles {
   }
 
   private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
-    if (records.isEmpty() && !broken.isEmpty()) {
+    // Beside answers of the API, a broken file stands for all records of a package.
+    if (!broken.isEmpty() && (records.isEmpty() || !pages.isEmpty())) {
       throw new IOException(broken.get(0));
     } else if (records.isEmpty() && (hasOtherFiles || !skipped.isEmpty())) {
       throw new IOException(path + " has no advisory in OSV's format, which is JSON");
