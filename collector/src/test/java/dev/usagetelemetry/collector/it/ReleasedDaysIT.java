@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,9 @@ class ReleasedDaysIT {
     if (Files.exists(release.resolve("versions.txt"))) {
       words.add("--versions=" + release.resolve("versions.txt"));
     }
+    if (Files.exists(release.resolve("depot.json"))) {
+      words.add("--schema=" + release.resolve("depot.json"));
+    }
     RunningCollector.command(words.toArray(String[]::new));
     var figures = JsonMapper.shared().readTree(page.resolve("figures.json").toFile());
     var expected = JsonMapper.shared().readTree(release.resolve("figures.json").toFile());
@@ -67,6 +71,25 @@ class ReleasedDaysIT {
             .isEqualTo(corrected.optional(name(product, chart)).orElse(chart.path("rows")));
       }
     }
+  }
+
+  /** The given schema is that of Depot 1.0, which has coreCount and lacks shelfCount. */
+  @Test
+  void theLabelsSchemasAndDeletionsThatAReleaseHasKeptStillCount() throws Exception {
+    var release = RELEASED.resolve("1.1.0");
+    var page = temporary.resolve("page");
+    RunningCollector.command(
+        "publish",
+        "--own-fleet",
+        "--data=" + copyOf(release.resolve("data")),
+        "--schema=" + release.resolve("depot.json"),
+        "--to=" + page);
+
+    assertThat(page.resolve("figures.json")).content().contains("\"orders\"", "\"stock\"");
+    assertThat(page.resolve("what-we-collect/depot.html"))
+        .content()
+        .contains("shelfCount")
+        .doesNotContain("coreCount");
   }
 
   @ParameterizedTest
