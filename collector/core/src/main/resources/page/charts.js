@@ -61,7 +61,7 @@ var Charts = (function () {
         // A version without a figure is in "other". A day without any is a gap.
         var values = chart.rows.map(function (row) { return isStack && row.some(Number.isFinite) ? row[column] || 0 : row[column]; });
         return {
-          name: name, type: 'line', stack: isStack ? 'all' : undefined,
+          name: name, type: 'line', stack: isStack && chart.rows.length > 1 ? 'all' : undefined,
           areaStyle: isStack ? { opacity: 0.75 } : undefined, data: values,
           // No line leads to a day between two gaps, so it needs a dot.
           showSymbol: values.some(isAlone), showAllSymbol: true,

@@ -81,7 +81,7 @@ class VerifyIT {
             .run();
     assertThat(result.out())
         .contains("skipped  connections and name lookups: strace is not available")
-        .contains("5 of 6 checks passed.");
+        .contains("5 of 6 checks passed. None failed; the rest was skipped.");
   }
 
   @Test

@@ -41,13 +41,14 @@ final class FigureOptions {
 
   @Option(
       names = "--with-tests",
-      description = "Keeps short-lived nodes, which were up for less than a day, in the shares.")
+      description =
+          "Keeps short-lived nodes, which were up for less than a day, in the uses and the bar charts.")
   private boolean withTests;
 
   @Option(
       names = "--own-fleet",
       description =
-          "All servers are your own: run stores their service labels, and the figures list the"
+          "All servers are your own: their service labels are stored, and the figures list the"
               + " services. Implies --min-group 1 and --with-tests.")
   private boolean isOwnFleet;
 

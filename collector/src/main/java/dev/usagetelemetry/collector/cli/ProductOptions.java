@@ -22,7 +22,7 @@ final class ProductOptions {
       paramLabel = "FILE",
       converter = SchemaArgument.class,
       description =
-          "The JSON Schema of another product, in a file ID.json or given as ID=FILE. The agent's"
+          "The JSON Schema of your own product, in a file ID.json or given as ID=FILE. The agent's"
               + " command 'dictionary --format json-schema' writes it. Repeatable: the schemas of one product add up.")
   private List<Given> given = new ArrayList<>();
 

@@ -28,7 +28,9 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Writes the page as files. */
@@ -55,6 +57,8 @@ final class PublishCommand implements Callable<Integer> {
 
   @ArgGroup(multiplicity = "1")
   private Source source = new Source();
+
+  @Spec private CommandSpec spec;
 
   @Mixin private SearchOptions search;
 
@@ -105,13 +109,25 @@ final class PublishCommand implements Callable<Integer> {
         data == null
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
             : figures(data, products, policy);
+    // A disclosure links to this page before the product has any figures.
+    Publication.writeDictionaries(known.ids(), choice.of(products), policy.withServices(), to);
     Publication.write(figures, products, to);
     Publication.writeNotices(
         ReleaseOptions.notices(policy.catalog(), choice.of(products)).files(), to);
     System.out.println("Wrote " + to.resolve("index.html"));
+    if (figures.products().isEmpty()) {
+      spec.commandLine().getErr().println("publish: the page is empty: " + whyEmpty(policy));
+    }
     var met = alerts.stream().flatMap(rule -> rule.met(figures).stream()).toList();
     met.forEach(line -> System.err.println("Alert: " + line));
     return met.isEmpty() ? 0 : ALERT;
+  }
+
+  private static String whyEmpty(PublicationPolicy policy) {
+    return policy.threshold().isOwnFleet()
+        ? "no message was read. While a collector runs, only it can read those of today"
+        : "no product has %s nodes (--min-group) on a day that is over in UTC"
+            .formatted(policy.threshold().minGroup());
   }
 
   /** Makes a copy first, so that the same queries work. */

@@ -125,7 +125,7 @@ final class QueryCommand implements Callable<Integer> {
   private Map<String, List<Path>> only(Map<String, List<Path>> files, Products products) {
     if (files.isEmpty()) {
       throw new IllegalArgumentException(
-          "there are no messages yet; while a collector runs, only it can read those of today");
+          "there are no messages yet, except perhaps those of today: while a collector runs, only it can read these");
     }
     if (product == null) {
       return files;

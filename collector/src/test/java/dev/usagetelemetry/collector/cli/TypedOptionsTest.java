@@ -86,6 +86,17 @@ class TypedOptionsTest {
   }
 
   @Test
+  void an_empty_page_is_explained_and_has_the_fields_of_a_given_schema() throws Exception {
+    var data = Files.createDirectory(folder.resolve("data"));
+    var to = folder.resolve("page");
+    var schema = "--schema=shop=target/classes/schemas/tomcat.json";
+
+    assertThat(refusal(0, "publish", "--data=" + data, "--to=" + to, schema))
+        .contains("the page is empty: no product has 20 nodes");
+    assertThat(to.resolve("what-we-collect/shop.html")).content().contains("webApplications");
+  }
+
+  @Test
   void a_product_is_known_by_its_id_and_its_name() {
     assertThat(refusal(1, "fleet", "--products", "Apache Kafka,kafak", "--to", folder.toString()))
         .contains("there is no product kafak, only activemq,");

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.cli.server;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -38,13 +40,20 @@ public final class StatusCommand extends AskingCommand {
     answer.path("deprecated").forEach(use -> line("Deprecated", use.path("text").asString()));
     answer.at("/notices/lines").forEach(notice -> line("Notice", notice.asString()));
     line("Advisories", answer.at("/notices/advisories").asInt(-1) == 0 ? "none known" : "");
-    line(
-        "Support", answer.at("/notices/supportEnds").asString("").replaceFirst(".+", "ends on $0"));
+    line("Support", support(answer.at("/notices/supportEnds").asString("")));
     if (!isOptedOut) {
       // The agent of an earlier release does not name its variable.
       var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");
       line("Opt out", "set " + variable + "=true in the server's environment, and restart it");
     }
+  }
+
+  private static String support(String end) {
+    if (end.isEmpty()) {
+      return "";
+    }
+    return (LocalDate.parse(end).isAfter(LocalDate.now(ZoneOffset.UTC)) ? "ends on " : "ended on ")
+        + end;
   }
 
   private static String orNone(String value) {

@@ -66,7 +66,8 @@ final class VerifyReport {
       text.append(point.verdict().word).append(point.what()).append('\n');
     }
     var seen = points.stream().filter(point -> point.verdict() == Verdict.SEEN).count();
-    text.append("\n%d of %d checks passed.%n".formatted(seen, points.size()));
+    var rest = seen < points.size() && !hasFailures() ? " None failed; the rest was skipped." : "";
+    text.append("\n%d of %d checks passed.%s%n".formatted(seen, points.size(), rest));
     return text + "Report   SHA-256 " + Entry.hash(text.toString());
   }
 

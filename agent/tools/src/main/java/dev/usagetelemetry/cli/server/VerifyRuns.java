@@ -16,6 +16,9 @@ import java.util.Map;
  */
 record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
 
+  private static final String FOREGROUND =
+      "\nThe command must stay in the foreground, as \"catalina.sh run\" does, and \"startup.sh\" does not.";
+
   /** Returns when a run has lasted long enough. */
   private interface Watch {
     void letRun(StartedCommand process, ServerSearch search)
@@ -88,7 +91,8 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
         ? failed(unseen, "")
         : failed(
             unseen + ", and the command ended" + process.describeFailure(),
-            Hints.ofEarlyEnd(trial.command(), folder.resolve("with").resolve("err.txt")));
+            Hints.ofEarlyEnd(trial.command(), folder.resolve("with").resolve("err.txt"))
+                + (trial.command().isJava() ? "" : FOREGROUND));
   }
 
   private Command.Failed failed(String what, String hints) {

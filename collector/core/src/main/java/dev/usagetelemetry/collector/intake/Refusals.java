@@ -27,7 +27,7 @@ final class Refusals {
         400, "it is no message. If this goes on, look at what a proxy or a relay does to the body"),
     UNAUTHORIZED(
         401,
-        "it lacks the token of COLLECTOR_SENDER_TOKEN. Check 'headers' in the servers' policy or settings"),
+        "it lacks the token of COLLECTOR_SENDER_TOKEN. Check 'headers' in the servers' settings, or in their policy if that redirects"),
     UNKNOWN_PRODUCT(
         404, "its URL or its product is unknown. Check the endpoint, --schema and --products"),
     TOO_SLOW(408, "it took too long to arrive. If this goes on, check the network and the proxy"),

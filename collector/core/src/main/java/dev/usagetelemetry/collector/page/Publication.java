@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 
 /** Writes the page, the figures and the dictionaries as files for any web server. */
@@ -16,18 +17,23 @@ public final class Publication {
 
   /** Replaces each file as a whole, so that a web server never sends half of one. */
   public static void write(Figures figures, Products products, Path to) throws IOException {
-    var dictionaries = Files.createDirectories(to.resolve("what-we-collect"));
-    for (var shown : figures.products()) {
-      var product = products.find(shown.id());
-      if (product.isPresent()) {
-        replace(
-            dictionaries.resolve(shown.id() + ".html"),
-            DictionaryPage.html(product.get(), figures.services() != null));
-      }
-    }
+    var shown = figures.products().stream().map(each -> each.id()).toList();
+    writeDictionaries(shown, products, figures.services() != null, to);
     replace(to.resolve("figures.json"), Page.json(figures));
     replace(to.resolve("figures.txt"), FigureMetrics.text(figures));
     replace(to.resolve("index.html"), Page.html(figures));
+  }
+
+  /** Writes <i>What we collect</i> for those of some ids that are among the products. */
+  public static void writeDictionaries(
+      List<String> ids, Products products, boolean withServices, Path to) throws IOException {
+    var folder = Files.createDirectories(to.resolve("what-we-collect"));
+    for (var id : ids) {
+      var product = products.find(id);
+      if (product.isPresent()) {
+        replace(folder.resolve(id + ".html"), DictionaryPage.html(product.get(), withServices));
+      }
+    }
   }
 
   /**

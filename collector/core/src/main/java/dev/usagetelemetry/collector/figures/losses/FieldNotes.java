@@ -57,7 +57,7 @@ public final class FieldNotes {
         made.add(
             fields.get(0),
             Cause.EARLIER_OPT_IN,
-            "This list has grown. A node whose operator has agreed only to an earlier list withholds the newer tokens, so they may have more users.");
+            "This list has grown. If the product asks for an opt-in, a node whose operator has agreed only to the earlier list withholds the newer tokens, so these may have more users.");
       }
     }
     return List.copyOf(made.notes);
@@ -100,7 +100,7 @@ public final class FieldNotes {
       add(
           field,
           Cause.UNKNOWN_RELEASE,
-          "No schema names the release of some nodes, so it is not known which tokens they can report. One that cannot may look like a non-user.");
+          "No schema names the release of some nodes, so it is not known which tokens they can report. One that cannot may look like a non-user. A schema names its release if its jar was branded with --release.");
     }
     if (field.kind() != SchemaField.Kind.WORD
         && eras.stream()

@@ -32,7 +32,7 @@ public final class SupportHeadline {
     if (soon.isNobody()) {
       return Optional.empty();
     }
-    var doubt = unknown.isNobody() ? "" : ". It is unknown for " + Words.share(unknown);
+    var doubt = unknown.isNobody() ? "" : ". Support is unknown for " + Words.share(unknown);
     if (ended.isNobody() && !unknown.isNobody()) {
       // 0% would also be said of those of whom nothing is known.
       return Optional.of(
