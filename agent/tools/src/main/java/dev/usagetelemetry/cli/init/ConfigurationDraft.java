@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Guesses the flags and sizes of a server, and of the objects that hold its configuration. */
+/**
+ * Guesses the flags, sizes and enums of a server, and of the objects that hold its configuration.
+ */
 final class ConfigurationDraft {
 
   /** Endings of names that tell where a server is or who uses it, not a size. */
@@ -33,10 +35,16 @@ final class ConfigurationDraft {
   /** People have to read and describe each one. */
   private static final int MAX_SETTINGS = 40;
 
+  /** A longer list needs a choice by the author. */
+  private static final int MAX_TOKENS = 20;
+
   private final ClassFiles classes;
   private final MethodEffect effects;
   private final Map<String, String> fields = new LinkedHashMap<>();
   private final Set<String> seen = new HashSet<>();
+
+  /** The objects that were searched, by path. */
+  private final Map<String, ClassShape> holders = new LinkedHashMap<>();
 
   ConfigurationDraft(ClassFiles classes) {
     this.classes = classes;
@@ -47,11 +55,13 @@ final class ConfigurationDraft {
   String section(ClassShape server) {
     seen.add(server.name());
     search(server, "server", 0);
+    // Getters come first, since they change less often between versions.
+    holders.forEach(this::addFields);
     return fields.isEmpty()
         ? ""
         : """
             "configuration": {
-              // from the getters of the class, and of the objects that look like its configuration
+              // from the getters and fields of the class, and of the objects that look like its configuration
             %s
             }"""
             .formatted(
@@ -61,6 +71,7 @@ final class ConfigurationDraft {
   }
 
   private void search(ClassShape shape, String path, int depth) {
+    holders.put(path, shape);
     // What a server inherits is mostly its framework's.
     var declaring = depth == 0 ? List.of(shape) : classes.withSupers(shape.name());
     var getters =
@@ -117,11 +128,51 @@ final class ConfigurationDraft {
     if ((flag || size)
         && (!isSetting || fields.size() < MAX_SETTINGS)
         && effects.onlyReads(shape, getter)) {
-      fields.putIfAbsent(
-          ProfileNames.property(name),
-          "{ \"%s\": \"%s.%s()\", \"about\": \"%s\" }"
-              .formatted(flag ? "flag" : "number", path, name, ProfileNames.words(name)));
+      add(name, flag ? "flag" : "number", path + "." + name + "()", "");
     }
+  }
+
+  private void addFields(String path, ClassShape shape) {
+    for (var field : new TreeMap<>(shape.fields()).entrySet()) {
+      var name = field.getKey();
+      var type = field.getValue();
+      if (shape.staticFields().contains(name) || !mayAdd(name)) {
+        continue;
+      }
+      var tokens = tokens(Signature.ofField(type, Map.of()).name());
+      // Other long fields often hold a point in time, which tells one server from another.
+      var isLimit = type.equals("J") && name.matches("_?(max|min)[A-Z].*|.*(Size|Limit)");
+      if (type.equals("Z")) {
+        add(name, "flag", path + "." + name, "");
+      } else if ((type.equals("I") || isLimit) && isSize(name)) {
+        add(name, "number", path + "." + name, "");
+      } else if (!tokens.isEmpty()) {
+        add(name, "token", path + "." + name, tokens);
+      }
+    }
+  }
+
+  private boolean mayAdd(String member) {
+    return fields.size() < MAX_SETTINGS
+        && member.matches("_?[a-z]\\w*")
+        && !ProfileNames.isGenerated(member);
+  }
+
+  /** The key "of" for an enum, with a comma after it; empty for any other type. */
+  private String tokens(String type) {
+    var constants = classes.find(type).map(ClassShape::constants).orElse(List.of());
+    return constants.isEmpty() || constants.size() > MAX_TOKENS
+        ? ""
+        : constants.stream()
+            .map(each -> "\"%s\": \"%s\"".formatted(each, ProfileNames.token(each)))
+            .collect(Collectors.joining(", ", "\"of\": { ", " }, "));
+  }
+
+  private void add(String member, String kind, String expression, String moreKeys) {
+    fields.putIfAbsent(
+        ProfileNames.property(member),
+        "{ \"%s\": \"%s\", %s\"about\": \"%s\" }"
+            .formatted(kind, expression, moreKeys, ProfileNames.words(member)));
   }
 
   private static boolean isSize(String method) {

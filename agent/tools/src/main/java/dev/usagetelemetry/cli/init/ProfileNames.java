@@ -73,6 +73,13 @@ final class ProfileNames {
         : cut(CAPITALS.matcher(letters).replaceFirst(run -> run.group().toLowerCase(Locale.ROOT)));
   }
 
+  /** {@code ReadOnly} for {@code READ_ONLY} and for {@code readOnly}. */
+  static String token(String constant) {
+    return Pattern.compile("(?:^|-)(.)")
+        .matcher(id(constant))
+        .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
+  }
+
   /** {@code isTlsEnabled} for people: {@code tls enabled}. */
   static String words(String method) {
     return withoutPrefix(method).replaceAll(BEGIN, " ").toLowerCase(Locale.ROOT);

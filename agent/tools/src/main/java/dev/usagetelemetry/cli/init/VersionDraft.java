@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Guesses where a server tells its version: in a getter, a constant or its manifest. */
+/** Guesses where a server tells its version: in a getter, a field, a constant or its manifest. */
 final class VersionDraft {
 
   private static final List<String> VERSIONS =
@@ -47,6 +47,17 @@ final class VersionDraft {
         .filter(name -> ofMain.isEmpty() && givesText(name))
         .findFirst()
         .ifPresent(name -> ways.add("server." + name + "()"));
+    var server = beginning.server();
+    for (var getter : VERSIONS) {
+      var name = ProfileNames.property(getter);
+      if (ways.isEmpty()
+          && ofMain.isEmpty()
+          && "Ljava/lang/String;".equals(server.fields().get(name))) {
+        var owner =
+            server.staticFields().contains(name) ? "static(" + server.name() + ")" : "server";
+        ways.add(owner + "." + name);
+      }
+    }
     var constants = new ArrayList<>(constants(beginning.main()));
     constants.addAll(versionsInOtherClasses());
     var strange = constants.stream().filter(this::isOfSomethingElse).toList();

@@ -171,6 +171,41 @@ class ProfileDraftTest {
         .hasMessageEndingWith("such as " + ClosingEngine.class.getName());
   }
 
+  @Test
+  void drafts_fields_that_have_no_getter_and_lists_the_constants_of_enums() throws Exception {
+    var first = ProfileDraft.of(Kiosk.class.getName(), List.of(CLASSES));
+
+    assertThat(first)
+        .contains("[\"server.version\"", "\"flag\": \"server.compression\"")
+        .contains("\"number\": \"server.cacheSize\"", "\"flag\": \"server.isBackup()\"")
+        .contains("\"server.storage\", \"of\": { \"IN_MEMORY\": \"InMemory\", \"S3\": \"S3\" }")
+        .doesNotContain("server.backup", "server.port", "startedAt", "hashSeed", "instances");
+    assertResolves(first, CLASSES);
+  }
+
+  static final class Kiosk {
+    enum Storage {
+      IN_MEMORY,
+      S3
+    }
+
+    static int instances;
+    String version = "1.0.0";
+    boolean compression;
+    Storage storage = Storage.S3;
+    boolean backup;
+    int cacheSize;
+    int port;
+    int hashSeed;
+    long startedAt;
+
+    void start() {}
+
+    boolean isBackup() {
+      return backup;
+    }
+  }
+
   interface Engine {
     void close();
   }
