@@ -131,11 +131,13 @@ public final class CheckCommand extends Command {
       return "The profile is valid. Use --classpath or --versions to check it against class files.";
     }
     var summary =
-        "%d %s; checked %d places and expressions in %s"
+        "%d %s; checked %d hooks and expressions against %d %s of the server: %s"
             .formatted(
                 findings,
                 findings == 1 ? "finding" : "findings",
                 check.checked(),
+                versions.size(),
+                versions.size() == 1 ? "version" : "versions",
                 String.join(", ", versions.keySet()));
     return check.partlyFollowed() == 0
         ? summary

@@ -111,7 +111,7 @@ public final class ProfileCheck {
     return unchecked.notes(versions.classes());
   }
 
-  /** How many places and expressions were looked at. */
+  /** How many hooks and expressions were looked at. */
   public int checked() {
     return checked;
   }
