@@ -156,6 +156,36 @@ class BrandIT {
     assertThat(readBrandProperties()).isEqualTo("company=D\n");
   }
 
+  @Test
+  void the_documents_know_what_earlier_releases_send() throws Exception {
+    var first = tool.run("brand", "1.jar", "--profile", profileWith("cache").toString());
+    assertThat(first.err()).contains("add --release", "only shop").doesNotContain("kafka");
+    tool.succeed("brand 2.jar --profile %s --since 1.jar --release 2.0", profileWith("audit"));
+    tool.succeed("brand %s --profile %s --since 2.jar --release 3.0", jar, profileWith("tls"));
+
+    new AgentTool(directory, jar).succeed("dictionary shop --to .");
+
+    assertThat(Files.readString(directory.resolve("review.md")))
+        .contains("- added: tls", "- removed: audit")
+        .doesNotContain("cache");
+    assertThat(Files.readString(directory.resolve("what-we-collect.html")))
+        .contains("Shop 3.0", "<li>audit: true or false", "<li>cache: true or false")
+        .doesNotContain("<li>tls", "<li>uptime");
+  }
+
+  private Path profileWith(String flag) throws Exception {
+    return Files.writeString(
+        directory.resolve("shop.json"),
+        """
+        {
+          "id": "shop", "product": "Shop",
+          "capture": { "server": { "on": "exit of a.Shop.start()", "means": "started" } },
+          "message": { "%s": { "flag": "server.on" } }
+        }
+        """
+            .formatted(flag));
+  }
+
   private String readBrandProperties() throws Exception {
     try (var file = new JarFile(jar.toFile());
         var in = file.getInputStream(file.getEntry("agent/brand.properties"))) {

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.cli.brand;
 
-import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.ListsOption;
 import dev.usagetelemetry.cli.NamedProfile;
@@ -201,13 +200,10 @@ public final class BrandCommand extends Command {
       err().println("brand: this jar reports nothing: a component needs a product. Add --profile.");
       return;
     }
-    var silent = new ArrayList<>(BuiltIn.ids());
-    included.forEach(each -> silent.remove(each.profile().id()));
     err()
         .printf(
-            "brand: with this jar, only %s reports. These stay silent: %s. To include one, add"
-                + " --profile ID.%n",
-            String.join(", ", reporting), String.join(", ", silent));
+            "brand: this jar reports only %s. To include a built-in product, add --profile ID.%n",
+            String.join(", ", reporting));
   }
 
   private static List<Profile> products(Collection<NamedProfile> named) {
@@ -242,16 +238,25 @@ public final class BrandCommand extends Command {
       processings.add(Processing.of(product, components(named), brand, known));
     }
     branded.add(SERVICES, ManifestCommand.services(processings));
+    var lastFields = new TreeMap<String, String>();
     if (since != null) {
-      branded.add(
-          OldFields.HISTORY,
-          OldFields.history(since, products(named).stream().map(Profile::id).toList()));
+      for (var product : products(named)) {
+        lastFields.put(product.id(), OldFields.line(since, product.id()));
+      }
+      branded.add(OldFields.HISTORY, OldFields.history(since, lastFields.values()));
     }
     var version = brand.getOrDefault("version", Typed.text(release));
+    if (version.isEmpty() && !products(named).isEmpty()) {
+      err()
+          .println(
+              "brand: add --release with the version that your servers report, so that a collector"
+                  + " knows which fields and tokens they can send.");
+    }
     if (since != null || !version.isEmpty()) {
       for (var product : products(named)) {
         branded.add(
-            SchemaHistory.entry(product.id()), SchemaHistory.toBake(product.id(), version, since));
+            SchemaHistory.entry(product.id()),
+            SchemaHistory.toBake(product.id(), version, since, lastFields.get(product.id())));
       }
     }
   }

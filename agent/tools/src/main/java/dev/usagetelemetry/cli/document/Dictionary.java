@@ -60,6 +60,10 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       return (text + " " + String.join(" ", notes)).strip();
     }
 
+    private Entry describedAs(String text) {
+      return new Entry(key, fieldType, unit, sample, text, why, deprecations);
+    }
+
     private boolean hasLongList() {
       return LongList.isNeededFor(fieldType);
     }
@@ -126,6 +130,17 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
             .map(component -> component.limitedTo(fields))
             .filter(component -> !component.entries.isEmpty())
             .toList());
+  }
+
+  /** Says of the receipt that each message has one, if the jar turns receipts on. */
+  Dictionary withReceipts(boolean areOn) {
+    var all = new ArrayList<>(entries);
+    all.replaceAll(
+        each ->
+            areOn && each.key.equals(CommonField.RECEIPT)
+                ? each.describedAs("New for each message")
+                : each);
+    return new Dictionary(profile, all, components);
   }
 
   boolean hasComponents() {
@@ -221,7 +236,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
 
     @Override
     public String version(FieldKind.Version kind) {
-      return key.equals("tag") ? "1156b2752aaa28ea" : "4.4.0";
+      return key.equals("tag") ? "1156b2752aaa28ea" : "1.2.3";
     }
 
     @Override
@@ -241,12 +256,12 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
 
     @Override
     public String versionTally(FieldKind.VersionTally kind) {
-      return "{\"4.4.0\": 3}";
+      return "{\"1.2.3\": 3}";
     }
 
     @Override
     public String versions(FieldKind.Versions kind) {
-      return "{\"" + first(kind.vocabulary()) + "\": \"4.4.0\"}";
+      return "{\"" + first(kind.vocabulary()) + "\": \"1.2.3\"}";
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class DictionaryCommand extends Command {
         "notice: TELEMETRY.md, to put next to your README",
         "record: a record of processing activities",
         "review: answers for a foundation or a security team",
-        "fields: the name of the set of fields, and the fields, on one line"
+        "fields: one line for scripts, with a fingerprint of all fields, then each field and its type"
       })
   private Format format;
 
@@ -155,15 +155,21 @@ public final class DictionaryCommand extends Command {
   private static String document(Format format, Processing processing, String changes) {
     var profile = processing.dictionary().profile();
     return switch (format) {
-      case MARKDOWN -> Documents.write("dictionary.md", Dictionary.of(profile));
+      case MARKDOWN ->
+          Documents.write(
+              "dictionary.md",
+              Dictionary.of(profile).withReceipts(processing.settings().hasReceipt()));
       case JSON_SCHEMA -> SchemaHistory.ofThisJar(profile);
       case HTML -> Documents.write("what-we-collect.html", processing);
       case NOTICE -> Documents.write("notice.md", processing);
       case RECORD -> Documents.write("record.md", processing);
       case FIELDS -> processing.fields().line() + "\n";
-      case REVIEW ->
-          Documents.write(
-              "review.md", Map.of("processing", processing, "changes", changes.stripTrailing()));
+      case REVIEW -> {
+        var baked = SchemaHistory.changes(profile.id(), processing.fields());
+        var news = changes.isEmpty() && !baked.isEmpty() ? baked.get(0).markdown() : changes;
+        yield Documents.write(
+            "review.md", Map.of("processing", processing, "changes", news.stripTrailing()));
+      }
     };
   }
 }

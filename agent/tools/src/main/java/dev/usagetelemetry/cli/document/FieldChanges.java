@@ -83,6 +83,18 @@ record FieldChanges(FieldSet old, FieldSet now) {
     return all;
   }
 
+  /** The fields, each with its old type, that are gone or have changed by more than new tokens. */
+  List<String> outdated() {
+    var lines = new ArrayList<String>();
+    for (var change : all()) {
+      var before = old.fields().get(change.key());
+      if (before != null && !change.ways().equals(List.of(Kind.GROWN))) {
+        lines.add(change.key() + ": " + TypeDescriptions.of(before));
+      }
+    }
+    return lines;
+  }
+
   private static List<Kind> ways(SentType before, SentType now) {
     var ways = new ArrayList<Kind>();
     if (!now.differsOnlyInTokensFrom(before)) {

@@ -97,25 +97,26 @@ public final class OldFields {
   /**
    * The field sets of a jar and of those before it, since an opt-in may name an older set.
    *
-   * @param ids of profiles
+   * @param own the {@link #line} of each of its products
    */
-  public static String history(File file, List<String> ids) throws IOException {
-    var lines = new StringBuilder();
-    try (var jar = new JarFile(file, false)) {
-      var before = jar.getEntry(HISTORY);
-      if (before != null) {
-        try (var in = jar.getInputStream(before)) {
-          lines.append(new String(in.readAllBytes(), UTF_8));
-        }
-      }
-    }
-    for (var id : ids) {
-      lines.append(line(file, id)).append('\n');
+  public static String history(File file, Collection<String> own) throws IOException {
+    var lines = new StringBuilder(text(file, HISTORY));
+    for (var line : own) {
+      lines.append(line).append('\n');
     }
     return lines.toString();
   }
 
-  private static String line(File jar, String id) {
+  /** A file in a jar; empty if the jar does not have it. */
+  static String text(File file, String name) throws IOException {
+    try (var jar = new JarFile(file, false)) {
+      var entry = jar.getEntry(name);
+      return entry == null ? "" : new String(jar.getInputStream(entry).readAllBytes(), UTF_8);
+    }
+  }
+
+  /** The fields that a jar may send for a product, as a line of the history. */
+  public static String line(File jar, String id) {
     return dictionary(jar, id, "fields").orElseGet(() -> ofProfilesIn(jar, id).line());
   }
 

@@ -5,22 +5,26 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.consent.OptIn;
+import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.FieldSet;
+import dev.usagetelemetry.schedule.Schedule;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
-import java.util.Arrays;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Everything about the usage data that this jar collects for one product. The templates of its
@@ -64,7 +68,9 @@ public record Processing(
     var identity = Identity.of(profile.header(), settings);
     var fields = FieldSet.of(profile, components, settings.precision(), settings.ids());
     return new Processing(
-        Dictionary.of(profile, components).limitedTo(fields.fields().keySet()),
+        Dictionary.of(profile, components)
+            .limitedTo(fields.fields().keySet())
+            .withReceipts(settings.hasReceipt()),
         settings,
         identity,
         fields,
@@ -102,10 +108,66 @@ public record Processing(
     return settings.headers().stream().anyMatch(each -> CREDENTIALS.matcher(each.name()).find());
   }
 
+  /** Whether the endpoint is one without TLS, which only the server's own machine may be. */
+  boolean isPlainHttp() {
+    return settings.endpoint().isPresent() && !settings.endpoint().get().isEncrypted();
+  }
+
+  /** The time from the start to the first message, in words. */
+  String firstReport() {
+    return words(settings.firstReport().orElse(Schedule.FIRST));
+  }
+
+  /** Follows "one message". */
+  String frequency() {
+    var interval = settings.interval().orElse(Schedule.INTERVAL);
+    return interval.equals(Duration.ofDays(1))
+        ? "a day"
+        : "every " + words(interval).replaceFirst("^one ", "");
+  }
+
+  private static String words(Duration time) {
+    for (var unit :
+        List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS)) {
+      var count = time.dividedBy(unit.getDuration());
+      if (Duration.of(count, unit).equals(time)) {
+        var plural = unit.name().toLowerCase(Locale.ROOT);
+        return count == 1 ? "one " + plural.replaceFirst("s$", "") : count + " " + plural;
+      }
+    }
+    return time.toMillis() + " milliseconds";
+  }
+
   /** Whether messages have each kind of ids, so that a template can ask for it. */
   Map<String, Boolean> ids() {
-    return Arrays.stream(Ids.values())
-        .collect(Collectors.toMap(Ids::name, kind -> kind == settings.ids()));
+    // The setting is only a limit: a profile may have no id, or no key that outlasts a process.
+    var sent = Ids.NONE;
+    for (var field : fields.fields().values()) {
+      if (field.type() == FieldType.Plain.PSEUDONYM
+          || (field.type() instanceof FieldType.Listed listed
+              && listed.listing() == FieldType.Listing.MEMBERS)) {
+        sent = dictionary.profile().pseudonymKey().isEmpty() ? Ids.PROCESS : settings.ids();
+      }
+    }
+    return Map.of(
+        "NONE", sent == Ids.NONE, "PROCESS", sent == Ids.PROCESS, "PERIOD", sent == Ids.PERIOD);
+  }
+
+  boolean hasNodeId() {
+    return fields.fields().containsKey("cluster.nodeId");
+  }
+
+  String release() {
+    return SchemaHistory.release(dictionary.profile().id());
+  }
+
+  /** What earlier releases send in another form, or this one not at all. */
+  Set<String> earlierFields() {
+    var lines = new TreeSet<String>();
+    for (var changes : SchemaHistory.changes(dictionary.profile().id(), fields)) {
+      lines.addAll(changes.outdated());
+    }
+    return lines;
   }
 
   /** The day on which the collection ends; empty if it does not. */

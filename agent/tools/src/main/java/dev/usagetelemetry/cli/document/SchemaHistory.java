@@ -8,6 +8,7 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.FieldSet;
 import java.io.File;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class SchemaHistory {
   private static final String RELEASE = "release";
   private static final String EARLIER = "earlier";
   private static final String LAST = "last";
+  private static final String FIELDS = "fields";
   private static final String DEFINITIONS = "$defs";
 
   private SchemaHistory() {}
@@ -40,12 +42,15 @@ public final class SchemaHistory {
   }
 
   /**
-   * What a new jar has to know to write its schema.
+   * What a new jar has to know to write its schema and its documents.
    *
    * @param release its version; empty if it is not known
    * @param since the jar of the last release
+   * @param lastFields what that jar may send, as {@link OldFields#line} returns it
    */
-  public static String toBake(String id, String release, @Nullable File since) throws IOException {
+  public static String toBake(
+      String id, String release, @Nullable File since, @Nullable String lastFields)
+      throws IOException {
     var baked = JsonNodeFactory.instance.objectNode().put(RELEASE, release);
     if (since != null) {
       // A jar up to 1.0.0 names no release in its schema, but may have the setting.
@@ -53,15 +58,38 @@ public final class SchemaHistory {
       OldFields.dictionary(since, id, "json-schema")
           .map(JsonMapper.shared()::readTree)
           .ifPresent(last -> baked.set(LAST, named(last, version)));
+      // The history for opt-ins does not say which product a set belongs to.
+      var sets = baked.putArray(FIELDS).add(lastFields);
+      JsonMapper.shared()
+          .readTree(OldFields.text(since, entry(id)))
+          .path(FIELDS)
+          .forEach(sets::add);
     }
     return baked.toString();
   }
 
+  private static JsonNode baked(String id) {
+    return JsonMapper.shared()
+        .readTree(Objects.requireNonNullElse(OwnJar.text(resource(id)), "{}"));
+  }
+
+  /** The version of a product that this jar is for; empty if it is not known. */
+  static String release(String id) {
+    return baked(id).path(RELEASE).asString("");
+  }
+
+  /** The changes since each earlier release that this jar knows of, the newest first. */
+  static List<FieldChanges> changes(String id, FieldSet now) {
+    var changes = new ArrayList<FieldChanges>();
+    for (var line : baked(id).path(FIELDS)) {
+      changes.add(new FieldChanges(FieldSet.of(line.asString()), now));
+    }
+    return changes;
+  }
+
   /** The schema of a profile, with the releases that this jar knows of. */
   static String ofThisJar(Profile profile) {
-    var baked =
-        JsonMapper.shared()
-            .readTree(Objects.requireNonNullElse(OwnJar.text(resource(profile.id())), "{}"));
+    var baked = baked(profile.id());
     return of(
         MessageSchema.of(profile),
         baked.path(RELEASE).asString(""),

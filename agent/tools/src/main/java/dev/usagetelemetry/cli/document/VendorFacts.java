@@ -52,7 +52,7 @@ public record VendorFacts(Map<String, String> values, String text) {
     keys.put("location", "where it is stored");
     keys.put("retention", "how long it is stored");
     keys.put("access", "who may see individual messages");
-    keys.put("figures", "public figures");
+    keys.put("figures", "where statistics from it are published");
     return keys;
   }
 

@@ -204,6 +204,48 @@ class ProductDocumentsTest {
         .isEqualTo("KAFKA_TELEMETRY_OPTOUT");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"review.md", "notice.md", "what-we-collect.html"})
+  void a_document_says_when_where_and_how_this_jar_sends(String name) throws Exception {
+    var local =
+        Map.of(
+            "endpoint",
+            "http://127.0.0.1:8321/jobs",
+            "first-report",
+            "PT90S",
+            "interval",
+            "P7D",
+            "receipt",
+            "true");
+
+    assertThat(document(name, withFields(""), local))
+        .contains("90 seconds after", "every 7 days", "8321/jobs over plain HTTP", "IP address")
+        .doesNotContain("HTTPS", "one hour", "receipt=true");
+    assertThat(document(name, withFields(""), VENDOR))
+        .contains("one hour after", "one message a day", "over HTTPS", "receipt=true");
+  }
+
+  @Test
+  void documents_speak_only_of_the_ids_that_the_profile_has() throws Exception {
+    for (var name : List.of("review.md", "record.md", "notice.md", "what-we-collect.html")) {
+      assertThat(document(name, withFields(""), VENDOR))
+          .contains("no id of the server")
+          .doesNotContain("pseudonym", "nodeId");
+    }
+    var withoutKey = withFields("\"cluster\": { \"nodeId\": { \"id\": \"server.id\" } },");
+    assertThat(document("review.md", withoutKey, VENDOR))
+        .contains("which change at each start", "with the `nodeId`");
+    assertThat(document("review.md", "kafka", VENDOR)).contains("which change every 90 days");
+  }
+
+  private static String document(String name, String profile, Map<String, String> brand)
+      throws Exception {
+    var processing = Processing.of(NamedProfile.read(profile), List.of(), brand, VendorFacts.NONE);
+    return Documents.write(
+        name,
+        name.equals("review.md") ? Map.of("processing", processing, "changes", "") : processing);
+  }
+
   private static String services(Map<String, String> settings) throws Exception {
     return ManifestCommand.services(
         List.of(Processing.of(NamedProfile.read("kafka"), settings, VendorFacts.NONE)));
