@@ -140,11 +140,12 @@ final class ConfigurationDraft {
         continue;
       }
       var tokens = tokens(Signature.ofField(type, Map.of()).name());
-      // Other long fields often hold a point in time, which tells one server from another.
-      var isLimit = type.equals("J") && name.matches("_?(max|min)[A-Z].*|.*(Size|Limit)");
+      // Other numbers may be a point in time or an address, which tells one server from another.
+      var isAmount =
+          name.matches("_?(max|min|num)[A-Z].*|(?i:.*(size|limit|count|threads|capacity))");
       if (type.equals("Z")) {
         add(name, "flag", path + "." + name, "");
-      } else if ((type.equals("I") || isLimit) && isSize(name)) {
+      } else if (type.matches("[IJ]") && isAmount && isSize(name)) {
         add(name, "number", path + "." + name, "");
       } else if (!tokens.isEmpty()) {
         add(name, "token", path + "." + name, tokens);

@@ -195,7 +195,7 @@ class ProfileDraftTest {
     Storage storage = Storage.S3;
     boolean backup;
     int cacheSize;
-    int port;
+    int portNumber;
     int hashSeed;
     long startedAt;
 
