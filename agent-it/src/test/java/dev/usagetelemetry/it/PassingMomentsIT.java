@@ -60,6 +60,23 @@ class PassingMomentsIT {
   }
 
   @Test
+  void a_no_that_comes_after_the_deadline_still_counts() throws Exception {
+    try (var receiver = new Receiver();
+        var broker = start(Broker.USES, "PT1S", receiver)) {
+      receiver.awaitAny();
+      broker.say("late no");
+      broker.awaitOnConsole(HANGS);
+      broker.awaitOnConsole("(took too long), which counts as opted out:");
+      var sent = receiver.bodies().size();
+
+      broker.say("true");
+
+      broker.awaitOnConsole("not sent, since you have opted out by setting statistics");
+      assertThat(receiver.bodies()).hasSize(sent);
+    }
+  }
+
+  @Test
   void the_first_message_has_its_ids_although_cryptography_takes_seconds_to_load()
       throws Exception {
     var message =

@@ -35,6 +35,11 @@ public final class Broker {
               while (statistics.equals("late")) Thread.sleep(50);
               yield sendsStatistics();
             }
+            case "late no" -> {
+              System.out.println("the switch hangs");
+              while (statistics.equals("late no")) Thread.yield();
+              yield false;
+            }
             default -> Boolean.valueOf(statistics);
           };
         }
