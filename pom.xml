@@ -55,8 +55,9 @@
     <tests.groups/>
     <tests.excluded>full | footprint | processor-time</tests.excluded>
     <!-- For JVMs that end within a minute. The optimizing compiler costs them more than it saves:
-         the agent's unit tests took 90 s of processor time with it, and 54 without. -->
-    <quick-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</quick-jvm>
+         the agent's unit tests took 90 s of processor time with it, and 54 without. Room for
+         their classes from the start spares them several full collections. -->
+    <quick-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</quick-jvm>
     <!-- Each JVM pays for its own warm-up, so only the modules that the build waits for have two. -->
     <test.forks>1</test.forks>
     <!-- -DargLine=... adds JVM options. -->

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.advisory;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,16 +24,9 @@ class AdvisoriesTest {
   private static final String OLD = "introduced=0 fixed=2.0";
   private static final String RECORD = Osv.record("CVE-2026-1", "HIGH", OLD);
 
-  private static Products products;
-
   @TempDir Path folder;
 
   private final List<String> warnings = new ArrayList<>();
-
-  @BeforeAll
-  static void readProducts() throws IOException {
-    products = Products.with(List.of());
-  }
 
   @ParameterizedTest
   @CsvSource(
@@ -170,10 +162,10 @@ class AdvisoriesTest {
     Files.writeString(folder.resolve("a.json"), RECORD);
     var yaml = Files.writeString(folder.resolve("b.yaml"), "id: CVE-2026-2");
 
-    Osv.read("tomcat", folder, products, warnings::add);
+    Osv.read("tomcat", folder, BUILT_IN, warnings::add);
 
     assertThat(warnings).singleElement().asString().endsWith("not read, such as " + yaml);
-    assertThatThrownBy(() -> Osv.read("tomcat", yaml, products, warnings::add))
+    assertThatThrownBy(() -> Osv.read("tomcat", yaml, BUILT_IN, warnings::add))
         .hasMessageEndingWith("is YAML: convert it to JSON");
   }
 
@@ -203,7 +195,7 @@ class AdvisoriesTest {
     Files.writeString(folder.resolve("README.md"), "# Advisories");
 
     assertThat(
-            Osv.read("Apache Tomcat", folder, products, warnings::add).of("tomcat").orElseThrow())
+            Osv.read("Apache Tomcat", folder, BUILT_IN, warnings::add).of("tomcat").orElseThrow())
         .extracting(Advisory::id)
         .containsExactly("CVE-2026-1", "CVE-2026-2", "CVE-2026-3");
     assertThat(warnings).isEmpty();
@@ -226,7 +218,7 @@ class AdvisoriesTest {
 
   private List<Advisory> read(String json) throws IOException {
     var file = Files.writeString(folder.resolve("osv.json"), json);
-    return Osv.read("tomcat", file, products, warnings::add).of("tomcat").orElseThrow();
+    return Osv.read("tomcat", file, BUILT_IN, warnings::add).of("tomcat").orElseThrow();
   }
 
   private static List<String> among(Advisory advisory, String... versions) {
@@ -240,11 +232,11 @@ class AdvisoriesTest {
       throws IOException {
     Files.writeString(folder.resolve("README.md"), "No advisories yet");
     Files.writeString(folder.resolve("LICENSE"), "CC0");
-    assertThat(Osv.read("tomcat", folder, products, warnings::add).of("tomcat"))
+    assertThat(Osv.read("tomcat", folder, BUILT_IN, warnings::add).of("tomcat"))
         .contains(List.of());
 
     Files.writeString(folder.resolve("CVE-2026-1.md"), "All versions");
-    assertThatThrownBy(() -> Osv.read("tomcat", folder, products, warnings::add))
+    assertThatThrownBy(() -> Osv.read("tomcat", folder, BUILT_IN, warnings::add))
         .hasMessageContaining("has no advisory");
   }
 }

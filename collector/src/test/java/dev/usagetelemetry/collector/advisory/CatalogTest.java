@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.advisory;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.release.Support;
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,15 +33,8 @@ class CatalogTest {
        {"name": "tomcat", "releases": [{"name": "10.1", "isEol": false}]}]}
       """;
 
-  private static Products products;
-
   @TempDir Path folder;
   private final List<String> warnings = new ArrayList<>();
-
-  @BeforeAll
-  static void readProducts() throws IOException {
-    products = Products.with(List.of());
-  }
 
   @ParameterizedTest
   @CsvSource(
@@ -152,7 +144,7 @@ class CatalogTest {
     return Catalog.read(
         List.of(Files.writeString(folder.resolve("support.json"), SUPPORT)),
         List.of(source),
-        products,
+        BUILT_IN,
         Instant.EPOCH,
         warnings::add);
   }

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.advisory;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,15 +36,8 @@ class OsvExportTest {
 
   private static final int SIZE = 24;
 
-  private static Products products;
-
   @TempDir Path folder;
   private final List<String> warnings = new ArrayList<>();
-
-  @BeforeAll
-  static void readProducts() throws IOException {
-    products = Products.with(List.of());
-  }
 
   @Test
   void a_zip_is_read_under_any_name_and_stays_packed() throws IOException {
@@ -157,7 +149,7 @@ class OsvExportTest {
   }
 
   private Advisories read(Path path) throws IOException {
-    return Osv.export(path, products, warnings::add);
+    return Osv.export(path, BUILT_IN, warnings::add);
   }
 
   private Path zip(Map<String, String> files) throws IOException {

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.cli;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -46,10 +46,9 @@ class AlertStatusTest {
   }
 
   private void store(LocalDate first, LocalDate end) throws Exception {
-    var products = Products.with(List.of());
-    var fleet = Fleet.of(List.of(products.named("kafka")), 60, 7, first, end);
-    var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
-    try (var store = DayFiles.withoutExpiry(DataFolder.in(folder.resolve("data")), products)) {
+    var fleet = Fleet.of(List.of(BUILT_IN.named("kafka")), 60, 7, first, end);
+    var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
+    try (var store = DayFiles.withoutExpiry(DataFolder.in(folder.resolve("data")), BUILT_IN)) {
       new PastDays(reader, store).store(fleet, first, end);
     }
   }

@@ -1,15 +1,14 @@
 package dev.usagetelemetry.collector.cli;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.collector.schema.NamedSchema;
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +53,7 @@ class TypedOptionsTest {
   @CsvSource({"--with-tests, true", "--min-group=1, false"})
   void tests_are_in_the_shares_only_on_request(String option, boolean counted) throws Exception {
     var options = CommandLine.populateCommand(new FigureOptions(), option);
-    assertThat(options.policy(Products.with(List.of())).withTests()).isEqualTo(counted);
+    assertThat(options.policy(BUILT_IN).withTests()).isEqualTo(counted);
   }
 
   @Test

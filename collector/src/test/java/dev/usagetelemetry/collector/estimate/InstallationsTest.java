@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.estimate;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
@@ -8,7 +9,6 @@ import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -81,7 +81,7 @@ class InstallationsTest {
   }
 
   private List<Counted> count(String id) throws Exception {
-    var product = Products.with(List.of()).find(id).orElseThrow();
+    var product = BUILT_IN.find(id).orElseThrow();
     var fleet = Fleet.of(List.of(product), NODES, 7, DAYS.from(), DAYS.to());
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());

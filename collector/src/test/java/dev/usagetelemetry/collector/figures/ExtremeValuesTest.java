@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,15 +47,14 @@ class ExtremeValuesTest {
 
   @Test
   void showsExtremeValuesThatTheSchemaAllows() throws Exception {
-    var products = Products.with(List.of());
     var data = DataFolder.in(folder);
-    try (var store = DayFiles.withoutExpiry(data, products)) {
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       for (var id : PRODUCTS) {
-        store.store(DAY, messages(products.find(id).orElseThrow()));
+        store.store(DAY, messages(BUILT_IN.find(id).orElseThrow()));
       }
     }
 
-    assertThat(shown(data, products))
+    assertThat(shown(data, BUILT_IN))
         .hasSameSizeAs(PRODUCTS)
         .allSatisfy(product -> assertThat(product.nodes()).isEqualTo(figure(SIZES.size())))
         .allSatisfy(

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +12,6 @@ import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.query.Query;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
@@ -70,18 +70,16 @@ class InventoryTest {
 
   @TempDir static Path folder;
 
-  private static Products products;
   private static DataFolder data;
   private static Figures own;
   private static Figures published;
 
   @BeforeAll
   static void storeFleet() throws Exception {
-    products = Products.with(List.of());
     data = DataFolder.in(folder.resolve("data"));
-    var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
+    var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
     var days = FLEET.lines().map(line -> line.split(" ", -1));
-    try (var store = DayFiles.withoutExpiry(data, products)) {
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       for (var day : days.collect(Collectors.groupingBy(node -> node[0])).entrySet()) {
         var messages = new ArrayList<StoredMessage>();
         for (var node : day.getValue()) {
@@ -110,13 +108,13 @@ class InventoryTest {
 
   private static Figures figures(int minGroup) throws Exception {
     var list = List.of(Files.writeString(folder.resolve("versions.csv"), LIST));
-    var policy = PublicationPolicy.of(new Threshold(minGroup), list, products, List.of(), false);
-    var maker = new FiguresMaker(data, products, policy);
-    return new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
+    var policy = PublicationPolicy.of(new Threshold(minGroup), list, BUILT_IN, List.of(), false);
+    var maker = new FiguresMaker(data, BUILT_IN, policy);
+    return new Archive(data, BUILT_IN).read(TODAY, null, files -> maker.make(files, TODAY));
   }
 
   private static List<String> ask(Figures figures, String sql) throws Exception {
-    var query = new Query(data.scratch(), products, files -> figures, figures.threshold());
+    var query = new Query(data.scratch(), BUILT_IN, files -> figures, figures.threshold());
     return query.answer(sql, Map.of()).rows().stream()
         .map(row -> row.stream().map(String::valueOf).collect(Collectors.joining(" ")))
         .toList();

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.fleet;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.schema.Products;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,17 +28,10 @@ class FleetTest {
   /** All ids change then: it is 231 times 90 days after 1970. */
   private static final LocalDate CHANGE = LocalDate.parse("2026-12-03");
 
-  private static Products products;
-
-  @BeforeAll
-  static void readProducts() throws Exception {
-    products = Products.with(List.of());
-  }
-
   @Test
   void every_message_is_valid() throws Exception {
-    var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
-    for (var product : products.all()) {
+    var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
+    for (var product : BUILT_IN.all()) {
       for (var report : fleet(product, 20).reports(LAST).toList()) {
         var message = report.message();
         assertThat(reader.read(product.id(), message.getBytes(UTF_8)).body())
@@ -186,7 +178,7 @@ class FleetTest {
   }
 
   private static Product product(String id) {
-    return products.find(id).orElseThrow();
+    return BUILT_IN.find(id).orElseThrow();
   }
 
   private static List<JsonNode> messages(Fleet fleet, LocalDate day) {

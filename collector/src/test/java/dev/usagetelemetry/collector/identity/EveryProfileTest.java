@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.identity;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,22 +53,21 @@ class EveryProfileTest {
   @EnumSource
   void a_fleet_has_its_number_of_nodes_and_installations(ExpectedCluster.Mode mode)
       throws Exception {
-    var products = Products.with(List.of());
     // A server that only the settings name has no folder.
     var builtIn =
-        products.all().stream().filter(each -> !each.id().equals("named-in-the-settings")).toList();
+        BUILT_IN.all().stream().filter(each -> !each.id().equals("named-in-the-settings")).toList();
     var data = DataFolder.in(folder);
     var truths = new HashMap<String, Truth>();
-    try (var store = DayFiles.withoutExpiry(data, products)) {
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       for (var product : builtIn) {
-        var messages = messages(products, product, mode);
+        var messages = messages(BUILT_IN, product, mode);
         store.store(DAY, messages);
         truths.put(
             product.id(), new Truth(messages.size(), (long) OF_EACH * kinds(product).size()));
       }
       store.begin(DAY.plusDays(1));
     }
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
+    var maker = new FiguresMaker(data, BUILT_IN, new PublicationPolicy(new Threshold(1), null));
     var sql =
         """
         SELECT product, any_value(p.nodes), any_value(number), any_value(coalesce(at_most, number)),
@@ -76,9 +76,9 @@ class EveryProfileTest {
         WHERE headline = 'installations' GROUP BY 1
         """;
     var query =
-        new Query(data.scratch(), products, days -> maker.make(days, DAY), new Threshold(1));
+        new Query(data.scratch(), BUILT_IN, days -> maker.make(days, DAY), new Threshold(1));
     var rows =
-        new Archive(data, products).read(DAY, null, files -> query.answer(sql, files)).rows();
+        new Archive(data, BUILT_IN).read(DAY, null, files -> query.answer(sql, files)).rows();
 
     assertThat(rows)
         .hasSameSizeAs(builtIn)
@@ -90,7 +90,7 @@ class EveryProfileTest {
               assertThat(numbers.get(0)).as("nodes").isEqualTo(truth.nodes());
               assertThat(truth.installations()).isBetween(numbers.get(1), numbers.get(2));
               assertThat(numbers.subList(3, 5)).as("the query").isEqualTo(numbers.subList(1, 3));
-              if (canKnow(products.named(id), mode)) {
+              if (canKnow(BUILT_IN.named(id), mode)) {
                 assertThat(numbers.get(1)).as("no range").isEqualTo(numbers.get(2));
               }
             });

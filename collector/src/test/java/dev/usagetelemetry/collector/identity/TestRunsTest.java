@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.identity;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +39,7 @@ class TestRunsTest {
   @ParameterizedTest
   @CsvSource({"tomcat, 11.0.27", "tomcat, 12.0.0-SNAPSHOT", "zookeeper, 12.0.0", "kafka, 12.0.0"})
   void tests_are_in_no_headline_but_their_own(String id, String version) throws Exception {
-    var products = Products.with(List.of()).only(List.of(id));
+    var products = BUILT_IN.only(List.of(id));
     var data = DataFolder.in(folder);
     var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
     var first = TODAY.minusDays(5);

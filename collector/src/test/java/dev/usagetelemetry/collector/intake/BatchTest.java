@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.intake;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.MultiMap;
@@ -42,7 +42,7 @@ class BatchTest {
 
   @BeforeAll
   static void readProducts() throws IOException {
-    var products = Products.with(List.of()).only(List.of("Apache Tomcat", "kafka"));
+    var products = BUILT_IN.only(List.of("Apache Tomcat", "kafka"));
     reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
   }
 

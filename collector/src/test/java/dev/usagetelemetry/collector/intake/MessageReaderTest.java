@@ -1,13 +1,11 @@
 package dev.usagetelemetry.collector.intake;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.schema.Products;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
-import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +19,8 @@ class MessageReaderTest {
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final MessageReader reader;
 
-  MessageReaderTest() throws IOException {
-    reader = new MessageReader(Products.with(List.of()), new UnknownFields(metrics));
+  MessageReaderTest() {
+    reader = new MessageReader(BUILT_IN, new UnknownFields(metrics));
   }
 
   @Test

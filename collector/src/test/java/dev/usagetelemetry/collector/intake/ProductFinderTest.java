@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.intake;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.schema.Product;
@@ -18,13 +19,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ProductFinderTest {
 
-  private static Products builtIn;
   private static Products withVendors;
 
   /** {@code new-mq} and {@code old-mq} are a vendor's names for a profile {@code mq}. */
   @BeforeAll
   static void readProducts(@TempDir Path folder) throws IOException {
-    builtIn = Products.with(List.of());
     withVendors =
         Products.with(
             List.of(
@@ -36,7 +35,7 @@ class ProductFinderTest {
 
   private static Path schema(Path folder, String name, String like, String title, String comment)
       throws IOException {
-    var schema = (ObjectNode) builtIn.named(like).document().deepCopy();
+    var schema = (ObjectNode) BUILT_IN.named(like).document().deepCopy();
     schema.put("title", title).put("$comment", comment).remove("$defs");
     return Files.writeString(folder.resolve(name + ".json"), schema.toString());
   }
@@ -96,17 +95,17 @@ class ProductFinderTest {
           """)
   void a_message_is_stored_as_its_own_product_or_refused(
       String path, String header, String envelope, String fieldsOf, String expected) {
-    var delivery = new Delivery(envelope, null, messageOf(builtIn.named(fieldsOf)));
+    var delivery = new Delivery(envelope, null, messageOf(BUILT_IN.named(fieldsOf)));
     assertThat(stored(withVendors, path, header, delivery)).isEqualTo(expected);
   }
 
   @Test
   void an_older_agents_message_is_taken_at_its_own_path_also_with_fields_of_its_vendor() {
-    for (var product : builtIn.all()) {
+    for (var product : BUILT_IN.all()) {
       var message = messageOf(product);
       message.withObjectProperty("mine").put("a", 1).put("b", 2);
       for (var each : List.of(messageOf(product), message)) {
-        assertThat(stored(builtIn, product.id(), "", new Delivery("", null, each)))
+        assertThat(stored(BUILT_IN, product.id(), "", new Delivery("", null, each)))
             .isEqualTo(product.id());
       }
     }
@@ -114,8 +113,8 @@ class ProductFinderTest {
 
   @Test
   void a_product_that_the_vendor_has_not_chosen_is_still_told_from_the_chosen_one() {
-    var onlyKafka = builtIn.only(List.of("kafka"));
-    var jetty = messageOf(builtIn.named("jetty"));
+    var onlyKafka = BUILT_IN.only(List.of("kafka"));
+    var jetty = messageOf(BUILT_IN.named("jetty"));
     for (var envelope : List.of("", "jetty")) {
       assertThat(stored(onlyKafka, "kafka", "", new Delivery(envelope, null, jetty)))
           .isEqualTo("422 other-product");

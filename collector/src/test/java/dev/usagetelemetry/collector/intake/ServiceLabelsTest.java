@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.intake;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -27,11 +27,10 @@ class ServiceLabelsTest {
     var clock = new HandTurnedClock("2026-11-27T00:00:00Z");
     var day = LocalDate.parse("2026-11-27");
     var metrics = new SimpleMeterRegistry();
-    var products = Products.with(List.of());
     var reader =
         new MessageReader(
-            products, new UnknownFields(metrics), new ServiceLabels(true, metrics, clock));
-    try (var store = DayFiles.withoutExpiry(DataFolder.in(folder), products)) {
+            BUILT_IN, new UnknownFields(metrics), new ServiceLabels(true, metrics, clock));
+    try (var store = DayFiles.withoutExpiry(DataFolder.in(folder), BUILT_IN)) {
       for (var hours : List.of(1, 2, 2)) {
         var message = (ObjectNode) JsonMapper.shared().readTree(BadInputs.GOOD);
         message

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.notice;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -7,7 +8,6 @@ import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 class NoticeDocumentsTest {
 
-  private final Products products = Products.with(List.of());
   private final List<String> warnings = new ArrayList<>();
 
   @TempDir Path folder;
-
-  NoticeDocumentsTest() throws IOException {}
 
   @Test
   void a_list_gives_each_line_its_latest_release_that_is_out() throws IOException {
@@ -129,7 +126,7 @@ class NoticeDocumentsTest {
             IntStream.range(0, 2_000)
                 .mapToObj(at -> Osv.with("CVE-2026-" + at, "", both))
                 .toList());
-    var chosen = products.only(List.of("spring-boot", "kafka"));
+    var chosen = BUILT_IN.only(List.of("spring-boot", "kafka"));
     var documents =
         NoticeDocuments.of(
             chosen,
@@ -151,19 +148,19 @@ class NoticeDocumentsTest {
 
   private JsonNode ofVersions(String text) throws IOException {
     var file = Files.writeString(folder.resolve("tomcat.json"), text);
-    return document(ReleasedVersions.in(List.of(file), products), Advisories.NONE);
+    return document(ReleasedVersions.in(List.of(file), BUILT_IN), Advisories.NONE);
   }
 
   private JsonNode ofRecords(String text) throws IOException {
     var file = Files.writeString(folder.resolve("osv.json"), text);
     return document(
-        ReleasedVersions.in(List.of(), products),
-        Osv.read("tomcat", file, products, warnings::add));
+        ReleasedVersions.in(List.of(), BUILT_IN),
+        Osv.read("tomcat", file, BUILT_IN, warnings::add));
   }
 
   private JsonNode document(ReleasedVersions versions, Advisories advisories) {
     var documents =
-        NoticeDocuments.of(products, new Catalog(versions, advisories), JobMq.TODAY, warnings::add)
+        NoticeDocuments.of(BUILT_IN, new Catalog(versions, advisories), JobMq.TODAY, warnings::add)
             .files();
     assertThat(documents).doesNotContainKey("kafka");
     return JsonMapper.shared().readTree(documents.get("tomcat"));

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.query;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +14,6 @@ import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
@@ -43,7 +43,6 @@ class QueryTest {
   private static final LocalDate LAST = TODAY.minusDays(1);
 
   @TempDir private static Path folder;
-  private static Products products;
   private static DataFolder data;
   private static Truth truth;
 
@@ -52,13 +51,12 @@ class QueryTest {
 
   @BeforeAll
   static void storeFleet() throws Exception {
-    products = Products.with(List.of());
     data = DataFolder.in(folder);
-    var kafka = products.named("kafka");
-    var fleet = Fleet.of(List.of(kafka, products.named("solr")), 300, 7, FIRST, TODAY);
+    var kafka = BUILT_IN.named("kafka");
+    var fleet = Fleet.of(List.of(kafka, BUILT_IN.named("solr")), 300, 7, FIRST, TODAY);
     truth = new Truth(fleet, kafka);
-    var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
-    try (var store = DayFiles.withoutExpiry(data, products)) {
+    var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       // Each day takes time. The queries need one before the newest release, and a whole week.
       var days = new PastDays(reader, store);
       days.store(fleet, FIRST, FIRST.plusDays(1));
@@ -149,18 +147,18 @@ class QueryTest {
   void the_copy_of_a_day_that_is_not_packed_is_out_of_reach(String files, @TempDir Path other)
       throws Exception {
     var unpacked = DataFolder.in(other);
-    try (var store = DayFiles.withoutExpiry(unpacked, products)) {
+    try (var store = DayFiles.withoutExpiry(unpacked, BUILT_IN)) {
       store.store(LAST, List.of(new StoredMessage("kafka", new UUID(0, 1), "{}")));
     }
     var maker =
-        new FiguresMaker(unpacked, products, new PublicationPolicy(new Threshold(20), null));
+        new FiguresMaker(unpacked, BUILT_IN, new PublicationPolicy(new Threshold(20), null));
     var query =
-        new Query(unpacked.scratch(), products, days -> maker.make(days, TODAY), new Threshold(20));
+        new Query(unpacked.scratch(), BUILT_IN, days -> maker.make(days, TODAY), new Threshold(20));
     var sql = "FROM read_parquet(current_setting('temp_directory') || '%s')".formatted(files);
 
     assertThatThrownBy(
             () ->
-                new Archive(unpacked, products).read(TODAY, null, days -> query.answer(sql, days)))
+                new Archive(unpacked, BUILT_IN).read(TODAY, null, days -> query.answer(sql, days)))
         .hasMessageFindingMatch("No files found|disabled by configuration");
   }
 
@@ -177,14 +175,14 @@ class QueryTest {
             new Threshold(minGroup), null, List.of("configuration.insecure"), false);
     var record = Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=4.2.0");
     var file = Files.writeString(folder.resolve("osv.json"), record);
-    var advisories = Osv.read("kafka", file, products, warning -> {});
-    var maker = new FiguresMaker(data, products, policy.with(advisories));
-    return new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
+    var advisories = Osv.read("kafka", file, BUILT_IN, warning -> {});
+    var maker = new FiguresMaker(data, BUILT_IN, policy.with(advisories));
+    return new Archive(data, BUILT_IN).read(TODAY, null, files -> maker.make(files, TODAY));
   }
 
   private static ResultTable ask(String sql, int minGroup) throws Exception {
     var shown = requireNonNull(figures.get(minGroup));
-    var query = new Query(data.scratch(), products, files -> shown, shown.threshold());
-    return new Archive(data, products).read(TODAY, null, files -> query.answer(sql, files));
+    var query = new Query(data.scratch(), BUILT_IN, files -> shown, shown.threshold());
+    return new Archive(data, BUILT_IN).read(TODAY, null, files -> query.answer(sql, files));
   }
 }

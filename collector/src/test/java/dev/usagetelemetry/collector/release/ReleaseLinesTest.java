@@ -1,17 +1,16 @@
 package dev.usagetelemetry.collector.release;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,23 +24,16 @@ class ReleaseLinesTest {
   private static final Path FULL = Path.of("src/test/resources/endoflife/full.json");
   private static final LocalDate DAY = LocalDate.of(2026, 12, 26);
 
-  private static Products products;
-
   @TempDir Path folder;
 
   private final List<String> warnings = new ArrayList<>();
-
-  @BeforeAll
-  static void readProducts() throws IOException {
-    products = Products.with(List.of());
-  }
 
   private Path file(String name, String text) throws IOException {
     return Files.writeString(folder.resolve(name), text);
   }
 
   private ReleasedVersions read(Path... files) throws IOException {
-    return ReleasedVersions.in(List.of(files), products, warnings::add);
+    return ReleasedVersions.in(List.of(files), BUILT_IN, warnings::add);
   }
 
   private static Support support(ReleasedVersions lists, String product, String version) {

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.release;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,20 +26,13 @@ class ReleasedVersionsTest {
   private static final Release CLEAN =
       new Release("4.4.0", LocalDate.of(2026, 12, 13), LocalDate.of(2027, 1, 31));
 
-  private static Products products;
-
   @TempDir Path folder;
 
   private final List<String> warnings = new ArrayList<>();
 
-  @BeforeAll
-  static void readProducts() throws IOException {
-    products = Products.with(List.of());
-  }
-
   private ReleasedVersions read(String text, Charset charset) throws IOException {
     var file = Files.write(folder.resolve("versions.txt"), text.getBytes(charset));
-    return ReleasedVersions.in(List.of(file), products, warnings::add);
+    return ReleasedVersions.in(List.of(file), BUILT_IN, warnings::add);
   }
 
   @ParameterizedTest

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.schema;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +23,7 @@ class AnnotationsTest {
     }
   }
 
-  private final Collection<Product> builtIn = Products.with(List.of()).all();
-
-  AnnotationsTest() throws IOException {}
+  private final Collection<Product> builtIn = BUILT_IN.all();
 
   /** A tool may strip the first, and released schemas lack the second. */
   @ParameterizedTest

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.schema;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +20,7 @@ class HeadingsTest {
   })
   void a_heading_is_spelled_as_its_product_is(String id, String field, String heading)
       throws IOException {
-    var product = Products.with(List.of()).named(id);
+    var product = BUILT_IN.named(id);
 
     assertThat(new Headings(product).of(product.field(field.split("\\.", -1)).orElseThrow()))
         .isEqualTo(heading);

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.store;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class ArchiveTest {
       Files.writeString(folder.resolve(day + ".duckdb.wal"), "damaged");
     }
 
-    new Archive(data, Products.with(List.of())).tidy(TODAY, Period.ofDays(2));
+    new Archive(data, BUILT_IN).tidy(TODAY, Period.ofDays(2));
 
     var kept = List.of(TODAY.minusDays(2), TODAY.minusDays(1));
     assertThat(data.packedDays("kafka")).isEqualTo(kept);
@@ -100,7 +100,7 @@ class ArchiveTest {
       assertThat(store.openDay()).isNotNull();
       clock.turn(Duration.ofSeconds(1));
       await().until(() -> store.openDay() == null);
-      new Archive(data, Products.with(List.of())).tidy(store.today(), Period.ofDays(9));
+      new Archive(data, BUILT_IN).tidy(store.today(), Period.ofDays(9));
       assertThat(data.packedDays("kafka")).containsExactly(TODAY);
     }
   }
@@ -110,7 +110,7 @@ class ArchiveTest {
       throws Exception {
     var clock = new HandTurnedClock("2026-11-27T12:00:00Z");
     var data = DataFolder.in(folder);
-    var archive = new Archive(data, Products.with(List.of()));
+    var archive = new Archive(data, BUILT_IN);
     try (var store = MessageStore.open(data, clock)) {
       clock.turn(Duration.ofDays(1));
       await().until(() -> store.openDay() == null);
@@ -128,7 +128,7 @@ class ArchiveTest {
       throws Exception {
     var clock = new HandTurnedClock("2026-11-27T12:00:00Z");
     var data = DataFolder.in(folder);
-    var archive = new Archive(data, Products.with(List.of()));
+    var archive = new Archive(data, BUILT_IN);
     try (var store = MessageStore.open(data, clock)) {
       for (var day : TODAY.datesUntil(TODAY.plusDays(5)).toList()) {
         store.store(new StoredMessage("kafka", new UUID(0, 1), "{}")).toCompletableFuture().get();
@@ -151,9 +151,7 @@ class ArchiveTest {
       day.append(List.of(new StoredMessage("kafka", new UUID(0, 1), "{}")));
     }
     DuckDb.file(data.openDay(TODAY.minusDays(2)), data.scratch()).close(); // has no table
-    var days =
-        new Archive(data, Products.with(List.of()))
-            .read(TODAY, null, files -> files.get("kafka").size());
+    var days = new Archive(data, BUILT_IN).read(TODAY, null, files -> files.get("kafka").size());
     assertThat(days).isEqualTo(1);
   }
 }

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.store;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ class DamagedDayTest {
     assertThat(Path.of(file + ".damaged.2")).hasContent("second");
 
     Files.delete(file);
-    var archive = new Archive(data, Products.with(List.of()));
+    var archive = new Archive(data, BUILT_IN);
     archive.tidy(DAY.plusDays(2), Period.ofDays(2));
     assertThat(data.damagedDays()).isNotEmpty();
     archive.tidy(DAY.plusDays(3), Period.ofDays(2));

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.store;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class DayFilesTest {
   void messagesForADayThatIsBeingReadAreStoredLater(@TempDir Path folder) throws Exception {
     var data = DataFolder.in(folder);
     var messages = List.of(new StoredMessage("kafka", new UUID(0, 1), "{}"));
-    try (var store = DayFiles.withoutExpiry(data, Products.with(List.of()))) {
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       store.store(DAY, messages);
       store.rest();
       var reader =

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.store;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.intake.BadInputs;
-import dev.usagetelemetry.collector.schema.Products;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -30,7 +30,7 @@ class StoredFormatTest {
       assertThat(rows.getInt(1)).isEqualTo(1);
     }
 
-    new ParquetWriter(data, Products.with(List.of())).pack(DAY);
+    new ParquetWriter(data, BUILT_IN).pack(DAY);
     try (var memory = DuckDb.inMemory(data.scratch());
         var statement = memory.createStatement();
         var rows =

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,6 @@ import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
@@ -114,7 +114,7 @@ class ChangesTest {
   @Test
   void a_release_after_which_nodes_vanish_is_named() throws Exception {
     var days = new DaySpan(LocalDate.of(2026, 10, 24), LocalDate.of(2026, 12, 22));
-    var kafka = Products.with(List.of()).find("kafka").orElseThrow();
+    var kafka = BUILT_IN.find("kafka").orElseThrow();
     var fleet = Fleet.of(List.of(kafka), 1000, 7, days.from(), days.to());
     var bad = new Truth(fleet, kafka).badRelease().version();
     try (var connection = DuckDb.inMemory(folder)) {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.versions;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +8,6 @@ import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
@@ -57,21 +57,20 @@ class NodesInUseTest {
       String tests,
       String shares)
       throws Exception {
-    var products = Products.with(List.of());
     var list =
         release == null ? null : Files.writeString(folder.resolve("list"), "kafka " + release);
     var policy =
         PublicationPolicy.of(
             new Threshold(minGroup),
             list == null ? List.of() : List.of(list),
-            products,
+            BUILT_IN,
             List.of(),
             withTests);
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = Relation.of(connection, MESSAGES);
       var everybody = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
       var stored = DaysInMemory.of(messages, DaySpan.until(DAY, days));
-      var versions = new VersionCounts(stored, products.named("kafka"), policy);
+      var versions = new VersionCounts(stored, BUILT_IN.named("kafka"), policy);
       var inUse = new NodesInUse(stored, everybody, policy);
 
       var charted = inUse.forCharts(versions);

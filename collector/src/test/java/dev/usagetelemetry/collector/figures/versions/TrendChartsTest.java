@@ -1,17 +1,16 @@
 package dev.usagetelemetry.collector.figures.versions;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,7 @@ class TrendChartsTest {
 
   @Test
   void sortsEquallyCommonVersionsByName() throws Exception {
-    var kafka = Products.with(List.of()).find("kafka").orElseThrow();
+    var kafka = BUILT_IN.find("kafka").orElseThrow();
     try (var connection = DuckDb.inMemory(spill)) {
       var messages =
           Relation.of(

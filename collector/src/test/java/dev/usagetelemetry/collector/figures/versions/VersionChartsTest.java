@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.versions;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.estimate.DaySpan;
@@ -8,7 +9,6 @@ import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -33,8 +33,7 @@ class VersionChartsTest {
 
   @BeforeEach
   void count() throws Exception {
-    var products = Products.with(List.of());
-    var kafka = products.find("kafka").orElseThrow();
+    var kafka = BUILT_IN.find("kafka").orElseThrow();
     var file =
         Files.writeString(
             folder.resolve("versions.txt"),
@@ -44,7 +43,7 @@ class VersionChartsTest {
             kafka 4.1.1 2026-02-01 2027-02-01
             kafka 3.9.1 2025-11-27 2026-11-27
             """);
-    var policy = PublicationPolicy.of(new Threshold(1), List.of(file), products, List.of(), false);
+    var policy = PublicationPolicy.of(new Threshold(1), List.of(file), BUILT_IN, List.of(), false);
     try (var connection = DuckDb.inMemory(folder)) {
       var messages =
           Relation.of(
