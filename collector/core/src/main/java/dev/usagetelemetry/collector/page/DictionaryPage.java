@@ -13,6 +13,16 @@ public final class DictionaryPage {
 
   record Entry(String key, String value, String about) {}
 
+  /** The agent adds these fields to every profile, and its schemas do not describe them. */
+  private static final Map<String, String> COMMON_FIELDS =
+      Map.of(
+          "uptime",
+          "How long the server has been up",
+          SchemaField.COUNTED_FOR,
+          "The time that the counts since the previous message cover",
+          "receipt",
+          "New for each message, so that it can be deleted; sent only with the setting receipt=true");
+
   private DictionaryPage() {}
 
   /**
@@ -31,7 +41,7 @@ public final class DictionaryPage {
             new Entry(
                 String.join(".", field.sentAs()),
                 kind(field) + earlier(product, field),
-                field.about()));
+                about(field)));
       } else if (field.equals(tokens.get(0))) {
         var names =
             tokens.stream().map(token -> token.sentAs().get(1) + earlier(product, token)).toList();
@@ -41,6 +51,10 @@ public final class DictionaryPage {
     }
     return Html.page(
         "dictionary.html", Map.of("title", title, "fields", entries, "withServices", withServices));
+  }
+
+  private static String about(SchemaField field) {
+    return field.about().isEmpty() ? COMMON_FIELDS.getOrDefault(field.column(), "") : field.about();
   }
 
   private static String earlier(Product product, SchemaField field) {
