@@ -325,6 +325,9 @@
                 </goals>
                 <configuration>
                   <mainClass>dev.usagetelemetry.it.fault.FaultTable</mainClass>
+                  <arguments>
+                    <argument>${maven.build.timestamp}</argument>
+                  </arguments>
                   <classpathScope>test</classpathScope>
                   <systemProperties>
                     <systemProperty>

@@ -4,6 +4,7 @@ import dev.usagetelemetry.it.artifact.Built;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,13 +46,13 @@ public final class FaultTable {
   }
 
   /**
-   * Prints the results, and compares them with the document. A family without results keeps its
-   * row.
+   * Prints the results, and compares them with the document. A family that has not run in this
+   * build keeps its row.
    *
-   * @param unused none
+   * @param args the instant at which this build began
    */
-  public static void main(String[] unused) throws IOException {
-    var seen = results();
+  public static void main(String[] args) throws IOException {
+    var seen = results(Instant.parse(args[0]));
     System.out.println("\n" + seen.markdown());
     var documented = documentedTable();
     var updated = FaultCounts.parse(documented).updatedBy(seen).markdown();
@@ -74,11 +75,21 @@ public final class FaultTable {
     return Built.documents().resolve("safety.md");
   }
 
-  /** The results of the last run of each family that has run. */
-  private static FaultCounts results() throws IOException {
+  /** Leaves out the results of earlier builds, which may be those of another jar. */
+  static List<Path> savedSince(Instant begin, List<Path> rows) throws IOException {
+    var saved = new ArrayList<Path>();
+    for (var row : rows) {
+      if (!Files.getLastModifiedTime(row).toInstant().isBefore(begin)) {
+        saved.add(row);
+      }
+    }
+    return saved;
+  }
+
+  private static FaultCounts results(Instant begin) throws IOException {
     var counts = new ArrayList<FaultCounts.Row>();
     for (var family : Family.all()) {
-      var tried = rows(family.name());
+      var tried = savedSince(begin, rows(family.name()));
       var passed = 0;
       for (var row : tried) {
         passed += Verdicts.isPassed(Files.readString(row)) ? 1 : 0;
