@@ -1,7 +1,5 @@
 package dev.usagetelemetry.collector.figures.use;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.days.StoredDays;
@@ -32,25 +30,31 @@ public final class FeatureUsers {
       """
       node, coalesce("countedFor", 0) AS seconds, 1::HUGEINT << least(day - DATE %1$s, %7$d)::INTEGER AS day_bit,
       %2$s AS named, (day - DATE '1970-01-01') // (CASE WHEN %2$s THEN %3$d ELSE 1 END) AS part,
-      CASE WHEN %2$s THEN %4$s ELSE node END AS unit, %5$s AS share, %6$s AS brief
+      CASE WHEN %2$s THEN %4$s END AS unit, %5$s AS share, %6$s AS brief
       """;
 
-  /** Each unit gets a bit for each day, so the messages are read once for all spans. */
+  /**
+   * Each unit gets a bit for each day, so the messages are read once for all spans. A message
+   * without an id is a unit by itself. Those that are alike share a row, or the memory would grow
+   * with each day.
+   */
   private static final String SQL =
       """
       WITH units AS (
         SELECT %1$s AS place, named, part, bool_and(brief) AS is_brief, bit_or(day_bit) AS seen,
           bit_or(CASE WHEN %2$s IS NOT NULL THEN day_bit END) AS told,
           bit_or(CASE WHEN %2$s THEN day_bit END) AS used,
-          sum(CASE WHEN %2$s IS NOT NULL THEN seconds END) >= %4$d AS watched,
-          (CASE WHEN named THEN %5$s::INTEGER ELSE max(share) END)::DOUBLE AS weight
-        FROM %3$s GROUP BY place, named, part, unit)
+          if(named, 1, count(*)) AS alike,
+          sum(CASE WHEN %2$s IS NOT NULL THEN seconds END) >= %4$d * alike AS watched,
+          if(named, %5$s::INTEGER, sum(share))::DOUBLE AS weight
+        FROM %3$s GROUP BY place, named, part, unit,
+          if(named, NULL, brief), if(named, NULL, %2$s), if(named, NULL, seconds >= %4$d))
       SELECT place, span, named, part, is_brief, sum(n) FILTER (uses), sum(n) FILTER (tells),
         sum(w), sum(w) FILTER (tells), sum(w) FILTER (uses),
         sum(w) FILTER (watched), sum(w) FILTER (uses AND watched)
       FROM (
         SELECT *, (told & bits) <> 0 AS tells, (used & bits) <> 0 AS uses
-        FROM (SELECT * EXCLUDE (weight), count(*) AS n, sum(weight) AS w FROM units GROUP BY ALL),
+        FROM (SELECT * EXCLUDE (alike, weight), sum(alike) AS n, sum(weight) AS w FROM units GROUP BY ALL),
           (VALUES %6$s) spans(span, bits)
         WHERE (seen & bits) <> 0)
       GROUP BY 1, 2, 3, 4, 5
@@ -123,17 +127,21 @@ public final class FeatureUsers {
     for (var span : this.spans) {
       values.add("(%s, %s::HUGEINT)".formatted(values.size(), bits(span, read.from())));
     }
-    for (var batch : FieldRows.ofExpressions(days.source().during(read), kept, features)) {
-      var sql =
-          SQL.formatted(
-              FieldRows.PLACE,
-              FieldRows.VALUE,
-              batch,
-              LONG_ENOUGH,
-              NodeIdentity.isInstallation("share"),
-              String.join(", ", values));
-      found.putAll(
-          Records.of(Found.class, batch.derive(sql)).stream().collect(groupingBy(Found::key)));
+    // No unit outlives its ids, so only those of one period have to be in memory.
+    for (var ids : read.byIds()) {
+      for (var batch : FieldRows.ofExpressions(days.source().during(ids), kept, features)) {
+        var sql =
+            SQL.formatted(
+                FieldRows.PLACE,
+                FieldRows.VALUE,
+                batch,
+                LONG_ENOUGH,
+                NodeIdentity.isInstallation("share"),
+                String.join(", ", values));
+        for (var row : Records.of(Found.class, batch.derive(sql))) {
+          found.computeIfAbsent(row.key(), none -> new ArrayList<>()).add(row);
+        }
+      }
     }
   }
 
