@@ -207,7 +207,7 @@
         <configuration>
           <skipITs>${skipCollectorTests}</skipITs>
           <!-- While one test waits for a browser or a kill, another one runs. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
           <runOrder>reversealphabetical</runOrder>
           <!-- Uses the compiled classes, to keep the jar's own loader off the tests' class
                path. -->
