@@ -149,6 +149,7 @@ final class PublishCommand implements Callable<Integer> {
       throws IOException, SQLException, InterruptedException {
     var maker = new FiguresMaker(data, choice.of(products), policy);
     var today = LocalDate.now(Clock.systemUTC());
-    return new Archive(data, products).read(today, null, files -> maker.make(files, today));
+    return new Archive(data, products)
+        .read(today, policy.threshold().isOwnFleet(), null, files -> maker.make(files, today));
   }
 }

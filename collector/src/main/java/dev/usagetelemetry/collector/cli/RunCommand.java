@@ -72,7 +72,10 @@ final class RunCommand implements Callable<Integer> {
                 var now = news.state();
                 var maker = new FiguresMaker(data, now.chosen(), rules.with(now.catalog()));
                 return archive.read(
-                    store.today(), store, files -> maker.make(files, store.today()));
+                    store.today(),
+                    rules.threshold().isOwnFleet(),
+                    store,
+                    files -> maker.make(files, store.today()));
               },
               clock);
       Function<News.State, Collector.Served> served =

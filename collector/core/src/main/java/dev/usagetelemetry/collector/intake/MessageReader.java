@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.collector.identity.NodeKey;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Precision;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -100,6 +101,7 @@ public final class MessageReader {
       throw new RefusedRequest(BAD_REQUEST, "not a JSON object");
     }
     var deleted = products.deletedFields(product.id());
+    var hadJava = Precision.hasJava(message);
     deleted.removeFromMessage(message);
     var dropped = KnownFields.keep(message, product);
     if (!message.has("version") && !message.has("uptime")) {
@@ -116,6 +118,7 @@ public final class MessageReader {
         .forEach(losses);
     var isLabeled = labels.add(service, product.id(), message);
     var node = NodeKey.of(product, message, isLabeled ? service + text : text, delivery.key());
-    return new StoredMessage(product.id(), node, isLabeled ? message.toString() : text);
+    var isMarked = Precision.keep(message, hadJava);
+    return new StoredMessage(product.id(), node, isLabeled || isMarked ? message.toString() : text);
   }
 }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,19 +38,22 @@ public final class Archive {
   /** Products with messages but without a schema, each told once. */
   private final Set<String> unknown = new HashSet<>();
 
-  private volatile ParquetWriter writer;
+  private ParquetWriter writer;
+  private OpenDayCopies copies;
   private final Expiry expiry;
 
   public Archive(DataFolder data, Products products) {
     this.data = data;
     this.damaged = new DamagedFiles(data.scratch());
     this.writer = new ParquetWriter(data, products);
+    this.copies = new OpenDayCopies(data, writer);
     this.expiry = new Expiry(data, Clock.systemUTC());
   }
 
   /** Takes new schemas. */
-  public void use(Products products) {
+  public synchronized void use(Products products) {
     writer = new ParquetWriter(data, products);
+    copies = new OpenDayCopies(data, writer);
   }
 
   /** Packs the days before today, and removes those that are older than {@code keep}. */
@@ -64,6 +68,7 @@ public final class Archive {
         }
       }
       data.removeOrphanedSummaries();
+      copies.removeOutdated();
     }
   }
 
@@ -95,27 +100,26 @@ public final class Archive {
    * @param today may be missing, if another process writes it
    * @param store null if this process has none
    */
-  public synchronized <T> T read(LocalDate today, @Nullable MessageStore store, Reading<T> reading)
+  public <T> T read(LocalDate today, @Nullable MessageStore store, Reading<T> reading)
+      throws IOException, SQLException, InterruptedException {
+    return read(today, true, store, reading);
+  }
+
+  /**
+   * Reads the files like {@link #read(LocalDate, MessageStore, Reading)}.
+   *
+   * @param withToday false for figures that show only the days that are over. Today's messages then
+   *     cost nothing
+   */
+  public synchronized <T> T read(
+      LocalDate today, boolean withToday, @Nullable MessageStore store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
     NativeLibrary.load(data.scratch());
     var lock = data.filesLock().share();
     try (lock) {
-      return readOnce(files(today, store), reading);
-    }
-  }
-
-  /** Removes the temporary copies afterward. */
-  private <T> T readOnce(Map<String, List<Path>> files, Reading<T> reading)
-      throws IOException, SQLException {
-    files.keySet().forEach(this::tellIfUnknown);
-    try {
+      var files = files(today, withToday, store);
+      files.keySet().forEach(this::tellIfUnknown);
       return readIntact(files, reading);
-    } finally {
-      for (var file : files.values().stream().flatMap(List::stream).toList()) {
-        if (file.startsWith(data.scratch())) {
-          Files.deleteIfExists(file);
-        }
-      }
     }
   }
 
@@ -137,14 +141,19 @@ public final class Archive {
     }
   }
 
-  private Map<String, List<Path>> files(LocalDate today, @Nullable MessageStore store)
+  private Map<String, List<Path>> files(
+      LocalDate today, boolean withToday, @Nullable MessageStore store)
       throws IOException, InterruptedException {
-    var copies = new TreeMap<String, List<Path>>();
+    var open = new TreeMap<String, List<Path>>();
     var skipped = new ArrayList<LocalDate>();
     for (var day : data.openDays()) {
-      try (var connection = connect(day, today, store)) {
+      try (var connection = withToday || day.isBefore(today) ? connect(day, today, store) : null) {
         if (connection != null) {
-          copy(connection, day, copies);
+          copies
+              .of(connection, day, this::tellIfUnknown)
+              .forEach(
+                  (product, file) ->
+                      open.computeIfAbsent(product, none -> new ArrayList<>()).add(file));
         }
       } catch (SQLException failure) {
         skipped.add(day);
@@ -152,7 +161,7 @@ public final class Archive {
       }
     }
     data.skipped(skipped);
-    return withPacked(copies);
+    return withPacked(open);
   }
 
   /** Opens a day for reading, through the store if that writes it. */
@@ -195,28 +204,19 @@ public final class Archive {
     return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
   }
 
-  private void copy(Connection connection, LocalDate day, Map<String, List<Path>> to)
-      throws SQLException, IOException {
-    ParquetWriter.products(connection).forEach(this::tellIfUnknown);
-    writer
-        .copy(connection, day, data.scratch().resolve("open"))
-        .forEach(
-            (product, file) -> to.computeIfAbsent(product, none -> new ArrayList<>()).add(file));
-  }
-
-  private Map<String, List<Path>> withPacked(Map<String, List<Path>> copies) throws IOException {
-    var files = new TreeMap<String, List<Path>>();
+  /** The copy of an open day has the rows of that day's packed file too. */
+  private Map<String, List<Path>> withPacked(Map<String, List<Path>> open) throws IOException {
+    var files = new TreeMap<>(open);
     for (var product : data.products()) {
+      var copied = open.getOrDefault(product, List.of()).stream().map(Path::getFileName).toList();
       for (var day : data.packedDays(product)) {
         var packed = data.packedDay(product, day);
-        var copy = data.scratch().resolve("open").resolve(product).resolve(day + ".parquet");
-        if (!copies.getOrDefault(product, List.of()).contains(copy)) {
+        if (!copied.contains(packed.getFileName())) {
           files.computeIfAbsent(product, none -> new ArrayList<>()).add(packed);
         }
       }
     }
-    copies.forEach(
-        (product, days) -> files.computeIfAbsent(product, none -> new ArrayList<>()).addAll(days));
+    files.values().forEach(days -> days.sort(Comparator.comparing(Path::getFileName)));
     return files;
   }
 }

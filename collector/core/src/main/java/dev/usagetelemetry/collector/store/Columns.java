@@ -38,20 +38,27 @@ final class Columns {
     if (message.hasUnknown()) {
       values.put(new StoredColumn(SchemaField.UNKNOWN, "VARCHAR[]"), unknown);
     }
+    values.put(new StoredColumn(Precision.COARSE, "BOOLEAN"), Precision.COARSE);
+    values.put(
+        new StoredColumn(MergedMessages.FINGERPRINTS, "UINTEGER[]"), MergedMessages.FINGERPRINTS);
   }
 
   int count() {
     return values.size();
   }
 
-  /**
-   * The query that {@link #select} reads, from one with the columns {@code node} and {@code body}.
-   */
+  /** The query that {@link #select} reads, from one of {@link MergedMessages}. */
   String parsed(String messages) {
     var shared = new StringBuilder();
     conditions.forEach((sql, name) -> shared.append(", ").append(sql).append(" AS ").append(name));
-    return "SELECT *%s FROM (SELECT node, %s FROM (%s))"
-        .formatted(shared, transforms.select(), messages);
+    return "SELECT *%s FROM (SELECT node, %s, %s AS %s, %s FROM (%s))"
+        .formatted(
+            shared,
+            MergedMessages.FINGERPRINTS,
+            Precision.ofBody("body"),
+            Precision.COARSE,
+            transforms.select(),
+            messages);
   }
 
   /**

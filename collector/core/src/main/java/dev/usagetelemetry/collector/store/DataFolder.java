@@ -159,6 +159,15 @@ public final class DataFolder {
     }
   }
 
+  /** Removes what running collectors have copied from open days. They copy the days again. */
+  void removeCopies() throws IOException {
+    for (var process : list(root.resolve(SCRATCH))) {
+      if (Files.isDirectory(process.resolve(OpenDayCopies.FOLDER))) {
+        Scratch.remove(process.resolve(OpenDayCopies.FOLDER));
+      }
+    }
+  }
+
   /** Removes all summaries of some products. */
   void removeSummaries(Predicate<String> products) throws IOException {
     for (var folder : list(root.resolve(SUMMARIES))) {

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Stores messages of any day. A day keeps one for each node: {@link LastMessages}. */
+/** Stores messages of any day. Those of one node are merged by the {@link MergeRule}. */
 public interface DayStore extends AutoCloseable {
 
   /**

@@ -48,6 +48,7 @@ public final class Deletion {
     try (lock) {
       if (isErasing) {
         data.removeSummaries(selection::concerns);
+        data.removeCopies();
       }
       if (selection instanceof Selection.Fields fields) {
         schemas(fields);

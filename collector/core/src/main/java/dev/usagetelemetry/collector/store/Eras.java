@@ -3,12 +3,17 @@ package dev.usagetelemetry.collector.store;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Era;
 import dev.usagetelemetry.collector.schema.Product;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Finds the {@link Era} of a message by its version, in SQL. */
+/** Finds the {@link Era} of a message by its version, mostly in SQL. */
 public final class Eras {
+  private static final Pattern NUMBERS = Pattern.compile(Era.NUMBERS);
+
   private Eras() {}
 
   /**
@@ -27,6 +32,24 @@ public final class Eras {
             number(product, "version"),
             era -> product.history().mayReport(era, feature.fields().get(0), feature.word()));
     return "CASE WHEN %1$s OR (%2$s) THEN %2$s END".formatted(hasWord, isUsed);
+  }
+
+  /** The era of a version. */
+  static Era of(Product product, String version) {
+    var eras = product.history().eras();
+    var numbers = NUMBERS.matcher(version);
+    if (!numbers.find()) {
+      return eras.get(0);
+    }
+    var own = Stream.of(numbers.group(1).split("\\.", -1)).mapToLong(Long::parseLong).toArray();
+    var filled = Arrays.copyOf(own, Era.LENGTH);
+    return eras.stream()
+        .filter(
+            era ->
+                Arrays.compare(era.from().stream().mapToLong(Long::longValue).toArray(), filled)
+                    <= 0)
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
   }
 
   /** The place of a version's era in the product's history. */

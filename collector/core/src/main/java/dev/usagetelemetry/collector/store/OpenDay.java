@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.duckdb.DuckDBConnection;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The messages of a day that is not packed yet: one table in the day's own DuckDB file. */
 final class OpenDay implements AutoCloseable {
@@ -109,11 +107,14 @@ final class OpenDay implements AutoCloseable {
   /** An intake that writes to Kafka does not know what was deleted here. */
   private String body(StoredMessage message) {
     var fields = deleted.get(message.product());
-    return fields != null
-            && JsonMapper.shared().readTree(message.body()) instanceof ObjectNode json
-            && fields.removeFromMessage(json)
-        ? json.toString()
-        : message.body();
+    if (fields == null) {
+      return message.body();
+    }
+    var json = StoredJson.parse(message.body());
+    var hadJava = Precision.hasJava(json);
+    var hasChanged = fields.removeFromMessage(json);
+    Precision.keep(json, hadJava);
+    return hasChanged ? json.toString() : message.body();
   }
 
   /** Whether its file still has its name. Unix lets a process write on to a removed file. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Finds a selection in a Parquet file, and writes the file anew without it. */
 final class PackedDayEraser {
@@ -27,7 +28,7 @@ final class PackedDayEraser {
   PackedDayEraser(Connection connection, Path file, Selection selection) throws SQLException {
     this.connection = connection;
     this.file = file;
-    this.rows = DuckDb.messages(List.of(file));
+    this.rows = MergedMessages.rows(connection, file);
     this.columns = StoredColumn.in(connection, file);
     this.selection = selection;
   }
@@ -35,7 +36,8 @@ final class PackedDayEraser {
   /** Empty if the file can stay as it is. Even an empty column has to go. */
   Optional<Finding> find() throws SQLException {
     var messages = count(isSelected());
-    return messages > 0 || keptColumns().size() < columns.size()
+    return messages > 0
+            || columns.keySet().stream().anyMatch(each -> deleted().cover(each.sentAs()))
         ? Optional.of(new Finding(file, Finding.Kind.DAY, messages))
         : Optional.empty();
   }
@@ -86,10 +88,16 @@ final class PackedDayEraser {
         .collect(joining("", "(false", ")"));
   }
 
+  /** A file of an earlier release gains {@link Precision#COARSE}, while its fields still tell. */
   private List<String> keptColumns() {
-    return columns.entrySet().stream()
-        .filter(each -> !deleted().cover(each.getKey().sentAs()))
-        .map(Map.Entry::getValue)
+    return Stream.concat(columns.values().stream(), Stream.of(Precision.COARSE))
+        .distinct()
+        .filter(name -> !deleted().cover(StoredColumn.sentAs(name)))
+        // A fingerprint is made from the deleted values too.
+        .filter(
+            name ->
+                selection instanceof Selection.Messages
+                    || !name.equals(MergedMessages.FINGERPRINTS))
         .map(
             name ->
                 name.equals(SchemaField.UNKNOWN)

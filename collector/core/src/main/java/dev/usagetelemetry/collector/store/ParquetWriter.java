@@ -13,28 +13,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** Writes the messages of a day as Parquet: one row per node, with {@link LastMessages}. */
+/** Writes the messages of a day as Parquet: one row for each of {@link MergedMessages}. */
 final class ParquetWriter {
 
-  /**
-   * If the clock was set back, the day already has a Parquet file. New rows count before its rows.
-   */
   private static final String ROWS =
       """
-      WITH newest AS (%s), rows AS (SELECT DATE %s AS day, node, %s FROM newest)
-      FROM (SELECT * FROM rows %s) %s
+      WITH newest AS (%s)
+      FROM (SELECT DATE %s AS day, node, %s FROM newest %s) %s
       """;
 
   private static final String COPY =
       """
-      COPY (%s) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 9, ROW_GROUP_SIZE %d,
+      COPY (%s) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL %d, ROW_GROUP_SIZE %d,
         KV_METADATA {format: '1'})
       """;
 
-  private static final String OLDER =
-      "UNION ALL BY NAME SELECT * FROM read_parquet(%s) WHERE node NOT IN (SELECT node FROM rows)";
+  /** After a late message, or if the clock was set back, the day already has rows. */
+  private static final String OLDER = "UNION ALL BY NAME FROM %s ANTI JOIN %s USING (node)";
+
+  /** Levels of zstd, for a file that is kept and for a copy that is soon written again. */
+  private static final int SMALL = 9;
+
+  private static final int FAST = 1;
 
   /** The members of a cluster list the same ids, which take far less space side by side. */
   private static final String BY_CLUSTER = "list_min(map_keys(gossip)), node";
@@ -60,11 +61,17 @@ final class ParquetWriter {
   List<String> pack(LocalDate day) throws SQLException, IOException {
     var unknown = new ArrayList<String>();
     try (var connection = DayFile.read(data.openDay(day), data.scratch())) {
-      for (var id : products(connection)) {
+      for (var id : products(connection, Rows.Range.of(connection, "messages"))) {
         var product = find(id);
         if (product.isPresent()) {
           var packed = data.packedDay(id, day);
-          write(connection, product.get(), day, packed);
+          write(
+              connection,
+              product.get(),
+              day,
+              Rows.Range.of(connection, "messages"),
+              packed,
+              packed);
         } else {
           unknown.add(id);
         }
@@ -76,26 +83,15 @@ final class ParquetWriter {
     return unknown;
   }
 
-  /** Copies a day that is not packed yet to Parquet, only for reading: a file for each product. */
-  Map<String, Path> copy(Connection connection, LocalDate day, Path to)
-      throws SQLException, IOException {
-    var files = new TreeMap<String, Path>();
-    for (var id : products(connection)) {
-      var product = find(id);
-      if (product.isPresent()) {
-        var file = to.resolve(id).resolve(day + ".parquet");
-        write(connection, product.get(), day, file);
-        files.put(id, file);
-      }
-    }
-    return files;
-  }
-
   /** The products that have messages in a day's file. */
-  static List<String> products(Connection connection) throws SQLException {
+  static List<String> products(Connection connection, Rows.Range range) throws SQLException {
     var ids = new ArrayList<String>();
     try (var statement = connection.createStatement();
-        var rows = statement.executeQuery("SELECT DISTINCT product FROM messages ORDER BY 1")) {
+        var rows =
+            statement.executeQuery(
+                "SELECT DISTINCT product FROM messages WHERE "
+                    + range.condition()
+                    + " ORDER BY 1")) {
       while (rows.next()) {
         ids.add(rows.getString(1));
       }
@@ -107,37 +103,57 @@ final class ParquetWriter {
     return id.equals(RefusedCounts.ID) ? Optional.of(RefusedCounts.PRODUCT) : products.find(id);
   }
 
-  private void write(Connection connection, Product product, LocalDate day, Path file)
+  /**
+   * Merges some messages of a product into the rows of their day.
+   *
+   * @param rows the file with those rows; it need not exist
+   * @param to the file to write or replace
+   */
+  void write(
+      Connection connection, Product product, LocalDate day, Rows.Range range, Path rows, Path to)
       throws SQLException, IOException {
-
-    Files.createDirectories(data.scratch());
-    var incomplete = Files.createTempFile(data.scratch(), product.id(), ".parquet");
+    var older = Optional.of(rows).filter(Files::exists);
+    var isOwn = "product = " + DuckDb.quoteLiteral(product.id());
+    var messages =
+        "(SELECT node, body, rowid AS place FROM messages WHERE %s AND %s)"
+            .formatted(isOwn, range.condition());
+    var shape = Shape.of(product);
+    var merged = MergedMessages.of(connection, product, messages, older, shape::addKeys);
+    Rows.visit(
+        connection,
+        "messages",
+        "body",
+        isOwn,
+        range,
+        row -> shape.addKeys(StoredJson.parse(row.getString(1))));
+    var columns = new Columns(shape);
+    // Rows with many columns are too large to sort, so their messages are sorted instead.
+    var isWide = columns.count() > DuckDb.MANY_COLUMNS;
+    var hasClusters =
+        older.isEmpty()
+            && product
+                .field("gossip")
+                .filter(field -> field.kind() == SchemaField.Kind.MAP)
+                .isPresent();
+    var query =
+        ROWS.formatted(
+            columns.parsed("FROM (%s) %s".formatted(merged, isWide ? "ORDER BY node" : "")),
+            DuckDb.quoteLiteral(day),
+            columns.select(older.isPresent() ? StoredColumn.in(connection, rows) : Map.of()),
+            older.isPresent()
+                ? OLDER.formatted(MergedMessages.rows(connection, rows), messages)
+                : "",
+            isWide ? "" : "ORDER BY " + (hasClusters ? BY_CLUSTER : "node"));
+    var incomplete =
+        Files.createTempFile(Files.createDirectories(data.scratch()), product.id(), ".parquet");
     try {
-      var existing = data.packedDay(product.id(), day);
-      var hasOlder = Files.exists(existing);
-      var older = hasOlder ? OLDER.formatted(DuckDb.quoteLiteral(existing)) : "";
-      var columns = new Columns(Shape.of(connection, product));
-      // Rows with many columns are too large to sort, so their messages are sorted instead.
-      var isWide = columns.count() > DuckDb.MANY_COLUMNS;
-      var order =
-          !hasOlder
-                  && product
-                      .field("gossip")
-                      .filter(field -> field.kind() == SchemaField.Kind.MAP)
-                      .isPresent()
-              ? BY_CLUSTER
-              : "node";
-      var rows =
-          ROWS.formatted(
-              columns.parsed(
-                  "FROM (%s) %s"
-                      .formatted(LastMessages.of(product), isWide ? "ORDER BY node" : "")),
-              DuckDb.quoteLiteral(day),
-              columns.select(hasOlder ? StoredColumn.in(connection, existing) : Map.of()),
-              older,
-              isWide ? "" : "ORDER BY " + order);
-      write(connection, rows, columns.count(), incomplete);
-      DurableFile.move(incomplete, file);
+      write(
+          connection,
+          query,
+          columns.count(),
+          to.startsWith(data.scratch()) ? FAST : SMALL,
+          incomplete);
+      DurableFile.move(incomplete, to);
     } finally {
       Files.deleteIfExists(incomplete);
     }
@@ -150,15 +166,16 @@ final class ParquetWriter {
         connection,
         "SELECT %s FROM %s".formatted(String.join(", ", columns), from),
         columns.size(),
+        SMALL,
         file);
   }
 
-  private static void write(Connection connection, String query, int columns, Path file)
+  private static void write(Connection connection, String query, int columns, int level, Path file)
       throws SQLException {
     var inAGroup =
         columns > DuckDb.MANY_COLUMNS ? CELLS_IN_A_WIDE_GROUP / columns : ROWS_IN_A_GROUP;
     try (var statement = connection.createStatement()) {
-      statement.execute(COPY.formatted(query, DuckDb.quoteLiteral(file), inAGroup));
+      statement.execute(COPY.formatted(query, DuckDb.quoteLiteral(file), level, inAGroup));
     }
   }
 }

@@ -1,15 +1,67 @@
 package dev.usagetelemetry.collector.store;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /** Runs a query and returns its rows. */
 public final class Rows {
 
+  /** The driver holds a whole result in memory. */
+  private static final int AT_A_TIME = 10_000;
+
+  /** The rows of a table whose {@code rowid} is at least {@code from}, and less than {@code to}. */
+  record Range(long from, long to) {
+    /** All that a table has now. */
+    static Range of(Connection connection, String table) throws SQLException {
+      return new Range(
+          0, number(Rows.of(connection, "SELECT max(rowid) + 1 FROM " + table).get(0).get(0)));
+    }
+
+    String condition() {
+      return "rowid >= %s AND rowid < %s".formatted(from, to);
+    }
+  }
+
+  /** Takes the current row of a result. */
+  interface Visitor {
+    void visit(ResultSet row) throws SQLException;
+  }
+
   private Rows() {}
+
+  /**
+   * Visits rows of a table in the order in which they were added, however many they are.
+   *
+   * @param condition which of the rows in the range, as SQL
+   */
+  static void visit(
+      Connection connection,
+      String table,
+      String columns,
+      String condition,
+      Range range,
+      Visitor visitor)
+      throws SQLException {
+    for (var from = range.from(); from < range.to(); from += AT_A_TIME) {
+      var portion = new Range(from, Math.min(from + AT_A_TIME, range.to()));
+      var sql =
+          "SELECT %s FROM %s WHERE %s AND %s ORDER BY rowid"
+              .formatted(columns, table, condition, portion.condition());
+      try (var statement = connection.createStatement();
+          var rows = statement.executeQuery(sql)) {
+        while (rows.next()) {
+          visitor.visit(rows);
+        }
+      } catch (JacksonException damaged) {
+        throw new SQLException("a stored message is not JSON", damaged);
+      }
+    }
+  }
 
   public static List<List<@Nullable Object>> of(Connection connection, String sql)
       throws SQLException {

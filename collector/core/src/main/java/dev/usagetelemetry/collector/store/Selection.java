@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What {@link Deletion} is to remove. */
 public sealed interface Selection {
@@ -49,7 +47,7 @@ public sealed interface Selection {
     /** Few messages match, so most are not parsed. */
     private static boolean has(String body, String field, List<String> values) {
       return values.stream().anyMatch(body::contains)
-          && values.contains(JsonMapper.shared().readTree(body).path(field).stringValue(""));
+          && values.contains(StoredJson.parse(body).path(field).stringValue(""));
     }
 
     /**
@@ -81,7 +79,9 @@ public sealed interface Selection {
             "uptime",
             "cluster.nodeId",
             SchemaField.COUNTED_FOR,
-            SchemaField.UNKNOWN);
+            SchemaField.UNKNOWN,
+            Precision.COARSE,
+            MergedMessages.FINGERPRINTS);
 
     /** Refuses what cannot be deleted by itself. */
     public Fields {
@@ -113,8 +113,7 @@ public sealed interface Selection {
     @Override
     public boolean matches(StoredMessage message) {
       return concerns(message.product())
-          && JsonMapper.shared().readTree(message.body()) instanceof ObjectNode json
-          && fields.removeFromMessage(json);
+          && fields.removeFromMessage(StoredJson.parse(message.body()));
     }
   }
 }

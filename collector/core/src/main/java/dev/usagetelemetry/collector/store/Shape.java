@@ -4,8 +4,6 @@ import dev.usagetelemetry.collector.schema.Allowed;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,9 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The types that the messages of a day have at one place, and the places below it. It begins with
@@ -33,9 +29,6 @@ final class Shape {
   private static final Pattern IS_ID = Pattern.compile(ID);
   private static final Pattern IS_VERSION = Pattern.compile(VERSION);
 
-  /** The driver holds a whole result in memory. */
-  private static final int AT_A_TIME = 10_000;
-
   private final List<String> path;
   private final @Nullable Allowed allowed;
   private final Set<Kind> kinds = new LinkedHashSet<>();
@@ -47,8 +40,8 @@ final class Shape {
     this.allowed = allowed;
   }
 
-  /** Reads the messages of a product in the file of a day. */
-  static Shape of(Connection day, Product product) throws SQLException {
+  /** Has the fields of a product, and no message yet. */
+  static Shape of(Product product) {
     var top = new Shape(List.of(), product.allowed());
     for (var field : product.fields()) {
       var place = top;
@@ -56,20 +49,6 @@ final class Shape {
         place = place.below(key);
       }
       place.kinds.add(field.kind());
-    }
-    var last = Rows.number(Rows.of(day, "SELECT max(rowid) FROM messages").get(0).get(0));
-    for (var from = 0L; from <= last; from += AT_A_TIME) {
-      var sql =
-          "SELECT body FROM messages WHERE product = %s AND rowid >= %s AND rowid < %s"
-              .formatted(DuckDb.quoteLiteral(product.id()), from, from + AT_A_TIME);
-      try (var statement = day.createStatement();
-          var bodies = statement.executeQuery(sql)) {
-        while (bodies.next()) {
-          top.addKeys(JsonMapper.shared().readTree(bodies.getString(1)));
-        }
-      } catch (JacksonException damaged) {
-        throw new SQLException("a stored message is not JSON", damaged);
-      }
     }
     return top;
   }
@@ -105,14 +84,15 @@ final class Shape {
                 allowed == null ? null : allowed.below(key)));
   }
 
-  private void addKeys(JsonNode object) {
+  /** Adds the types of a message, or of a section at this place. */
+  void addKeys(JsonNode object) {
     for (var entry : object.properties()) {
       if (entry.getKey().equals(SchemaField.UNKNOWN)) {
         hasUnknown = true;
       } else if (entry.getKey().equals(ServiceColumns.SERVICE)) {
         // Even if it looks like an id or a time span.
         below(ServiceColumns.SERVICE).kinds.add(Kind.WORD);
-      } else {
+      } else if (!entry.getKey().equals(Precision.COARSE)) {
         below(entry.getKey()).add(entry.getValue());
       }
     }

@@ -30,10 +30,13 @@ record StoredColumn(String sentAs, String type) {
   static Map<StoredColumn, String> in(Connection connection, Path file) throws SQLException {
     var columns = new LinkedHashMap<StoredColumn, String>();
     DuckDb.columns(connection, DuckDb.messages(List.of(file)))
-        .forEach(
-            (name, type) ->
-                columns.put(new StoredColumn(name.replaceFirst("#\\d+$", ""), type), name));
+        .forEach((name, type) -> columns.put(new StoredColumn(sentAs(name), type), name));
     return columns;
+  }
+
+  /** The keys of a column in a message, from its name in a file. */
+  static String sentAs(String name) {
+    return name.indexOf('#') < 0 ? name : name.replaceFirst("#\\d+$", "");
   }
 
   /** Takes a name that is not taken yet. */

@@ -1,4 +1,4 @@
-/** Stores messages with the day on which they arrived, never the time. */
+/** Stores messages with the day on which they arrived. Only a labeled message has its time too. */
 @NullMarked
 package dev.usagetelemetry.collector.store;
 

@@ -1,0 +1,185 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.schema.Deprecation;
+import dev.usagetelemetry.collector.schema.Era;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongBinaryOperator;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * How two messages of one node and day become one (docs/decisions/0040). The later message wins,
+ * with three exceptions: uses add up, the highest peak stays, and a deprecated use stays a use.
+ * Counts of coarse messages must stay on their steps, so of those the largest stands for all.
+ *
+ * <p>This is the only such rule, for open days, packed days and OpenSearch. It is not thread-safe.
+ */
+final class MergeRule {
+
+  private static final Pattern TIME_SPAN =
+      Pattern.compile("(?:(\\d{1,9})\\.)?(\\d\\d):(\\d\\d):(\\d\\d)(\\.\\d+)?");
+
+  private final Product product;
+  private final boolean hasRetypedCounter;
+  private final Map<Era, Map<List<String>, SchemaField.Meaning>> counters = new HashMap<>();
+
+  MergeRule(Product product) {
+    this.product = product;
+    this.hasRetypedCounter =
+        product.fields().stream()
+            .anyMatch(field -> isCounter(field) && product.history().isRetyped(field));
+  }
+
+  /** Changes the later message so that it stands for both, and returns it. */
+  ObjectNode merge(ObjectNode earlier, ObjectNode later) {
+    var isCoarse = Precision.isCoarse(later);
+    // After an upgrade that changes a type, the earlier counts do not fit the later message.
+    var countsFit = !hasRetypedCounter || earlier.path("version").equals(later.path("version"));
+    if (countsFit && earlier.has(SchemaField.COUNTED_FOR)) {
+      LongBinaryOperator uses =
+          isCoarse && Precision.isCoarse(earlier) ? Math::max : MergeRule::add;
+      countersOf(later)
+          .forEach(
+              (path, meaning) -> {
+                combine(
+                    earlier, later, path, meaning == SchemaField.Meaning.PEAK ? Math::max : uses);
+                keepLoss(earlier, later, path);
+              });
+      later.put(
+          SchemaField.COUNTED_FOR,
+          uses.applyAsLong(
+              Math.round(seconds(earlier.path(SchemaField.COUNTED_FOR))),
+              Math.round(seconds(later.path(SchemaField.COUNTED_FOR)))));
+    }
+    product.deprecations().forEach(feature -> keepUse(feature, earlier, later));
+    return later.put(Precision.COARSE, isCoarse);
+  }
+
+  /**
+   * Whether a message may be the last one that was merged into a row. It is for rows that do not
+   * list their messages, as those of releases up to 1.1.0.
+   */
+  boolean mayBeLastOf(ObjectNode row, ObjectNode message) {
+    return (long) seconds(row.path("uptime")) == (long) seconds(message.path("uptime"))
+        && row.path("version").equals(message.path("version"))
+        && countersOf(message).keySet().stream()
+            .noneMatch(path -> exceeds(at(message, path), at(row, path)));
+  }
+
+  private static boolean exceeds(JsonNode count, JsonNode limit) {
+    return count.longValue(0) > limit.longValue(0)
+        || count
+            .propertyStream()
+            .anyMatch(each -> exceeds(each.getValue(), limit.path(each.getKey())));
+  }
+
+  private static boolean isCounter(SchemaField field) {
+    return field.meaning() == SchemaField.Meaning.USES
+        || field.meaning() == SchemaField.Meaning.PEAK;
+  }
+
+  /** Where the release of a message has uses and peaks. */
+  private Map<List<String>, SchemaField.Meaning> countersOf(ObjectNode message) {
+    return counters.computeIfAbsent(
+        Eras.of(product, message.path("version").stringValue("")), this::countersOf);
+  }
+
+  /** A tally stands for its tokens, also those that no schema here lists, unless it was retyped. */
+  private Map<List<String>, SchemaField.Meaning> countersOf(Era era) {
+    var paths = new LinkedHashMap<List<String>, SchemaField.Meaning>();
+    for (var field : product.fields()) {
+      if (isCounter(field) && product.history().owns(era, field)) {
+        var isWhole = field.isToken() && !product.history().isRetyped(field);
+        paths.put(isWhole ? List.of(field.sentKey()) : field.sentAs(), field.meaning());
+      }
+    }
+    return paths;
+  }
+
+  private static void combine(
+      ObjectNode earlier, ObjectNode later, List<String> path, LongBinaryOperator rule) {
+    var before = at(earlier, path);
+    var now = at(later, path);
+    if (before.isIntegralNumber() && (now.isIntegralNumber() || now.isMissingNode())) {
+      set(later, path, LongNode.valueOf(rule.applyAsLong(before.longValue(0), now.longValue(0))));
+    } else if (before.isObject() && now.isMissingNode()) {
+      set(later, path, before);
+    } else if (before instanceof ObjectNode tokens && now instanceof ObjectNode tally) {
+      tokens.propertyNames().forEach(token -> combine(tokens, tally, List.of(token), rule));
+    }
+  }
+
+  /** A sum lacks whatever one of its parts has lost. */
+  private static void keepLoss(ObjectNode earlier, ObjectNode later, List<String> path) {
+    var name = JsonNodeFactory.instance.stringNode(String.join(".", path));
+    if (earlier.path(SchemaField.UNKNOWN).valueStream().anyMatch(name::equals)
+        && later.path(SchemaField.UNKNOWN).valueStream().noneMatch(name::equals)) {
+      later.withArrayProperty(SchemaField.UNKNOWN).add(name);
+    }
+  }
+
+  private void keepUse(Deprecation feature, ObjectNode earlier, ObjectNode later) {
+    for (var field : feature.fields()) {
+      var before = at(earlier, field.sentAs());
+      var fits =
+          !product.history().isRetyped(field)
+              || earlier.path("version").equals(later.path("version"));
+      if (fits && isUse(feature, before) && !isUse(feature, at(later, field.sentAs()))) {
+        set(later, field.sentAs(), before);
+      }
+    }
+  }
+
+  private static boolean isUse(Deprecation feature, JsonNode value) {
+    return feature.word().isEmpty()
+        ? value.booleanValue(false) || value.longValue(0) > 0
+        : feature.word().equals(value.stringValue(""));
+  }
+
+  /** A message has a time span as text, and a row or a merged message has its seconds. */
+  private static double seconds(JsonNode span) {
+    var parts = TIME_SPAN.matcher(span.stringValue(""));
+    return parts.matches()
+        ? Duration.ofDays(Long.parseLong(requireNonNullElse(parts.group(1), "0")))
+                .plusHours(Long.parseLong(parts.group(2)))
+                .plusMinutes(Long.parseLong(parts.group(3)))
+                .plusSeconds(Long.parseLong(parts.group(4)))
+                .toSeconds()
+            + Double.parseDouble(requireNonNullElse(parts.group(5), "0"))
+        : span.doubleValue(0);
+  }
+
+  private static long add(long first, long second) {
+    var sum = first + second;
+    return first > 0 && second > 0 && sum < 0 ? Long.MAX_VALUE : sum;
+  }
+
+  private static JsonNode at(ObjectNode message, List<String> path) {
+    JsonNode value = message;
+    for (var key : path) {
+      value = value.path(key);
+    }
+    return value;
+  }
+
+  /** Adds the sections that a path needs, but replaces no value with a section. */
+  static void set(ObjectNode message, List<String> path, JsonNode value) {
+    var key = path.get(0);
+    if (path.size() == 1) {
+      message.set(key, value);
+    } else if (!message.has(key) || message.path(key).isObject()) {
+      set(message.withObjectProperty(key), path.subList(1, path.size()), value);
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package dev.usagetelemetry.collector.store;
+
+import dev.usagetelemetry.collector.schema.Product;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Applies the {@link MergeRule} to the messages of one product in a day's file, and to the rows
+ * that the day already has. The result has one message for each node and service label, so two
+ * services that share an id stay two.
+ *
+ * <p>A row lists the fingerprints of its messages. So a message counts once, whether a sender, a
+ * replay of the topic or a second packing after a crash repeats it.
+ */
+final class MergedMessages {
+
+  /** The column of a packed day with the fingerprints. */
+  static final String FINGERPRINTS = "_messages";
+
+  /** MD5, since DuckDB's own hash may change with its version. */
+  private static final String FINGERPRINT =
+      "('0x' || md5(regexp_replace(body, %s, ''))[1:8])::UINTEGER"
+          .formatted(DuckDb.quoteLiteral(StoredMessage.ARRIVAL));
+
+  /** Most nodes send one message a day, which needs no merging. */
+  private static final String SHARED =
+      """
+      CREATE OR REPLACE TEMP TABLE shared AS SELECT node
+      FROM (SELECT node FROM %1$s UNION ALL SELECT node FROM %2$s SEMI JOIN %1$s USING (node))
+      GROUP BY node HAVING count(*) > 1
+      """;
+
+  /** The rows of a node come before its messages, and have no fingerprint of their own. */
+  private static final String PARTS =
+      """
+      CREATE OR REPLACE TEMP TABLE parts AS SELECT node, body, fingerprint FROM (
+        SELECT node, body, %3$s AS fingerprint, place FROM %1$s SEMI JOIN shared USING (node)
+        UNION ALL SELECT packed.node, to_json(packed)::VARCHAR, NULL, -1
+        FROM (FROM %2$s SEMI JOIN shared USING (node)) AS packed
+      ) ORDER BY node, place
+      """;
+
+  /** The key of a node without an id, a UUID of version 3, already is a digest of its message. */
+  private static final String RESULT =
+      """
+      SELECT node, body, CASE WHEN uuid_extract_version(node) <> 3 THEN [%s] END AS %s
+      FROM %s ANTI JOIN shared USING (node)
+      UNION ALL SELECT node, body, fingerprints::UINTEGER[] FROM merged
+      """;
+
+  /** What one node has sent under one label. */
+  private static final class Sender {
+    final List<ObjectNode> rows = new ArrayList<>();
+    final Map<Long, String> messages = new LinkedHashMap<>();
+  }
+
+  private final MergeRule rule;
+  private final DuckDBAppender merged;
+  private final Consumer<ObjectNode> observer;
+  private final Map<String, Sender> byLabel = new LinkedHashMap<>();
+  private UUID node = new UUID(0, 0);
+
+  private MergedMessages(Product product, DuckDBAppender merged, Consumer<ObjectNode> observer) {
+    this.rule = new MergeRule(product);
+    this.merged = merged;
+    this.observer = observer;
+  }
+
+  /**
+   * A query with the columns {@code node}, {@code body} and {@link #FINGERPRINTS}. It has each node
+   * of the messages, and is valid until the next call with this connection.
+   *
+   * @param messages a FROM item with the columns {@code node}, {@code body} and {@code place}
+   * @param older a packed file of the same day, if there is one
+   * @param observer sees each message that was merged
+   */
+  static String of(
+      Connection day,
+      Product product,
+      String messages,
+      Optional<Path> older,
+      Consumer<ObjectNode> observer)
+      throws SQLException {
+    var rows =
+        older.isPresent() ? rows(day, older.get()) : "(SELECT NULL::UUID AS node WHERE false)";
+    try (var statement = day.createStatement()) {
+      statement.execute(SHARED.formatted(messages, rows));
+      statement.execute(PARTS.formatted(messages, rows, FINGERPRINT));
+      statement.execute(
+          "CREATE OR REPLACE TEMP TABLE merged (node UUID, body VARCHAR, fingerprints VARCHAR)");
+      try (var appender =
+          day.unwrap(DuckDBConnection.class).createAppender("temp", "main", "merged")) {
+        var merging = new MergedMessages(product, appender, observer);
+        Rows.visit(
+            day,
+            "parts",
+            "node, body, fingerprint",
+            "true",
+            Rows.Range.of(day, "parts"),
+            merging::add);
+        merging.finishNode();
+      }
+      statement.execute("DROP TABLE parts");
+    }
+    return RESULT.formatted(FINGERPRINT, FINGERPRINTS, messages);
+  }
+
+  /** The rows of a packed file, also those of earlier releases with {@link Precision#COARSE}. */
+  static String rows(Connection connection, Path file) throws SQLException {
+    var stored = DuckDb.messages(List.of(file));
+    var columns = DuckDb.columns(connection, stored).keySet();
+    return columns.contains(Precision.COARSE)
+        ? stored
+        : "(SELECT *, %s AS %s FROM %s)"
+            .formatted(Precision.ofRow(columns), Precision.COARSE, stored);
+  }
+
+  private void add(ResultSet part) throws SQLException {
+    var next = part.getObject(1, UUID.class);
+    if (!next.equals(node)) {
+      finishNode();
+      node = next;
+    }
+    var text = part.getString(2);
+    var json = StoredJson.parse(text);
+    var sender =
+        byLabel.computeIfAbsent(
+            json.path(ServiceColumns.SERVICE).stringValue(""), none -> new Sender());
+    if (part.getObject(3) == null) {
+      sender.rows.add(asMessage(json));
+    } else {
+      // A repeat keeps the first place: a stale log repeats old messages after newer ones.
+      sender.messages.put(part.getLong(3), text);
+    }
+  }
+
+  /** Turns the columns of a row, such as {@code cluster.leaderId}, into sections again. */
+  private static ObjectNode asMessage(ObjectNode row) {
+    var message = JsonNodeFactory.instance.objectNode();
+    row.remove(List.of("day", "node"));
+    row.forEachEntry(
+        (column, value) -> {
+          if (!value.isNull()) {
+            MergeRule.set(message, List.of(StoredColumn.sentAs(column).split("\\.", -1)), value);
+          }
+        });
+    return message;
+  }
+
+  private void finishNode() throws SQLException {
+    for (var sender : byLabel.values()) {
+      var fingerprints = new LinkedHashSet<Long>();
+      for (var row : sender.rows) {
+        var listed = row.remove(FINGERPRINTS);
+        if (listed == null) {
+          fingerprints.addAll(upToLastOf(row, sender.messages));
+        } else {
+          listed.forEach(each -> fingerprints.add(each.longValue()));
+        }
+      }
+      var unseen =
+          sender.messages.entrySet().stream()
+              .filter(each -> !fingerprints.contains(each.getKey()))
+              .map(each -> StoredJson.parse(each.getValue()));
+      var message = Stream.concat(sender.rows.stream(), unseen).reduce(rule::merge).orElseThrow();
+      fingerprints.addAll(sender.messages.keySet());
+      observer.accept(message);
+      merged
+          .beginRow()
+          .append(node)
+          .append(message.toString())
+          .append(fingerprints.toString())
+          .endRow();
+    }
+    byLabel.clear();
+  }
+
+  /** A replay is in order, so a row has all messages up to the one that it ends with. */
+  private List<Long> upToLastOf(ObjectNode row, Map<Long, String> messages) {
+    var all = List.copyOf(messages.entrySet());
+    var end = all.size();
+    while (end > 0 && !rule.mayBeLastOf(row, StoredJson.parse(all.get(end - 1).getValue()))) {
+      end--;
+    }
+    return all.subList(0, end).stream().map(Map.Entry::getKey).toList();
+  }
+}

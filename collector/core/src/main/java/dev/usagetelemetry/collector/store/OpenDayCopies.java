@@ -1,0 +1,104 @@
+package dev.usagetelemetry.collector.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Parquet copies of the days that are not packed yet, which the figures read. A copy stays in the
+ * scratch folder, so the next page pays only for the messages that have arrived since.
+ */
+final class OpenDayCopies {
+
+  /** Their folder, in that of a process. A deletion removes it. */
+  static final String FOLDER = "open";
+
+  /**
+   * The copy of a day.
+   *
+   * @param rows how many rows of the day's file it has
+   * @param source changes if that file or a packed file of the day is replaced
+   * @param files by product
+   */
+  private record Copy(long rows, String source, Map<String, Path> files) {}
+
+  private final DataFolder data;
+  private final ParquetWriter writer;
+  private final Map<LocalDate, Copy> copies = new HashMap<>();
+
+  OpenDayCopies(DataFolder data, ParquetWriter writer) {
+    this.data = data;
+    this.writer = writer;
+  }
+
+  /**
+   * Brings the copy of a day up to date.
+   *
+   * @param unknown is told of each product without a schema
+   * @return a file for each product
+   */
+  Map<String, Path> of(Connection connection, LocalDate day, Consumer<String> unknown)
+      throws SQLException, IOException {
+    var before = copies.remove(day);
+    if (before == null
+        || !before.source().equals(source(connection, day, before.rows()))
+        || !before.files().values().stream().allMatch(Files::exists)) {
+      before = new Copy(0, "", Map.of());
+    }
+    var range = new Rows.Range(before.rows(), Rows.Range.of(connection, "messages").to());
+    var files = new TreeMap<>(before.files());
+    for (var id : ParquetWriter.products(connection, range)) {
+      var product = writer.find(id);
+      if (product.isPresent()) {
+        var file = data.scratch().resolve(FOLDER).resolve(id).resolve(day + ".parquet");
+        writer.write(
+            connection,
+            product.get(),
+            day,
+            range,
+            files.getOrDefault(id, data.packedDay(id, day)),
+            file);
+        files.put(id, file);
+      } else {
+        unknown.accept(id);
+      }
+    }
+    copies.put(day, new Copy(range.to(), source(connection, day, range.to()), files));
+    return files;
+  }
+
+  private String source(Connection connection, LocalDate day, long rows)
+      throws SQLException, IOException {
+    var last =
+        Rows.of(connection, "SELECT node, md5(body) FROM messages WHERE rowid = " + (rows - 1));
+    var source = new StringBuilder(last.toString());
+    for (var product : data.products()) {
+      var packed = data.packedDay(product, day).toFile();
+      if (packed.exists()) {
+        source.append(List.of(product, packed.length(), packed.lastModified()));
+      }
+    }
+    return source.toString();
+  }
+
+  /** Removes the copies of the days that were packed or have expired. */
+  void removeOutdated() throws IOException {
+    var open = data.openDays();
+    copies.keySet().retainAll(open);
+    for (var product : DataFolder.list(data.scratch().resolve(FOLDER))) {
+      for (var file : DataFolder.list(product)) {
+        if (open.stream().noneMatch(day -> file.endsWith(day + ".parquet"))) {
+          Files.deleteIfExists(file);
+        }
+      }
+    }
+  }
+}
