@@ -33,14 +33,16 @@ retry() {
   fail "$problem"
 }
 
-# Open days come first: one that is packed meanwhile is then in the folders of its products.
+# A store's place in its topic comes before the days, so that it is never ahead of them.
+retry copy_other "$data/topic-position.txt"
+# Open days come next: one that is packed meanwhile is then in the folders of its products.
 for day in "$data"/*.duckdb; do
   retry copy_open_day "$day"
 done
 for other in "$data"/*; do
   case ${other##*/} in
     *.damaged*) retry copy_other "$other" ;;
-    *.duckdb* | lost+found) ;;
+    *.duckdb* | lost+found | topic-position.txt) ;;
     *) retry copy_other "$other" ;;
   esac
 done

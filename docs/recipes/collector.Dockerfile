@@ -3,6 +3,7 @@ FROM eclipse-temurin:17-jre
 
 # Not 644: if the image has no /opt, COPY creates that folder with the same mode.
 COPY --chmod=755 usage-telemetry-collector.jar /opt/usage-telemetry-collector.jar
+COPY --chmod=755 collector-download.sh /opt/collector-download.sh
 RUN mkdir /data && chown 10001:10001 /data
 USER 10001:10001
 VOLUME /data

@@ -19,11 +19,30 @@ spec:
         runAsNonRoot: true
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
+      # Advisories and ends of support are too large for a ConfigMap. The first container fetches
+      # them before the collector starts, and the last one renews them every six hours.
+      initContainers:
+        - name: first-download
+          image: my-registry.example/usage-telemetry-collector:1.1.0
+          command: [sh, /opt/collector-download.sh, /data/.downloads]
+          volumeMounts:
+            - name: messages
+              mountPath: /data
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          resources:
+            requests: {cpu: 10m, memory: 16Mi}
+            limits: {memory: 64Mi}
       containers:
         - name: collector
           image: my-registry.example/usage-telemetry-collector:1.1.0
-          # The network of your Ingress controller. Without it, all senders share one rate limit.
-          args: ["--trusted-proxies=10.0.0.0/8"]
+          args:
+            # The network of your Ingress controller. Without it, all senders share one rate limit.
+            - --trusted-proxies=10.0.0.0/8
+            - --advisories=/data/.downloads/all.zip
+            - --versions=/data/.downloads/support.json
           env:
             - name: COLLECTOR_PAGE_PASSWORD
               valueFrom:
@@ -50,6 +69,19 @@ spec:
           readinessProbe:
             httpGet: {path: /health/ready, port: 8321}
             timeoutSeconds: 5
+        - name: downloads
+          image: my-registry.example/usage-telemetry-collector:1.1.0
+          command: [sh, /opt/collector-download.sh, /data/.downloads, "21600"]
+          volumeMounts:
+            - name: messages
+              mountPath: /data
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          resources:
+            requests: {cpu: 10m, memory: 16Mi}
+            limits: {memory: 64Mi}
   volumeClaimTemplates:
     - metadata:
         name: messages

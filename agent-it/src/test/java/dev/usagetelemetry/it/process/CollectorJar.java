@@ -62,6 +62,13 @@ public final class CollectorJar implements AutoCloseable {
         words(options, "store", "--data", messages(directory), "--from", topic));
   }
 
+  /** Starts a {@link #command} that has a port; returns when it listens. */
+  public static CollectorJar listening(JavaCommand command, Path directory) throws IOException {
+    var process = command.start();
+    process.awaitOnConsole(LISTENING);
+    return new CollectorJar(process, directory);
+  }
+
   private static String[] words(String[] options, String... first) {
     return Stream.concat(Stream.of(first), Stream.of(options)).toArray(String[]::new);
   }

@@ -79,7 +79,7 @@ final class OpenSearchOfMessages {
         .argument(options)
         .argument("opensearch:" + server.url(), "--user", "telemetry-" + name)
         .argument("--ca", server.security().authority().toString())
-        .variable("COLLECTOR_OPENSEARCH_PASSWORD", PASSWORD);
+        .variable("COLLECTOR_OPENSEARCH_PASSWORD", PASSWORD + "\n");
   }
 
   /** Whether a user may read this path. */
@@ -89,7 +89,7 @@ final class OpenSearchOfMessages {
 
   /**
    * How many documents each query for deleting in docs/running.md selects, with today as its day.
-   * This distribution lacks the module that would delete them.
+   * This distribution lacks the module that would delete them; {@link BadDaysIT} has it.
    */
   List<Integer> selectedForDeletion() throws Exception {
     var administrator = server.security().administrator(server.url());
@@ -98,8 +98,11 @@ final class OpenSearchOfMessages {
             .replace("2026-11-27", LocalDate.now(ZoneOffset.UTC).toString());
     var counts = new ArrayList<Integer>();
     for (var request :
-        Pattern.compile("POST (\\S+)/_delete_by_query.*\n(.*)").matcher(page).results().toList()) {
-      var answer = administrator.send("POST", request.group(1) + "/_count", request.group(2));
+        Pattern.compile("POST (\\S+)/_update_by_query.*\n(\\{\"query\".*), \"script\"")
+            .matcher(page)
+            .results()
+            .toList()) {
+      var answer = administrator.send("POST", request.group(1) + "/_count", request.group(2) + "}");
       counts.add(JsonMapper.shared().readTree(answer).path("count").asInt());
     }
     return counts;

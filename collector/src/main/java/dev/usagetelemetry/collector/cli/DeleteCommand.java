@@ -9,6 +9,8 @@ import dev.usagetelemetry.collector.store.KeptSchemas;
 import dev.usagetelemetry.collector.store.Selection;
 import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -131,7 +133,7 @@ final class DeleteCommand implements Callable<Integer> {
             out.println(folder.toAbsolutePath().relativize(each.file()) + ": " + describe(each)));
     out.flush();
     if (isConfirmed) {
-      findings = Deletion.erase(data, selection);
+      findings = Deletion.erase(toChange(data), selection);
     }
     out.println(summary(findings));
     out.flush();
@@ -145,6 +147,18 @@ final class DeleteCommand implements Callable<Integer> {
           unreadable.get() + " cannot be searched: restore or remove it, and run this again");
     }
     return 0;
+  }
+
+  /** A full disk may have no room for a scratch folder, but a whole day can still be removed. */
+  private DataFolder toChange(DataFolder asRead) throws IOException {
+    try {
+      return DataFolder.in(folder);
+    } catch (FileSystemException noScratch) {
+      if (!Files.isWritable(folder)) {
+        throw noScratch;
+      }
+      return asRead;
+    }
   }
 
   private Selection selection() {
@@ -212,6 +226,7 @@ final class DeleteCommand implements Callable<Integer> {
     return switch (finding.kind()) {
       case DAY -> messages(finding.messages());
       case SCHEMA -> "a schema with the field";
+      case LOG -> "damaged; only what matches in it is overwritten";
       case DISCARDED -> "damaged, so all that is in it goes";
       case UNREADABLE -> "cannot be read, and stays";
     };

@@ -12,7 +12,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,23 +54,17 @@ final class IntakeCommand implements Callable<Integer> {
     TopicCheck.start(settings);
     var unknown = new UnknownFields(metrics);
     var labels = new ServiceLabels(isOwnFleet, metrics, clock);
+    var reader = news.derived(now -> new MessageReader(now.chosen(), unknown, labels));
     try (var stopping = new GracefulShutdown(() -> {});
-        var topic = new TopicWriter(settings, clock)) {
-      Function<News.State, Collector.Served> served =
-          now ->
-              new Collector.Served(
-                  new MessageReader(now.chosen(), unknown, labels),
-                  new Documents(topic, metrics).with(now.notices()));
-      try (var collector = Collector.start(listening, metrics, topic, served.apply(news.state()))) {
-        Polling.start(
-            () -> {
-              if (news.refresh()) {
-                collector.serve(served.apply(news.state()));
-              }
-            });
-        listen.printAddress(collector.port(), news.state().chosen().all().size());
-        stopping.await();
-      }
+        var topic = new TopicWriter(settings, clock);
+        var collector =
+            Collector.start(
+                listening,
+                news.derived(now -> new Documents(topic::isUp, metrics).with(now.notices())),
+                new Collector.Receiving(reader, topic, metrics))) {
+      Polling.start(news::refresh);
+      listen.server().printAddress(collector.port(), news.state().chosen().all().size());
+      stopping.await();
     }
     return 0;
   }

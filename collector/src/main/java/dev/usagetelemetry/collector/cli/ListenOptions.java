@@ -1,11 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.intake.Networks;
-import dev.usagetelemetry.collector.server.Access;
 import dev.usagetelemetry.collector.server.Listening;
-import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of all commands that receive messages over HTTP. */
@@ -20,15 +16,6 @@ final class ListenOptions {
   private int port;
 
   @Option(
-      names = "--bind",
-      paramLabel = "ADDR",
-      defaultValue = "127.0.0.1",
-      description =
-          "The address to listen on. Without it, only this machine can connect. To keep others"
-              + " out, set COLLECTOR_PAGE_PASSWORD for readers and COLLECTOR_SENDER_TOKEN for senders.")
-  private String bind;
-
-  @Option(
       names = "--per-address",
       paramLabel = "N",
       defaultValue = "600",
@@ -37,45 +24,14 @@ final class ListenOptions {
           "How many requests an address may send per minute (${DEFAULT-VALUE}). 0: no limit.")
   private int perAddress;
 
-  @Option(
-      names = "--trusted-proxies",
-      split = ",",
-      paramLabel = "NETWORK",
-      defaultValue = "127.0.0.0/8,::1",
-      description =
-          "Proxies whose X-Forwarded-For or Forwarded tells who has sent a message, as addresses or"
-              + " networks such as 10.0.0.0/8 (${DEFAULT-VALUE}).")
-  private List<String> proxies;
-
-  @Option(
-      names = "--tls",
-      paramLabel = "KEYSTORE",
-      description =
-          "A PKCS#12 file with the certificate. Set its password in COLLECTOR_KEYSTORE_PASSWORD.")
-  private @Nullable Path keyStore;
+  @Mixin private ServerOptions server;
 
   /** Reads the secrets too, so call it before anything takes time or changes a file. */
   Listening listening(boolean isOwnFleet) {
-    var access = Access.of(System.getenv(), isOwnFleet);
-    var listening = new Listening(bind, port, perAddress, Networks.of(proxies), keyStore, access);
-    if (isOwnFleet && access.password() == null && !listening.isLoopback()) {
-      throw new IllegalArgumentException(
-          "with --own-fleet, a collector that other machines can reach needs " + Access.PASSWORD);
-    }
-    return listening;
+    return server.listening(port, perAddress, isOwnFleet);
   }
 
-  /**
-   * Says where it listens.
-   *
-   * @param port that it has got
-   */
-  void printAddress(int port, int products) {
-    System.out.printf("Listening on %s, for %d products%n", url(port), products);
-  }
-
-  String url(int port) {
-    var host = bind.contains(":") && !bind.startsWith("[") ? "[" + bind + "]" : bind;
-    return "%s://%s:%d/".formatted(keyStore == null ? "http" : "https", host, port);
+  ServerOptions server() {
+    return server;
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.store.LibraryLoader;
 import java.io.File;
@@ -8,15 +9,19 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code java -jar usage-telemetry-collector.jar COMMAND}. */
 @Command(
@@ -82,9 +87,26 @@ public final class Main implements Runnable {
     }
   }
 
+  /** Reads each {@code @file} with {@link OptionsFile}. */
+  private static final class WithOptionsFiles extends CommandLine {
+    WithOptionsFiles() {
+      super(new Main());
+    }
+
+    @Override
+    public ParseResult parseArgs(String... arguments) {
+      try {
+        return super.parseArgs(OptionsFile.expand(List.of(arguments)).toArray(String[]::new));
+      } catch (IOException | TypeConversionException unreadable) {
+        throw new ParameterException(this, FailureText.of(unreadable), unreadable);
+      }
+    }
+  }
+
   /** All commands, with what they print if they fail. */
   static CommandLine commandLine() {
-    return new CommandLine(new Main())
+    return new WithOptionsFiles()
+        .setExpandAtFiles(false)
         .registerConverter(Path.class, new TypedPath())
         .setUsageHelpWidth(WIDTH)
         .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command))
@@ -98,7 +120,9 @@ public final class Main implements Runnable {
 
   /** Prints one line for an expected failure. Any other is a bug and needs its stack trace. */
   private static int failed(Exception failure, CommandLine command) throws Exception {
-    if (failure instanceof IOException
+    if (failure instanceof UncheckedIOException wrapper) {
+      return failed(requireNonNull(wrapper.getCause()), command);
+    } else if (failure instanceof IOException
         || failure instanceof SQLException
         || failure instanceof IllegalArgumentException) {
       print(command, FailureText.of(failure));

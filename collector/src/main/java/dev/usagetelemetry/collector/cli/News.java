@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.notice.NoticeDocuments;
@@ -9,7 +11,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The schemas, versions and advisories of a running collector. A broken file of one kind does not
@@ -25,6 +33,7 @@ final class News {
   private final Reloaded<Advisories> advisories;
   private final ProductChoice choice;
   private final Clock clock;
+  private final List<Consumer<State>> followers = new ArrayList<>();
   private volatile State state;
 
   News(
@@ -46,11 +55,18 @@ final class News {
     return state;
   }
 
+  /** Something that is made from the state now, and again from each new one. */
+  synchronized <T> Supplier<T> derived(Function<State, T> maker) {
+    var value = new AtomicReference<>(maker.apply(state));
+    followers.add(next -> value.set(maker.apply(next)));
+    return () -> requireNonNull(value.get());
+  }
+
   /**
    * Whether there is a new state. Each day has one, since notices leave out the releases of later
    * days.
    */
-  boolean refresh() {
+  synchronized boolean refresh() {
     var hasSchemas = schemas.refresh(false);
     var hasVersions = versions.refresh(hasSchemas);
     var hasAdvisories = advisories.refresh(hasSchemas);
@@ -58,6 +74,7 @@ final class News {
         hasSchemas || hasVersions || hasAdvisories || !LocalDate.now(clock).equals(state.day());
     if (isNew) {
       state = combined();
+      followers.forEach(follower -> follower.accept(state));
     }
     return isNew;
   }

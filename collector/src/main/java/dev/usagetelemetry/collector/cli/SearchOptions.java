@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.cli;
 import dev.usagetelemetry.collector.fleet.FleetSender;
 import dev.usagetelemetry.collector.opensearch.Authorities;
 import dev.usagetelemetry.collector.opensearch.Cluster;
+import dev.usagetelemetry.collector.server.Secret;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -56,6 +57,6 @@ final class SearchOptions {
     if (password == null) {
       throw new IllegalArgumentException("set the password of " + user + " in " + PASSWORD);
     }
-    return user + ":" + password;
+    return user + ":" + Secret.withoutLineBreak(password);
   }
 }

@@ -4,23 +4,27 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.kafka.TopicReader;
 import dev.usagetelemetry.collector.opensearch.DocumentWriter;
-import dev.usagetelemetry.collector.reload.Polling;
-import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.DayFiles;
-import dev.usagetelemetry.collector.store.DayStore;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import dev.usagetelemetry.collector.server.Collector;
+import dev.usagetelemetry.collector.server.Documents;
+import dev.usagetelemetry.collector.server.Listening;
+import dev.usagetelemetry.collector.store.DayWriter;
+import dev.usagetelemetry.collector.store.TopicFolder;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Period;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Stores the messages of many intakes. */
 @Command(name = "store", description = "Reads messages from a Kafka topic and stores them.")
@@ -71,40 +75,70 @@ final class StoreCommand implements Callable<Integer> {
 
   @Mixin private ProductOptions known;
 
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      converter = Bounds.Port.class,
+      description =
+          "Serves /health and /metrics on this port, and from a folder also the page. 0 picks a free port and prints it.")
+  private @Nullable Integer port;
+
+  @Mixin private ServerOptions server;
+  @Mixin private ProductChoice choice;
+  @Mixin private FigureOptions figureOptions;
+
+  @Spec private CommandSpec spec;
+
   @Override
   public Integer call() throws Exception {
-    var reader = place.folder == null ? intoOpenSearch() : intoFolder(place.folder);
-    var stopping = new GracefulShutdown(reader::stop);
-    try {
-      System.out.println("Reading " + from);
-      reader.run();
-    } finally {
-      stopping.close();
+    requireNoUnusedOption();
+    var listening = port == null ? null : server.listening(port, 0, figureOptions.isOwnFleet());
+    var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    var settings = group == null ? kafka.settings(from) : kafka.settings(from).inGroup(group);
+    if (place.folder == null) {
+      var reader =
+          new TopicReader(
+              settings, new DocumentWriter(search.cluster(requireNonNull(place.cluster))), metrics);
+      var documents = new Documents(reader.progress()::isReady, metrics);
+      read(reader, listening, () -> documents);
+    } else {
+      var live = new LiveFolder(place.folder, keep, known, choice, figureOptions, metrics);
+      var writer = new DayWriter(live.data());
+      var reader =
+          new TopicReader(
+              settings, new TopicFolder(live.data(), writer, Clock.systemUTC()), metrics);
+      read(reader, listening, live.start(writer, reader.progress()::isReady));
     }
     return 0;
   }
 
-  private TopicReader intoFolder(Path folder) throws IOException {
-    var data = DataFolder.in(folder);
-    var schemas = known.reloaded(data, new SimpleMeterRegistry());
-    var archive = new Archive(data, schemas.get());
-    Polling.start(
-        () -> {
-          if (schemas.refresh(false)) {
-            archive.use(schemas.get());
-          }
-        });
-    return reader(TopicReader.Target.FOLDER, new DayFiles(data, archive, keep));
+  /** An option without an effect, such as --own-fleet without a page, would mislead. */
+  private void requireNoUnusedOption() {
+    refuseUnless(port != null, "--port", "server");
+    refuseUnless(port != null && place.folder != null, "--port and --data", "choice");
+    refuseUnless(port != null && place.folder != null, "--port and --data", "figureOptions");
   }
 
-  private TopicReader intoOpenSearch() throws IOException, NoSuchAlgorithmException {
-    var cluster = search.cluster(requireNonNull(place.cluster));
-    return reader(TopicReader.Target.OPENSEARCH, new DocumentWriter(cluster));
+  private void refuseUnless(boolean hasEffect, String needs, String mixin) {
+    for (var option : requireNonNull(spec.mixins().get(mixin)).options()) {
+      if (!hasEffect
+          && spec.commandLine().getParseResult().hasMatchedOption(option.longestName())) {
+        throw new ParameterException(spec.commandLine(), option.longestName() + " needs " + needs);
+      }
+    }
   }
 
-  private TopicReader reader(TopicReader.Target target, DayStore store) throws IOException {
-    var settings = kafka.settings(from);
-    return new TopicReader(
-        group == null ? settings : settings.inGroup(group), target, store, Clock.systemUTC());
+  private void read(
+      TopicReader reader, @Nullable Listening listening, Supplier<Documents> documents)
+      throws IOException, InterruptedException {
+    var stopping = new GracefulShutdown(reader::stop);
+    try (stopping;
+        var collector = listening == null ? null : Collector.start(listening, documents, null)) {
+      if (collector != null) {
+        System.out.printf("Listening on %s, for readers%n", server.url(collector.port()));
+      }
+      System.out.println("Reading " + from);
+      reader.run();
+    }
   }
 }

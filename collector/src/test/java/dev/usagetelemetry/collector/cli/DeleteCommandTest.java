@@ -3,16 +3,20 @@ package dev.usagetelemetry.collector.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.RefusedRequest;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.FolderText;
 import dev.usagetelemetry.collector.store.KeptSchemas;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -116,7 +120,10 @@ class DeleteCommandTest {
   @Tag("full")
   @Test
   void a_version_also_leaves_summaries_and_what_crashes_have_left() throws Exception {
-    assertThat(page()).contains("9.9.9");
+    // As a running collector does, which keeps summaries.
+    var data = DataFolder.in(folder);
+    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
+    new Archive(data, products).read(today, null, files -> maker.make(files, today));
     assertThat(FolderText.of(folder.resolve(".summaries"))).contains("9.9.9");
     Files.createFile(Files.createDirectory(folder.resolve(".scratch/process-1")).resolve("lock"));
     for (var name :
@@ -163,6 +170,61 @@ class DeleteCommandTest {
     Files.delete(folder.resolve("deleted-fields.txt"));
     assertThat(FolderText.of(folder)).doesNotContain("Planted", "engine");
     assertThat(left()).hasSize(10);
+  }
+
+  @Test
+  void a_damaged_log_loses_only_what_matches() throws Exception {
+    var log = folder.resolve(today + ".duckdb.wal.damaged");
+    var kept = new String(json("91", "1.0.0", "Disk"), UTF_8);
+    var bytes =
+        "shop\0"
+            + kept
+            + "\1"
+            + new String(json("92", "2.0.0", "Disk"), UTF_8)
+            + "\0\"2.0.0\",\"car";
+    Files.writeString(log, bytes);
+
+    assertThat(delete(0, "--product=kafka", "--version=1.0.0", "--yes"))
+        .contains("No message matches");
+    assertThat(log).hasContent(bytes);
+    delete(0, "--product=shop", "--version=2.0.0", "--yes");
+    assertThat(log).content().contains(kept).doesNotContain("2.0.0", receipt("92"));
+  }
+
+  @Tag("full")
+  @Test
+  void a_damaged_day_that_was_set_aside_is_named_and_goes_only_as_a_whole() throws Exception {
+    var damaged =
+        Files.copy(folder.resolve(today + ".duckdb"), folder.resolve(today + ".duckdb.damaged"));
+    var bytes = Files.readAllBytes(damaged);
+
+    delete(0, "--day=" + today.minusDays(1), "--yes");
+    assertThat(delete(1, "--receipt=" + receipt("01"), "--yes"))
+        .contains(damaged + " cannot be searched");
+    assertThat(damaged).hasBinaryContent(bytes);
+    delete(0, "--day=" + today, "--yes");
+    assertThat(damaged).isEmptyFile();
+  }
+
+  @Tag("full")
+  @Test
+  void a_preview_a_query_and_a_page_change_nothing_in_the_folder() throws Exception {
+    var before = files();
+
+    delete(0, "--receipt=" + receipt("01"));
+    run(0, "query", "versions", "--schema=" + schemas.get(0).file());
+    page();
+
+    assertThat(files()).isEqualTo(before);
+  }
+
+  private List<String> files() throws IOException {
+    try (var files = Files.walk(folder)) {
+      return files
+          .map(each -> each + " " + each.toFile().length() + " " + each.toFile().lastModified())
+          .sorted()
+          .toList();
+    }
   }
 
   @Tag("full")

@@ -17,7 +17,7 @@ class ListenOptionsTest {
     "[::1], http://[::1]:80/"
   })
   void the_address_is_printed_as_a_url(String bind, String url) {
-    assertThat(CommandLine.populateCommand(new ListenOptions(), "--bind", bind).url(80))
+    assertThat(CommandLine.populateCommand(new ListenOptions(), "--bind", bind).server().url(80))
         .isEqualTo(url);
   }
 

@@ -132,4 +132,15 @@ class TypedOptionsTest {
     assertThatThrownBy(() -> options.cluster("opensearch:http://127.0.0.1:9200"))
         .hasMessageContaining("in COLLECTOR_OPENSEARCH_PASSWORD");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--data=messages --own-fleet, --own-fleet needs --port and --data",
+    "--data=messages --bind=127.0.0.1, --bind needs --port",
+    "--to=opensearch:http://127.0.0.1:1 --port=0 --products=kafka, --products needs --port and --data"
+  })
+  void a_store_refuses_an_option_that_would_have_no_effect(String options, String line) {
+    assertThat(refusal(2, ("store --from=kafka:127.0.0.1:1/telemetry " + options).split(" ")))
+        .contains(line);
+  }
 }

@@ -72,15 +72,14 @@ class SlowBodiesIT {
             return true;
           }
         };
+    var reader = new MessageReader(Products.with(List.of()), new UnknownFields(metrics));
+    var documents = new Documents(store::isUp, metrics);
     collector =
         Collector.start(
             new Listening(
                 "127.0.0.1", 0, 0, Networks.of(List.of()), null, Access.of(Map.of(), false)),
-            metrics,
-            store,
-            new Collector.Served(
-                new MessageReader(Products.with(List.of()), new UnknownFields(metrics)),
-                new Documents(store, metrics)));
+            () -> documents,
+            new Collector.Receiving(() -> reader, store, metrics));
   }
 
   @AfterEach

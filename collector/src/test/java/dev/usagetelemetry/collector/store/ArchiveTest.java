@@ -29,7 +29,7 @@ class ArchiveTest {
       throws IOException {
     var data = DataFolder.in(folder);
     Files.createDirectories(folder.resolve("kafka"));
-    for (var age : List.of(1, 2, 3, 400)) {
+    for (var age : List.of(1, 2, 3, 9)) {
       var day = TODAY.minusDays(age);
       Files.createFile(data.packedDay("kafka", day));
       Files.writeString(data.openDay(day), "damaged");
@@ -42,25 +42,6 @@ class ArchiveTest {
     assertThat(data.packedDays("kafka")).isEqualTo(kept);
     assertThat(data.openDays()).isEqualTo(kept);
     assertThat(folder).isDirectoryNotContaining("glob:**" + TODAY.minusDays(3) + ".duckdb.wal");
-  }
-
-  @Test
-  void waits_for_an_hour_before_it_removes_many_days(@TempDir Path folder) throws IOException {
-    var data = DataFolder.in(folder);
-    Files.createDirectories(folder.resolve("kafka"));
-    for (var age = 1; age <= 90; age++) {
-      Files.createFile(data.packedDay("kafka", TODAY.minusDays(age)));
-    }
-    var clock = new HandTurnedClock("2026-11-27T12:00:00Z");
-    var expiry = new Expiry(data, clock);
-
-    expiry.remove(TODAY, Period.ofDays(9)); // somebody meant 90
-    assertThat(data.packedDays("kafka")).hasSize(90);
-    expiry.remove(TODAY, Period.ofDays(85));
-    assertThat(data.packedDays("kafka")).as("what expired in a few days").hasSize(85);
-    clock.turn(Duration.ofSeconds(3601));
-    expiry.remove(TODAY, Period.ofDays(9));
-    assertThat(data.packedDays("kafka")).hasSize(9);
   }
 
   @Test
@@ -97,9 +78,9 @@ class ArchiveTest {
           .store(new StoredMessage("kafka", new UUID(0, 1), "{\"version\":\"4.4.0\"}"))
           .toCompletableFuture()
           .get();
-      assertThat(store.openDay()).isNotNull();
+      assertThat(store.writer().isOpen(TODAY)).isTrue();
       clock.turn(Duration.ofSeconds(1));
-      await().until(() -> store.openDay() == null);
+      await().until(() -> !store.writer().isOpen(TODAY));
       new Archive(data, BUILT_IN).tidy(store.today(), Period.ofDays(9));
       assertThat(data.packedDays("kafka")).containsExactly(TODAY);
     }
@@ -113,9 +94,9 @@ class ArchiveTest {
     var archive = new Archive(data, BUILT_IN);
     try (var store = MessageStore.open(data, clock)) {
       clock.turn(Duration.ofDays(1));
-      await().until(() -> store.openDay() == null);
+      await().until(() -> !store.writer().isOpen(TODAY));
       clock.turn(Duration.ofDays(-1));
-      try (var reader = archive.connect(TODAY, TODAY, store)) {
+      try (var reader = archive.connect(TODAY, TODAY, store.writer())) {
         assertThat(reader).isNotNull();
         assertThat(store.store(new StoredMessage("kafka", new UUID(0, 1), "{}")))
             .succeedsWithin(Duration.ofSeconds(9));
@@ -134,8 +115,8 @@ class ArchiveTest {
         store.store(new StoredMessage("kafka", new UUID(0, 1), "{}")).toCompletableFuture().get();
         clock.turn(Duration.ofDays(1));
         for (var wasOpen = true; wasOpen; ) {
-          wasOpen = store.openDay() != null;
-          try (var reader = archive.connect(day, store.today(), store)) {
+          wasOpen = store.writer().isOpen(day);
+          try (var reader = archive.connect(day, store.today(), store.writer())) {
             assertThat(reader).isNotNull();
           }
         }

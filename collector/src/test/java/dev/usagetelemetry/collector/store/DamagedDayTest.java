@@ -77,6 +77,28 @@ class DamagedDayTest {
   }
 
   @Test
+  void aReaderGetsTheRestOfATornLogAndLeavesItAsItIs() throws IOException, SQLException {
+    var log = Path.of(file + ".wal");
+    var bytes = Files.readAllBytes(log);
+    bytes[bytes.length - 200] ^= 0x55;
+    Files.write(log, bytes);
+    try (var reader = DayFile.read(file, data.scratch())) {
+      assertThat(Relation.of(reader, "FROM messages").count())
+          .isBetween(GROUPS - 2L, (long) GROUPS);
+    }
+    assertThat(log).hasBinaryContent(bytes);
+    assertThat(data.damagedDays()).isEmpty();
+  }
+
+  @Test
+  void anEmptyFileThatAFullDiskHasLeftIsNotSetAside() throws IOException, SQLException {
+    data.removeOpenDay(DAY);
+    Files.createFile(file);
+    assertThat(messages()).isZero();
+    assertThat(data.damagedDays()).isEmpty();
+  }
+
+  @Test
   void aLogThatEndsInZerosLosesOnlyThem() throws IOException, SQLException {
     var log = Path.of(file + ".wal");
     var bytes = Files.readAllBytes(log);

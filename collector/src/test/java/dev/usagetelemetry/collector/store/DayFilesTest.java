@@ -35,7 +35,7 @@ class DayFilesTest {
     var messages = List.of(new StoredMessage("kafka", new UUID(0, 1), "{}"));
     try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       store.store(DAY, messages);
-      store.rest();
+      store.begin(DAY);
       var reader =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),

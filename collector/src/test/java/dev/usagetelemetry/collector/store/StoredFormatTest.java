@@ -27,7 +27,7 @@ class StoredFormatTest {
         var statement = open.createStatement();
         var rows = statement.executeQuery("SELECT number FROM format")) {
       assertThat(rows.next()).isTrue();
-      assertThat(rows.getInt(1)).isEqualTo(1);
+      assertThat(rows.getInt(1)).isEqualTo(2);
     }
 
     new ParquetWriter(data, BUILT_IN).pack(DAY);
@@ -38,7 +38,7 @@ class StoredFormatTest {
                 "SELECT decode(value) FROM parquet_kv_metadata(%s) WHERE decode(key) = 'format'"
                     .formatted(DuckDb.quoteLiteral(data.packedDay("kafka", DAY))))) {
       assertThat(rows.next()).isTrue();
-      assertThat(rows.getString(1)).isEqualTo("1");
+      assertThat(rows.getString(1)).isEqualTo("2");
     }
   }
 }

@@ -1,155 +1,107 @@
 package dev.usagetelemetry.collector.kafka;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.usagetelemetry.collector.store.DayStore;
 import dev.usagetelemetry.collector.store.NotStored;
-import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.store.TopicStore;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.UUID;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Reads messages from a Kafka topic and stores each under the day on which it arrived. It commits
- * offsets only after storing. A message that is read twice after a failure counts once.
+ * Reads messages from a Kafka topic and stores each under the day on which it arrived. While Kafka
+ * or the store is away, it waits. A message that is read twice after a failure counts once.
  */
 public final class TopicReader {
 
-  private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
-  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
-  /** Between two attempts while the store is down. */
-  private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
+  private final ClientSettings settings;
+  private final TopicStore store;
+  private final MeterRegistry metrics;
+  private final Progress progress = new Progress();
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final AtomicBoolean needsNewClients = new AtomicBoolean();
+  private volatile Subscription subscription;
 
-  /** Each kind of store has its own consumer group, unless the settings name one. */
-  public enum Target {
-    /** One reader fills it. */
-    FOLDER("usage-telemetry-store"),
-    /** Several readers may share the topic. */
-    OPENSEARCH("usage-telemetry-opensearch");
-
-    private final String group;
-
-    Target(String group) {
-      this.group = group;
-    }
+  /** Reads nothing yet. */
+  public TopicReader(ClientSettings settings, TopicStore store, MeterRegistry metrics) {
+    this.settings = settings;
+    this.store = store;
+    this.metrics = metrics;
+    this.subscription = new Subscription(settings, store, progress, metrics);
+    metrics.gauge("telemetry.store.behind.seconds", progress, Progress::secondsBehind);
   }
 
-  private final DayStore store;
-  private final Clock clock;
-  private final KafkaConsumer<String, String> consumer;
-  private @Nullable LocalDate today;
-  private boolean waits;
-
-  /** Continues where its consumer group has stopped. */
-  public TopicReader(ClientSettings settings, Target target, DayStore store, Clock clock) {
-    this.store = store;
-    this.clock = clock;
-    this.consumer =
-        settings.client(
-            Map.of(ConsumerConfig.GROUP_ID_CONFIG, target.group),
-            Map.of(
-                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                "earliest",
-                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                false),
-            all -> new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
-    var topic = settings.topic().name();
-    if (target == Target.FOLDER) {
-      consumer.subscribe(List.of(topic), new WholeTopic(consumer, topic));
-    } else {
-      consumer.subscribe(List.of(topic));
-    }
+  public Progress progress() {
+    return progress;
   }
 
   /**
-   * Reads until {@link #stop}, and closes the store. Start it again after a failure: it continues
-   * after the last stored message.
+   * Reads until {@link #stop}, and closes the store.
+   *
+   * @throws IOException if Kafka or the store refuses it before anything was stored, as for a wrong
+   *     password
    */
-  public void run() throws SQLException, IOException, InterruptedException {
-    try (consumer;
-        store) {
-      while (true) {
-        beginDay();
-        var records = consumer.poll(POLL_TIMEOUT);
-        if (records.isEmpty()) {
+  public void run() throws IOException, InterruptedException {
+    var clockWatch =
+        new ClockWatch(
+            () -> {
+              needsNewClients.set(true);
+              subscription.wakeUp();
+            });
+    try (store;
+        clockWatch) {
+      while (stopped.getCount() > 0) {
+        var cause = attempt();
+        if (cause.isPresent()) {
+          progress.waitFor(cause.get());
+          subscription.losePlace();
           store.rest();
-        } else {
-          store(records);
+          var unused = stopped.await(RETRY_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        if (needsNewClients.getAndSet(false)) {
+          subscription.close();
+          subscription = new Subscription(settings, store, progress, metrics);
         }
       }
-    } catch (WakeupException stopped) {
-      // stop() was called.
+    } finally {
+      subscription.close();
     }
   }
 
   /** Lets {@link #run} return. */
   public void stop() {
-    consumer.wakeup();
+    stopped.countDown();
   }
 
-  /** Packing may take five minutes; then Kafka gives up on the reader. */
-  private void beginDay() throws IOException, SQLException {
-    var now = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
-    if (!now.equals(today)) {
-      store.begin(now);
-      today = now;
-    }
-  }
-
-  private void store(ConsumerRecords<String, String> records)
-      throws SQLException, IOException, InterruptedException {
+  /** Returns why it has to wait, if it has to. */
+  private Optional<String> attempt() throws IOException, InterruptedException {
     try {
-      for (var day : byDay(records).entrySet()) {
-        store.store(day.getKey(), day.getValue());
-      }
-      consumer.commitSync();
-      waits = false;
+      subscription.read();
+      return Optional.empty();
     } catch (NotStored later) {
-      if (!waits) {
-        LOG.warn("Messages are waiting in Kafka: {}", later.getMessage());
+      return Optional.of(String.valueOf(later.getMessage()));
+    } catch (IOException | AuthenticationException | AuthorizationException refused) {
+      var line = TopicCheck.firstLine(refused);
+      // Once it has worked, the settings are right, and the refusal may pass.
+      if (!progress.hasStored()) {
+        throw new IOException(line, refused);
       }
-      waits = true;
-      for (var partition : records.partitions()) {
-        consumer.seek(partition, records.records(partition).get(0).offset());
-      }
-      Thread.sleep(RETRY_PAUSE.toMillis());
+      return Optional.of(line);
+    } catch (UnknownTopicOrPartitionException missing) {
+      return Optional.of("the topic %s does not exist".formatted(settings.topic().name()));
+    } catch (RetriableException away) {
+      return Optional.of("Kafka does not answer at " + settings.topic().brokers());
+    } catch (KafkaException failure) {
+      return Optional.of(TopicCheck.firstLine(failure));
     }
-  }
-
-  private static Map<LocalDate, List<StoredMessage>> byDay(
-      ConsumerRecords<String, String> records) {
-    var days = new TreeMap<LocalDate, List<StoredMessage>>();
-    for (var record : records) {
-      if (record.headers().lastHeader(TopicWriter.PRODUCT) != null) {
-        var day = LocalDate.ofInstant(Instant.ofEpochMilli(record.timestamp()), ZoneOffset.UTC);
-        days.computeIfAbsent(day, none -> new ArrayList<>()).add(message(record));
-      }
-    }
-    return days;
-  }
-
-  private static StoredMessage message(ConsumerRecord<String, String> record) {
-    var product = record.headers().lastHeader(TopicWriter.PRODUCT).value();
-    return new StoredMessage(
-        new String(product, UTF_8), UUID.fromString(record.key()), record.value());
   }
 }

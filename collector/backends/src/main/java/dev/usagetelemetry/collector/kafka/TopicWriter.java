@@ -6,13 +6,14 @@ import dev.usagetelemetry.collector.store.Destination;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import java.time.Clock;
-import java.time.Instant;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -36,27 +37,43 @@ public final class TopicWriter implements Destination, AutoCloseable {
 
   private final Topic topic;
   private final Clock clock;
-  private final KafkaProducer<String, String> producer;
-  private final BrokerProbe probe;
-  private volatile @Nullable Instant failed;
+  private final ClockWatch clockWatch;
+  private volatile KafkaProducer<String, String> producer;
+  private volatile BrokerProbe probe;
+
+  /** By {@link System#nanoTime}, since the clock may jump. */
+  private volatile @Nullable Long failed;
 
   public TopicWriter(ClientSettings settings, Clock clock) {
     this.topic = settings.topic();
     this.clock = clock;
-    this.producer =
-        settings.client(
-            Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip"),
-            Map.of(
-                ProducerConfig.ACKS_CONFIG,
-                "all",
-                ProducerConfig.MAX_BLOCK_MS_CONFIG,
-                PATIENCE_MILLIS / 2,
-                ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                PATIENCE_MILLIS / 2,
-                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-                PATIENCE_MILLIS),
-            all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
+    this.producer = producer(settings);
     this.probe = BrokerProbe.start(settings);
+    this.clockWatch = new ClockWatch(() -> reconnect(settings));
+  }
+
+  private void reconnect(ClientSettings settings) {
+    var oldProducer = producer;
+    var oldProbe = probe;
+    producer = producer(settings);
+    probe = BrokerProbe.start(settings);
+    oldProbe.close();
+    oldProducer.close(Duration.ofMillis(PATIENCE_MILLIS));
+  }
+
+  private static KafkaProducer<String, String> producer(ClientSettings settings) {
+    return settings.client(
+        Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip"),
+        Map.of(
+            ProducerConfig.ACKS_CONFIG,
+            "all",
+            ProducerConfig.MAX_BLOCK_MS_CONFIG,
+            PATIENCE_MILLIS / 2,
+            ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
+            PATIENCE_MILLIS / 2,
+            ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
+            PATIENCE_MILLIS),
+        all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
   }
 
   /** All messages of a node go to one partition, so that they stay in order. */
@@ -81,7 +98,7 @@ public final class TopicWriter implements Destination, AutoCloseable {
                 failed = null;
                 stored.complete(null);
               } else {
-                failed = clock.instant();
+                failed = System.nanoTime();
                 stored.completeExceptionally(failure);
               }
             });
@@ -95,12 +112,13 @@ public final class TopicWriter implements Destination, AutoCloseable {
 
   private boolean hasJustFailed() {
     var last = failed;
-    return last != null && !clock.instant().isAfter(last.plusSeconds(REST_SECONDS));
+    return last != null && System.nanoTime() - last < TimeUnit.SECONDS.toNanos(REST_SECONDS);
   }
 
   /** Sends the accepted messages first. */
   @Override
   public void close() {
+    clockWatch.close();
     probe.close();
     producer.close();
   }

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Base64;
 import javax.net.ssl.SSLContext;
@@ -71,13 +72,31 @@ public final class Cluster {
     if (authorization != null) {
       request.header("Authorization", authorization);
     }
-    var response = client.send(request.build(), BodyHandlers.ofByteArray());
+    var response = send(request.build());
     var answer = read(response);
     requireSuccess(response.statusCode(), answer.path("error"));
     if (!answer.at(list).isArray()) {
       throw new IOException("the answer is not from OpenSearch");
     }
     return answer;
+  }
+
+  /** Java's client gives no text for a refused connection or an unknown host. */
+  private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+    try {
+      return client.send(request, BodyHandlers.ofByteArray());
+    } catch (IOException failure) {
+      var cause = "nothing answers there";
+      for (Throwable each = failure; each != null; each = each.getCause()) {
+        if (each instanceof UnresolvedAddressException) {
+          cause = "its host name is unknown";
+        } else if (each.getMessage() != null) {
+          cause = each.getMessage();
+        }
+      }
+      throw new IOException(
+          "OpenSearch cannot be reached at %s: %s".formatted(url, cause), failure);
+    }
   }
 
   /** Reports only the type of an error: its reason quotes messages and names the user. */

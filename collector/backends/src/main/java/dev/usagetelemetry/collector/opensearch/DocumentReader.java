@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/** Reads the documents of nodes from OpenSearch, one day after the other. */
+/**
+ * Reads the messages in OpenSearch, day by day, and those of a node in the order of their arrival.
+ */
 public final class DocumentReader {
 
   private static final int AT_A_TIME = 5_000;
@@ -31,11 +33,14 @@ public final class DocumentReader {
         "aggs": {"day": {"terms": {"field": "day", "format": "yyyy-MM-dd", "size": 5000}}}}}}
       """;
 
-  /** Sorted by node. Each node is there once, so the paging needs no snapshot. */
+  /**
+   * A document never moves in this order, so the paging needs no snapshot. One that a release up to
+   * 1.1.0 wrote has no offset, and comes first.
+   */
   private static final String NEXT =
       """
-      {"size": %d, "track_total_hits": false, "_source": true, "sort": "node",
-        "query": {"term": {"day": "%s"}}, "search_after": ["%s"]}
+      {"size": %d, "track_total_hits": false, "_source": true, "query": {"term": {"day": "%s"}},
+        "sort": ["node", {"%s": {"missing": -1, "unmapped_type": "long"}}], "search_after": %s}
       """;
 
   private final Cluster cluster;
@@ -72,12 +77,16 @@ public final class DocumentReader {
       throws IOException, SQLException, NotStored, InterruptedException {
     var path = "/" + Indices.of(product, day) + "/_search" + WHOLE;
     var messages = new ArrayList<StoredMessage>();
-    var last = "";
+    var last = "[\"\", -1]";
     do {
       messages.clear();
-      for (var hit : cluster.post(path, NEXT.formatted(AT_A_TIME, day, last), HITS).at(HITS)) {
-        last = hit.at("/sort/0").asString();
-        messages.add(new StoredMessage(product, UUID.fromString(last), body(hit.path("_source"))));
+      for (var hit :
+          cluster
+              .post(path, NEXT.formatted(AT_A_TIME, day, DocumentWriter.OFFSET, last), HITS)
+              .at(HITS)) {
+        last = hit.path("sort").toString();
+        var node = UUID.fromString(hit.at("/sort/0").asString());
+        messages.add(new StoredMessage(product, node, body(hit.path("_source"))));
       }
       to.store(day, messages);
     } while (messages.size() == AT_A_TIME);

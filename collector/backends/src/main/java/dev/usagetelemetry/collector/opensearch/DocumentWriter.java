@@ -1,25 +1,39 @@
 package dev.usagetelemetry.collector.opensearch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.usagetelemetry.collector.store.DayStore;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.store.TopicRecord;
+import dev.usagetelemetry.collector.store.TopicStore;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 
-/** Writes an OpenSearch document for each node and day. A second one replaces the first. */
-public final class DocumentWriter implements DayStore {
+/**
+ * Writes an OpenSearch document for each message. It never replaces one, so a message that comes
+ * again counts once, and does not undo what an administrator has removed from its document.
+ */
+public final class DocumentWriter implements DayStore, TopicStore {
+
+  /** The place of a message in its partition, which orders the messages of a node. */
+  static final String OFFSET = "offset";
 
   private static final String DOCUMENT =
       """
-      {"index":{"_index":"%1$s","_id":"%3$s-%4$s"}}
-      {"product":"%2$s","day":"%3$s","node":"%4$s",%5$s}
+      {"create":{"_index":"%s","_id":"%s"}}
+      {"product":"%s","day":"%s","node":"%s","offset":%d,%s}
       """;
+
+  private static final int EXISTS = 409;
 
   /** Has a message as pieces of text, if the index cannot take its fields. */
   static final String UNINDEXED = "unindexed";
@@ -39,19 +53,24 @@ public final class DocumentWriter implements DayStore {
     this.cluster = cluster;
   }
 
+  @Override
+  public void store(LocalDate day, List<StoredMessage> messages)
+      throws NotStored, IOException, InterruptedException {
+    store(
+        IntStream.range(0, messages.size())
+            .mapToObj(at -> new TopicRecord("", at, day, messages.get(at)))
+            .toList());
+  }
+
   /**
    * Sends one request, and another for what the index cannot take. OpenSearch answers when its log
    * is on disk.
    */
   @Override
-  public void store(LocalDate day, List<StoredMessage> messages)
-      throws NotStored, IOException, InterruptedException {
-    // Only the last of a node, or the second request could replace a later message.
-    var last = new LinkedHashMap<List<Object>, StoredMessage>();
-    messages.forEach(message -> last.put(List.of(message.product(), message.node()), message));
+  public void store(List<TopicRecord> records) throws NotStored, IOException, InterruptedException {
     try {
-      var unfit = write(day, List.copyOf(last.values()), body -> "\"message\":" + body, UNFIT);
-      write(day, unfit, DocumentWriter::asText, Set.of());
+      var unfit = write(records, body -> "\"message\":" + body, UNFIT);
+      write(unfit, DocumentWriter::asText, Set.of());
     } catch (Cluster.Refusal permanent) {
       throw permanent;
     } catch (IOException temporary) {
@@ -60,37 +79,47 @@ public final class DocumentWriter implements DayStore {
   }
 
   /** Returns the messages that have failed with one of some errors. */
-  private List<StoredMessage> write(
-      LocalDate day,
-      List<StoredMessage> messages,
-      UnaryOperator<String> content,
-      Set<String> tolerated)
+  private List<TopicRecord> write(
+      List<TopicRecord> messages, UnaryOperator<String> content, Set<String> tolerated)
       throws IOException, InterruptedException {
     if (messages.isEmpty()) {
       return List.of(); // OpenSearch would refuse the request
     }
     var documents = new StringBuilder();
-    for (var message : messages) {
-      var index = Indices.of(message.product(), day);
+    for (var record : messages) {
+      var message = record.message();
       documents.append(
           DOCUMENT.formatted(
-              index, message.product(), day, message.node(), content.apply(message.body())));
+              Indices.of(message.product(), record.day()),
+              id(record),
+              message.product(),
+              record.day(),
+              message.node(),
+              record.offset(),
+              content.apply(message.body())));
     }
     var items = cluster.post("/_bulk", documents.toString(), "/items").path("items");
     if (items.size() != messages.size()) {
       throw new IOException(
           "OpenSearch answered for " + items.size() + " of " + messages.size() + " messages");
     }
-    var failed = new ArrayList<StoredMessage>();
+    var failed = new ArrayList<TopicRecord>();
     for (var at = 0; at < items.size(); at++) {
-      var written = items.path(at).path("index");
+      var written = items.path(at).valueStream().findFirst().orElse(MissingNode.getInstance());
       if (tolerated.contains(written.at("/error/type").asString(""))) {
         failed.add(messages.get(at));
-      } else {
+      } else if (written.path("status").asInt(0) != EXISTS) {
         Cluster.requireSuccess(written.path("status").asInt(0), written.path("error"));
       }
     }
     return List.copyOf(failed);
+  }
+
+  /** A digest, so that an emptied document tells nothing. */
+  private static UUID id(TopicRecord record) {
+    var message = record.message();
+    return UUID.nameUUIDFromBytes(
+        (record.day() + " " + message.node() + " " + message.content()).getBytes(UTF_8));
   }
 
   private static String asText(String body) {

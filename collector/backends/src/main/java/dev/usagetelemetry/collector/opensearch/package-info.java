@@ -1,4 +1,4 @@
-/** OpenSearch as a store: a document for each node and day. */
+/** OpenSearch as a store: a document for each message. */
 @NullMarked
 package dev.usagetelemetry.collector.opensearch;
 

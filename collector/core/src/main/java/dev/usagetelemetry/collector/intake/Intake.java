@@ -11,7 +11,6 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,13 +73,17 @@ public final class Intake {
     this.counts = new MessageCounts(metrics);
     this.notices = notices;
     this.refusals = new Refusals(metrics, reader, store);
-    engine.setPeriodic(
-        REFUSALS_MILLIS, now -> engine.executeBlocking(Executors.callable(refusals::store)));
+    for (var product : reader.get().productIds()) {
+      reader.get().expect(product);
+      refusals.expect(product);
+      counts.expect(product);
+    }
+    engine.setPeriodic(REFUSALS_MILLIS, now -> engine.executeBlocking(refusals::store));
   }
 
   /** Stores what it has counted. Call it after the last answer. */
   public void finish() {
-    refusals.store();
+    refusals.store().join();
   }
 
   /** Counts a post to a path that takes no messages. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.intake;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,14 +38,29 @@ final class LossLog {
     this.log = log;
   }
 
+  /** Lets the counters of a product begin at 0: Prometheus sees no increase in a new series. */
+  void expect(String product, Enum<?>[] reasons) {
+    for (var reason : reasons) {
+      counter(series(product, reason)).increment(0);
+    }
+  }
+
+  private static Series series(String product, Enum<?> reason) {
+    return new Series(product, reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+  }
+
+  private Counter counter(Series series) {
+    return registry.counter(metric, "product", series.product(), "reason", series.reason());
+  }
+
   /**
    * Counts one.
    *
    * @param product never a sender's text, so that the number of series is bounded
    */
   void count(String product, Enum<?> reason, Supplier<String> line) {
-    var series = new Series(product, reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    registry.counter(metric, "product", series.product(), "reason", series.reason()).increment();
+    var series = series(product, reason);
+    counter(series).increment();
     if (isDue(series)) {
       log.accept(
           "%s. This is logged once an hour; %s_total counts each"
@@ -54,7 +70,9 @@ final class LossLog {
 
   private synchronized boolean isDue(Series series) {
     var now = clock.instant();
-    if (now.isBefore(quietUntil.getOrDefault(series, now))) {
+    var until = quietUntil.getOrDefault(series, now);
+    // A clock that is set back does not lengthen the hour.
+    if (now.isBefore(until) && !now.plus(BETWEEN).isBefore(until)) {
       return false;
     }
     quietUntil.put(series, now.plus(BETWEEN));

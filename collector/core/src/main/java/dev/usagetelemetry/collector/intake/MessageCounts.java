@@ -20,6 +20,11 @@ final class MessageCounts {
             .register(registry);
   }
 
+  /** Lets the counter of a product begin at 0. */
+  void expect(String product) {
+    registry.counter("telemetry.messages", "product", product).increment(0);
+  }
+
   /** Counts a message of a known product. */
   void count(String product) {
     registry.counter("telemetry.messages", "product", product).increment();

@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.store.Precision;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -37,6 +38,17 @@ public final class MessageReader {
     this.finder = new ProductFinder(products);
     this.unknown = unknown;
     this.labels = labels;
+  }
+
+  /** The ids of the products whose messages it takes. */
+  List<String> productIds() {
+    return products.all().stream().map(Product::id).toList();
+  }
+
+  /** Lets the counters of what a product's messages lose begin at 0. */
+  void expect(String product) {
+    unknown.expect(product);
+    labels.expect(product);
   }
 
   /** Reads a synthetic message: the first one loads classes for seconds on a busy machine. */

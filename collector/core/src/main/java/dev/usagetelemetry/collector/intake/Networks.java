@@ -41,7 +41,7 @@ public final class Networks {
   }
 
   /** Whether this is the text of an IP address in one of the networks. */
-  boolean contain(@Nullable String address) {
+  public boolean contain(@Nullable String address) {
     var parsed = address == null ? null : NetUtil.createInetAddressFromIpAddressString(address);
     return parsed != null && contain(parsed);
   }

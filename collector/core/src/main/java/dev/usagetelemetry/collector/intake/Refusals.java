@@ -6,10 +6,11 @@ import dev.usagetelemetry.collector.store.Destination;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.RefusedCounts;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -66,6 +67,11 @@ final class Refusals {
     this.losses = new LossLog(metrics, "telemetry.messages.refused");
     this.reader = reader;
     this.store = store;
+    expect(NO_PRODUCT);
+  }
+
+  void expect(String product) {
+    losses.expect(product, Reason.values());
   }
 
   /** Counts a message, or a request that was not read. */
@@ -98,15 +104,29 @@ final class Refusals {
     }
   }
 
-  /** Stores the counts since the last call. Those that cannot be stored wait for the next one. */
-  synchronized void store() {
+  /**
+   * Stores the counts since the last call. Those that cannot be stored wait for the next one. No
+   * thread waits for the result, since a deletion may hold the store for minutes.
+   */
+  synchronized CompletableFuture<?> store() {
+    var pending = new ArrayList<CompletableFuture<?>>();
     for (var product : List.copyOf(unstored.keySet())) {
       var count = requireNonNull(unstored.remove(product));
+      Runnable keep = () -> unstored.merge(product, count, Long::sum);
       try {
-        store.store(RefusedCounts.message(product, count)).toCompletableFuture().join();
-      } catch (NotStored | CompletionException later) {
-        unstored.merge(product, count, Long::sum);
+        pending.add(
+            store
+                .store(RefusedCounts.message(product, count))
+                .exceptionally(
+                    later -> {
+                      keep.run();
+                      return null;
+                    })
+                .toCompletableFuture());
+      } catch (NotStored later) {
+        keep.run();
       }
     }
+    return CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -33,6 +33,10 @@ public final class ServiceLabels {
     this.clock = clock;
   }
 
+  void expect(String product) {
+    losses.expect(product, Reason.values());
+  }
+
   /** Adds a label to a message that is about to be stored, and says whether it has. */
   boolean add(String label, String product, ObjectNode message) {
     if (label.isEmpty()) {

@@ -21,6 +21,10 @@ public final class UnknownFields {
     this.losses = new LossLog(registry, "telemetry.values.dropped");
   }
 
+  void expect(String product) {
+    losses.expect(product, Dropped.Reason.values());
+  }
+
   void count(String product, Dropped dropped) {
     losses.count(product, dropped.reason(), () -> line(product, dropped));
     var name = product + "." + dropped.field();

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,40 @@ public final class CurrentPage {
   private static final Duration MOMENT = Duration.ofSeconds(2);
   private static final Duration BETWEEN_RENEWALS = Duration.ofHours(1);
 
-  private record Made(String html, String json, String metrics, Instant until) {}
+  /**
+   * A page in all its forms.
+   *
+   * @param note says why there is no newer one; empty unless making one has failed
+   * @param from and {@code until} are the times between which it is reused. A clock may also jump
+   *     back
+   */
+  private record Made(
+      String plainHtml, String json, String metrics, String note, Instant from, Instant until) {
+    String html() {
+      return note.isEmpty()
+          ? plainHtml
+          : plainHtml.replaceFirst("</h1>", "$0" + Matcher.quoteReplacement(note));
+    }
+
+    Made reused(String newNote, Instant newFrom, Instant newUntil) {
+      return new Made(plainHtml, json, metrics, newNote, newFrom, newUntil);
+    }
+  }
+
+  /** A failure whose cause readers may know. */
+  public static final class Explained extends Exception {
+    private final String forReaders;
+
+    /**
+     * The log gets the message of the cause.
+     *
+     * @param forReaders a constant without markup, since it becomes a part of the page
+     */
+    public Explained(String forReaders, Exception cause) {
+      super(cause.getMessage(), cause);
+      this.forReaders = forReaders;
+    }
+  }
 
   private final Callable<Figures> maker;
   private final Executor executor;
@@ -41,6 +76,7 @@ public final class CurrentPage {
   private @Nullable CompletableFuture<Made> next;
   private Duration tookBefore = Duration.ZERO;
   private Duration usual = Duration.ZERO;
+  private volatile boolean hasFailed;
 
   /**
    * Makes nothing yet.
@@ -76,7 +112,7 @@ public final class CurrentPage {
 
   private synchronized void expire() {
     if (last != null) {
-      last = new Made(last.html(), last.json(), last.metrics(), Instant.MIN);
+      last = last.reused(last.note(), Instant.MIN, Instant.MIN);
     }
     renew();
   }
@@ -103,7 +139,8 @@ public final class CurrentPage {
 
   private synchronized CompletableFuture<Made> current() {
     var isMaking = next != null;
-    if (last != null && (isMaking || !clock.instant().isAfter(last.until()))) {
+    var now = clock.instant();
+    if (last != null && (isMaking || (!now.isBefore(last.from()) && !now.isAfter(last.until())))) {
       return CompletableFuture.completedFuture(last);
     }
     if (next != null) {
@@ -122,21 +159,55 @@ public final class CurrentPage {
   }
 
   private void make(CompletableFuture<Made> to) {
+    var before = clock.instant();
     try {
-      var before = clock.instant();
       var figures = maker.call();
       var html = Page.html(figures);
       var json = Page.json(figures);
       var metrics = FigureMetrics.text(figures);
       var now = clock.instant();
-      var made = new Made(html, json, metrics, now.plus(reuse(Duration.between(before, now))));
+      var made =
+          new Made(html, json, metrics, "", now, now.plus(reuse(Duration.between(before, now))));
+      hasFailed = false;
       finish(made);
       to.complete(made);
     } catch (Exception | Error failure) {
-      LOG.warn("The page cannot be made: {}", failure.toString());
-      finish(null);
-      to.completeExceptionally(failure);
+      if (!hasFailed) {
+        LOG.warn(
+            "The page cannot be made: {}",
+            failure instanceof Explained ? failure.getMessage() : failure.toString());
+      }
+      hasFailed = true;
+      var kept = keepLast(failure);
+      finish(kept);
+      if (kept == null) {
+        to.completeExceptionally(failure);
+      } else {
+        to.complete(kept);
+      }
     }
+  }
+
+  /** An old page is better than none, if it says that it is old. */
+  private synchronized @Nullable Made keepLast(Throwable failure) {
+    var note =
+        "<p role=\"note\"><b>Note:</b> This page is out of date. A new one cannot be made: %s.</p>"
+            .formatted(cause(failure));
+    var now = clock.instant();
+    return last == null ? null : last.reused(note, now, now.plus(reuse(tookBefore)));
+  }
+
+  /** Why a page could not be made, in words that anybody may read. */
+  public static String cause(Throwable failure) {
+    var own = failure instanceof CompletionException ? failure.getCause() : failure;
+    return own instanceof Explained explained
+        ? explained.forReaders
+        : "the log of the collector has the cause";
+  }
+
+  /** Whether the last attempt at a page has failed. */
+  public boolean hasFailed() {
+    return hasFailed;
   }
 
   /**

@@ -9,11 +9,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param password of readers; null if anybody may read
  * @param token of senders; null if anybody may send
+ * @param oldToken that senders may still use while their token is being changed; null if none
  * @param isOwnFleet whether it has the names of services, which must never be public
  */
-public record Access(@Nullable Secret password, @Nullable Secret token, boolean isOwnFleet) {
+public record Access(
+    @Nullable Secret password,
+    @Nullable Secret token,
+    @Nullable Secret oldToken,
+    boolean isOwnFleet) {
   public static final String PASSWORD = "COLLECTOR_PAGE_PASSWORD";
   public static final String TOKEN = "COLLECTOR_SENDER_TOKEN";
+
+  /** A variable of its own, since a token may have a comma or any other separator. */
+  public static final String OLD_TOKEN = "COLLECTOR_OLD_SENDER_TOKEN";
 
   /**
    * Reads the secrets from environment variables.
@@ -22,17 +30,26 @@ public record Access(@Nullable Secret password, @Nullable Secret token, boolean 
    */
   public static Access of(Map<String, String> variables, boolean isOwnFleet) {
     var password = read(variables, PASSWORD);
-    var token = read(variables, TOKEN);
+    var token = token(variables, TOKEN, password);
+    var oldToken = token(variables, OLD_TOKEN, password);
+    if (oldToken != null && token == null) {
+      throw new IllegalArgumentException(OLD_TOKEN + " needs the new token in " + TOKEN);
+    }
+    return new Access(password.map(Secret::new).orElse(null), token, oldToken, isOwnFleet);
+  }
+
+  private static @Nullable Secret token(
+      Map<String, String> variables, String name, Optional<String> password) {
+    var token = read(variables, name);
     if (password.isPresent() && password.equals(token)) {
       throw new IllegalArgumentException(
-          PASSWORD + " and " + TOKEN + " must differ, or every sender could read the page");
+          PASSWORD + " and " + name + " must differ, or every sender could read the page");
     }
     if (token.isPresent() && !token.get().matches("[ -~]+")) {
       throw new IllegalArgumentException(
-          TOKEN + " must be one line of ASCII, since it is sent in a header field");
+          name + " must be one line of ASCII, since it is sent in a header field");
     }
-    return new Access(
-        password.map(Secret::new).orElse(null), token.map(Secret::new).orElse(null), isOwnFleet);
+    return token.map(Secret::new).orElse(null);
   }
 
   /** A secret that comes from a file often ends with a line break. */

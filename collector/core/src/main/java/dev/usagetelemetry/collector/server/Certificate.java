@@ -23,13 +23,13 @@ final class Certificate {
   private static final long BETWEEN = Duration.ofSeconds(30).toMillis();
 
   private final Path file;
-  private final char[] password;
+  private final String password;
   private volatile FileTime read;
 
   /** Looks at the file, but does not read it yet. */
   Certificate(Path file, String password) throws IOException {
     this.file = file;
-    this.password = password.toCharArray();
+    this.password = password;
     this.read = Files.getLastModifiedTime(file);
   }
 
@@ -39,9 +39,22 @@ final class Certificate {
    * @throws IOException if it is not a key store, or the password is wrong
    */
   ServerSSLOptions options() throws IOException {
+    var meant = Secret.withoutLineBreak(password);
+    try {
+      return options(meant.toCharArray());
+    } catch (IOException refused) {
+      if (meant.equals(password)) {
+        throw refused;
+      }
+      // The key store may have been made with the line break.
+      return options(password.toCharArray());
+    }
+  }
+
+  private ServerSSLOptions options(char[] secret) throws IOException {
     try {
       var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(KeyStore.getInstance(file.toFile(), password), password);
+      keys.init(KeyStore.getInstance(file.toFile(), secret), secret);
       return new ServerSSLOptions()
           .setKeyCertOptions(KeyCertOptions.wrap(keys))
           .setUseAlpn(true)

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.server;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.intake.Intake;
@@ -18,8 +17,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Receives messages over HTTP, and serves documents. */
 public final class Collector implements AutoCloseable {
@@ -36,29 +35,34 @@ public final class Collector implements AutoCloseable {
   /** Longer than a message may take. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(20);
 
-  /** What changes with the schemas, the versions and the advisories. */
-  public record Served(MessageReader reader, Documents documents) {}
+  /**
+   * What a server needs to take messages.
+   *
+   * @param reader is asked for each request, since it changes with the schemas
+   */
+  public record Receiving(
+      Supplier<MessageReader> reader, Destination store, MeterRegistry metrics) {}
 
   private final Vertx engine;
   private final HttpServer server;
-  private final Intake intake;
-  private final AtomicReference<Served> served;
+  private final @Nullable Intake intake;
 
-  private Collector(
-      Vertx engine, HttpServer server, Intake intake, AtomicReference<Served> served) {
+  private Collector(Vertx engine, HttpServer server, @Nullable Intake intake) {
     this.engine = engine;
     this.server = server;
     this.intake = intake;
-    this.served = served;
   }
 
   /**
    * Starts to listen.
    *
+   * @param documents is asked for each request, since they change with the schemas, the versions
+   *     and the advisories
+   * @param receiving null for a process that only serves documents
    * @throws IOException if it cannot; says why in one line
    */
   public static Collector start(
-      Listening listening, MeterRegistry metrics, Destination store, Served first)
+      Listening listening, Supplier<Documents> documents, @Nullable Receiving receiving)
       throws IOException {
     // It serves no files, and so needs no folder to copy them to.
     var files =
@@ -70,23 +74,23 @@ public final class Collector implements AutoCloseable {
                 listening.keyStore() == null ? new ContinueBeforeUpgrade.Choice() : Transport.NIO)
             .build();
     try {
-      var served = new AtomicReference<>(first);
-      Supplier<Served> now = () -> requireNonNull(served.get());
       var intake =
-          new Intake(
-              engine,
-              listening.mostInAMinute(),
-              listening.proxies(),
-              () -> now.get().reader(),
-              store,
-              metrics,
-              () -> now.get().documents().notices());
-      var guard = new Guard(engine, listening, new Routes(() -> now.get().documents(), intake));
+          receiving == null
+              ? null
+              : new Intake(
+                  engine,
+                  listening.mostInAMinute(),
+                  listening.proxies(),
+                  receiving.reader(),
+                  receiving.store(),
+                  receiving.metrics(),
+                  () -> documents.get().notices());
+      var guard = new Guard(engine, listening, new Routes(documents, intake));
       var server = listen(engine, listening, guard);
       if (!listening.isLoopback()) {
         guard.warnIfPublic();
       }
-      return new Collector(engine, server, intake, served);
+      return new Collector(engine, server, intake);
     } catch (IOException | RuntimeException unusable) {
       await(engine.close());
       throw unusable;
@@ -131,11 +135,6 @@ public final class Collector implements AutoCloseable {
     return future.toCompletionStage().toCompletableFuture().join();
   }
 
-  /** Takes effect with the next request. */
-  public void serve(Served next) {
-    served.set(next);
-  }
-
   /** The port that it listens on. */
   public int port() {
     return server.actualPort();
@@ -145,7 +144,9 @@ public final class Collector implements AutoCloseable {
   @Override
   public void close() {
     await(server.shutdown(LAST_ANSWERS));
-    intake.finish();
+    if (intake != null) {
+      intake.finish();
+    }
     await(engine.close());
   }
 }

@@ -7,7 +7,6 @@ import dev.usagetelemetry.collector.notice.NoticeDocuments;
 import dev.usagetelemetry.collector.page.CurrentPage;
 import dev.usagetelemetry.collector.page.DictionaryPage;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.Destination;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,10 +35,10 @@ public final class Documents {
   private NoticeReplies notices = new NoticeReplies(NoticeDocuments.NONE);
 
   /** What every collector tells about itself. */
-  public Documents(Destination store, PrometheusMeterRegistry metrics) {
+  public Documents(BooleanSupplier isReady, PrometheusMeterRegistry metrics) {
     put("/metrics", () -> Reply.document(200, METRICS, metrics.scrape()));
     for (var path : new String[] {"/health", "/health/ready"}) {
-      put(path, () -> health(store.isUp()));
+      put(path, () -> health(isReady.getAsBoolean()));
     }
     put("/health/live", () -> health(true));
   }
@@ -75,12 +75,13 @@ public final class Documents {
   private static Future<String> inTime(CompletionStage<String> page) {
     return Future.fromCompletionStage(page)
         .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof TimeoutException
-                        ? new RefusedRequest(503, "the page is still being made, reload it later")
-                        : failure));
+        .recover(failure -> Future.failedFuture(new RefusedRequest(503, whyNoPage(failure))));
+  }
+
+  private static String whyNoPage(Throwable failure) {
+    return failure instanceof TimeoutException
+        ? "the page is still being made, reload it later"
+        : "the page cannot be made: " + CurrentPage.cause(failure);
   }
 
   private void put(String path, Supplier<Reply> document) {

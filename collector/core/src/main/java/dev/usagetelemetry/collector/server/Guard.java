@@ -1,12 +1,15 @@
 package dev.usagetelemetry.collector.server;
 
+import dev.usagetelemetry.collector.intake.Networks;
 import dev.usagetelemetry.collector.intake.Reply;
 import dev.usagetelemetry.collector.intake.Senders;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -18,7 +21,9 @@ final class Guard implements Handler<HttpServerRequest> {
 
   /** Through a proxy, others reach even a collector that listens on loopback. */
   private static final List<String> OF_A_PROXY =
-      List.of("X-Forwarded-For", "Forwarded", "X-Real-IP");
+      List.of("X-Forwarded-For", "Forwarded", "X-Real-IP", "X-Forwarded-Host", "Via");
+
+  private static final Networks LOOPBACK = Networks.of(List.of("127.0.0.0/8", "::1"));
 
   private final Access access;
   private final Routes routes;
@@ -33,7 +38,9 @@ final class Guard implements Handler<HttpServerRequest> {
       logins.put(Audience.READERS, Login.withPassword(access.password(), engine, senders, routes));
     }
     if (access.token() != null) {
-      logins.put(Audience.SENDERS, Login.withToken(access.token(), engine, senders, routes));
+      logins.put(
+          Audience.SENDERS,
+          Login.withToken(access.token(), access.oldToken(), engine, senders, routes));
     }
   }
 
@@ -49,9 +56,32 @@ final class Guard implements Handler<HttpServerRequest> {
       login.admit(request);
     } else if (audience == Audience.READERS && isForwarded && access.isOwnFleet()) {
       Reply.text(403, "behind a proxy, --own-fleet needs " + Access.PASSWORD).to(request);
+    } else if (audience == Audience.READERS
+        && access.isOwnFleet()
+        && routes.hasFigures(request)
+        && !isDirect(request)) {
+      Reply.text(
+              403,
+              "without "
+                  + Access.PASSWORD
+                  + ", --own-fleet answers only at localhost or 127.0.0.1, and not in HTTP/1.0")
+          .to(request);
     } else {
       routes.answer(request);
     }
+  }
+
+  /**
+   * A proxy passes its own name on, and a web page can point its name at 127.0.0.1, so no name is
+   * looked up. nginx by default names the address that it connects to, but speaks HTTP/1.0.
+   */
+  private static boolean isDirect(HttpServerRequest request) {
+    var authority = request.authority();
+    if (authority == null || request.version() == HttpVersion.HTTP_1_0) {
+      return false;
+    }
+    var host = authority.host().toLowerCase(Locale.ROOT);
+    return host.matches("(.+\\.)?localhost\\.?") || LOOPBACK.contain(host);
   }
 
   /** For when it shows that others can reach the collector. */

@@ -16,7 +16,9 @@ import io.vertx.ext.web.handler.AuthenticationHandler;
 import io.vertx.ext.web.handler.BasicAuthHandler;
 import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
 import java.time.Clock;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Checks the credentials of a request with one of Vert.x's handlers, and limits wrong guesses. */
 final class Login {
@@ -59,11 +61,20 @@ final class Login {
         "this needs the password of the page, under any user name");
   }
 
-  /** A bearer token. */
-  static Login withToken(Secret token, Vertx engine, Senders senders, Routes routes) {
+  /** A bearer token, or the one before it. */
+  static Login withToken(
+      Secret token, @Nullable Secret old, Vertx engine, Senders senders, Routes routes) {
+    var oldUses = new OldTokenLog();
     var handler =
         SimpleAuthenticationHandler.create()
-            .authenticate(context -> check(token, bearer(credentials(context.request()))));
+            .authenticate(
+                context -> {
+                  var given = bearer(credentials(context.request()));
+                  var admitted = check(token, given);
+                  return admitted.failed() && old != null
+                      ? check(old, given).onSuccess(sender -> oldUses.note())
+                      : admitted;
+                });
     return new Login(
         engine,
         senders,
@@ -115,5 +126,20 @@ final class Login {
 
   private static String credentials(HttpServerRequest request) {
     return requireNonNullElse(request.getHeader(HttpHeaders.AUTHORIZATION), "");
+  }
+
+  /** Tells the operator whether the old token is still needed. */
+  private static final class OldTokenLog {
+    private static final long HOUR = Duration.ofHours(1).toNanos();
+
+    private long loggedAt = System.nanoTime() - HOUR;
+
+    synchronized void note() {
+      if (System.nanoTime() - loggedAt >= HOUR) {
+        loggedAt = System.nanoTime();
+        LoggerFactory.getLogger(Login.class)
+            .info("A server still sends {}. This is logged once an hour", Access.OLD_TOKEN);
+      }
+    }
   }
 }

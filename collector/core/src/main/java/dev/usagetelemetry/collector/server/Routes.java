@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,16 +31,18 @@ final class Routes {
       Pattern.compile("/health(/live|/ready)?|/what-we-collect/[^/]+|/notices/[^/]+");
 
   private final Supplier<Documents> documents;
-  private final Intake intake;
 
-  Routes(Supplier<Documents> documents, Intake intake) {
+  /** Null in a process that takes no messages over HTTP. */
+  private final @Nullable Intake intake;
+
+  Routes(Supplier<Documents> documents, @Nullable Intake intake) {
     this.documents = documents;
     this.intake = intake;
   }
 
   /** Whom the answer to a request is for. A post never reads a document. */
   Audience audience(HttpServerRequest request) {
-    if (request.method().equals(HttpMethod.POST)) {
+    if (intake != null && request.method().equals(HttpMethod.POST)) {
       return Audience.SENDERS;
     }
     return asksForNotices(request)
@@ -48,13 +51,18 @@ final class Routes {
         : Audience.READERS;
   }
 
+  /** Whether the answer to a reader may have figures, and so the names of services. */
+  boolean hasFigures(HttpServerRequest request) {
+    return !path(request).equals("/metrics");
+  }
+
   boolean hasPage() {
     return documents.get().at("/").isPresent();
   }
 
   /** The answer to a request without the right credentials. */
   Reply refusal(HttpServerRequest request, RefusedRequest refused) {
-    return request.method().equals(HttpMethod.POST)
+    return intake != null && request.method().equals(HttpMethod.POST)
         ? intake.refuseStranger(post(request), refused)
         : Reply.failed(refused);
   }
@@ -72,10 +80,15 @@ final class Routes {
     var document = documents.get().at(path);
     var isEndpoint = ENDPOINT.matcher(path).matches();
     var post = post(request);
-    if (asksForNotices(request)) {
+    if (intake != null && asksForNotices(request)) {
       return Future.succeededFuture(intake.notices(post));
     } else if (document.isPresent() && READS.contains(request.method())) {
       return document.get().apply(request.headers());
+    } else if (intake == null) {
+      return Future.succeededFuture(
+          document.isPresent()
+              ? Reply.notAllowed("GET, HEAD")
+              : Reply.text(404, "there is nothing here"));
     } else if (isEndpoint && request.method().equals(HttpMethod.POST)) {
       return intake.receive(request, post);
     } else if (document.isPresent()) {
@@ -91,7 +104,9 @@ final class Routes {
 
   /** The agent's command asks at the URL for messages, which may be that of the page. */
   private boolean asksForNotices(HttpServerRequest request) {
-    if (!request.method().equals(HttpMethod.GET) || !NoticeReplies.areAskedFor(request.headers())) {
+    if (intake == null
+        || !request.method().equals(HttpMethod.GET)
+        || !NoticeReplies.areAskedFor(request.headers())) {
       return false;
     }
     var path = path(request);

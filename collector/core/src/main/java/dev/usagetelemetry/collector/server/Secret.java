@@ -14,6 +14,13 @@ public final class Secret {
   }
 
   /**
+   * A password for another program as it was meant: one from a file often ends with a line break.
+   */
+  public static String withoutLineBreak(String text) {
+    return text.replaceFirst("[\\r\\n]+\\z", "");
+  }
+
+  /**
    * The time that this takes tells neither the secret's length nor how much of a guess is right.
    */
   boolean is(String guess) {

@@ -6,9 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,11 +42,16 @@ public final class Archive {
   private final Expiry expiry;
 
   public Archive(DataFolder data, Products products) {
+    this(data, products, System::nanoTime);
+  }
+
+  /** The same with another clock for the hour that expiry waits. */
+  Archive(DataFolder data, Products products, LongSupplier nanoTime) {
     this.data = data;
     this.damaged = new DamagedFiles(data.scratch());
     this.writer = new ParquetWriter(data, products);
     this.copies = new OpenDayCopies(data, writer);
-    this.expiry = new Expiry(data, Clock.systemUTC());
+    this.expiry = new Expiry(data, nanoTime);
   }
 
   /** Takes new schemas. */
@@ -57,14 +61,19 @@ public final class Archive {
   }
 
   /** Packs the days before today, and removes those that are older than {@code keep}. */
-  public synchronized void tidy(LocalDate today, Period keep) throws IOException {
+  public void tidy(LocalDate today, Period keep) throws IOException {
+    tidy(today, keep, new DayWriter(data));
+  }
+
+  /** The same in a process that stores messages meanwhile. */
+  synchronized void tidy(LocalDate today, Period keep, DayWriter store) throws IOException {
     var lock = data.filesLock().share();
     try (lock) {
       // First, since a day that could never be packed has to go too.
       expiry.remove(today, keep);
       for (var day : data.openDays()) {
         if (day.isBefore(today)) {
-          pack(day);
+          pack(day, store);
         }
       }
       data.removeOrphanedSummaries();
@@ -72,14 +81,15 @@ public final class Archive {
     }
   }
 
-  private void pack(LocalDate day) throws IOException {
-    try {
+  private void pack(LocalDate day, DayWriter store) throws IOException {
+    var reserved = store.reserve(day);
+    try (reserved) {
       var unknown = writer.pack(day);
       if (!unknown.isEmpty()) {
         LOG.warn("{} was not packed: no schema for {}", day, unknown);
       }
     } catch (SQLException failure) {
-      LOG.warn("{} was not packed: {}", day, firstLine(failure));
+      LOG.warn("{} was not packed: {}", day, Disk.cause(failure, data));
     }
   }
 
@@ -98,21 +108,22 @@ public final class Archive {
    * left out, and {@link DataFolder#gaps} names it.
    *
    * @param today may be missing, if another process writes it
-   * @param store null if this process has none
+   * @param store null if this process writes no day
+   * @throws DiskFull if there is no room for a copy. Figures without that day would look complete
    */
-  public <T> T read(LocalDate today, @Nullable MessageStore store, Reading<T> reading)
+  public <T> T read(LocalDate today, @Nullable DayWriter store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
     return read(today, true, store, reading);
   }
 
   /**
-   * Reads the files like {@link #read(LocalDate, MessageStore, Reading)}.
+   * Reads the files like {@link #read(LocalDate, DayWriter, Reading)}.
    *
    * @param withToday false for figures that show only the days that are over. Today's messages then
    *     cost nothing
    */
   public synchronized <T> T read(
-      LocalDate today, boolean withToday, @Nullable MessageStore store, Reading<T> reading)
+      LocalDate today, boolean withToday, @Nullable DayWriter store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
     NativeLibrary.load(data.scratch());
     var lock = data.filesLock().share();
@@ -142,7 +153,7 @@ public final class Archive {
   }
 
   private Map<String, List<Path>> files(
-      LocalDate today, boolean withToday, @Nullable MessageStore store)
+      LocalDate today, boolean withToday, @Nullable DayWriter store)
       throws IOException, InterruptedException {
     var open = new TreeMap<String, List<Path>>();
     var skipped = new ArrayList<LocalDate>();
@@ -155,7 +166,12 @@ public final class Archive {
                   (product, file) ->
                       open.computeIfAbsent(product, none -> new ArrayList<>()).add(file));
         }
+      } catch (IOException failure) {
+        throw Disk.explains(failure, data) ? new DiskFull(data, failure) : failure;
       } catch (SQLException failure) {
+        if (Disk.explains(failure, data)) {
+          throw new DiskFull(data, failure);
+        }
         skipped.add(day);
         LOG.warn("{} was skipped: {}", day, firstLine(failure));
       }
@@ -164,34 +180,27 @@ public final class Archive {
     return withPacked(open);
   }
 
-  /** Opens a day for reading, through the store if that writes it. */
-  @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable MessageStore store)
-      throws IOException, SQLException, InterruptedException {
-    var shared = store == null ? null : store.connect(day);
-    if (shared != null) {
-      return shared;
-    }
-    return connect(day, day.isBefore(today) ? PATIENCE : Duration.ZERO);
-  }
-
   /**
    * Waits while another process has the file of a day that is over. A page without it would look
    * complete.
    *
    * @return null if the day is packed meanwhile, or still being written and not over
    */
-  private @Nullable Connection connect(LocalDate day, Duration patience)
+  @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {
-    var until = Instant.now().plus(patience);
+    var patience = day.isBefore(today) ? PATIENCE : Duration.ZERO;
+    var began = System.nanoTime();
     while (Files.exists(data.openDay(day))) {
       try {
-        return DayFile.read(data.openDay(day), data.scratch());
+        return store == null
+            ? DayFile.read(data.openDay(day), data.scratch())
+            : store.connect(day, today);
       } catch (SQLException failure) {
         if (!Files.exists(data.openDay(day)) || (DayFile.isInUse(failure) && patience.isZero())) {
           return null;
         } else if (!DayFile.isInUse(failure)) {
           throw failure;
-        } else if (Instant.now().isAfter(until)) {
+        } else if (System.nanoTime() - began > patience.toNanos()) {
           throw new IOException(day + " is still being written by another process", failure);
         }
       }

@@ -3,7 +3,9 @@ package dev.usagetelemetry.collector.store;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.Period;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,24 +22,24 @@ public final class ArchiveMaintenance {
   private ArchiveMaintenance() {}
 
   /** Begins, on a thread that ends with the process. */
-  public static void start(Archive archive, MessageStore store, Period keep) {
+  public static void start(Archive archive, DayWriter store, Period keep) {
     var thread = new Thread(() -> tidy(archive, store, keep), "tidying");
     thread.setDaemon(true);
     thread.start();
   }
 
-  /** The store closes the file of a day within a second after midnight. */
+  /** A second after midnight, the last messages of a day are on disk. */
   static Duration pause(Instant now) {
     var midnight = now.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS);
     var untilItIsClosed = Duration.between(now, midnight.plusSeconds(1));
     return untilItIsClosed.compareTo(BETWEEN) < 0 ? untilItIsClosed : BETWEEN;
   }
 
-  private static void tidy(Archive archive, MessageStore store, Period keep) {
+  private static void tidy(Archive archive, DayWriter store, Period keep) {
     try {
       while (true) {
         try {
-          archive.tidy(store.today(), keep);
+          archive.tidy(LocalDate.now(ZoneOffset.UTC), keep, store);
         } catch (IOException | RuntimeException failure) {
           LOG.warn("Cannot pack or remove past days: {}", failure.toString());
         }

@@ -1,17 +1,20 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files in the folder of {@code --data}: {@code 2026-11-27.duckdb} is the current day or one
@@ -41,12 +44,14 @@ public final class DataFolder {
   private static final Pattern PRODUCT = Pattern.compile("[a-z0-9][a-z0-9-]*");
 
   private final Path root;
-  private final Scratch temporary;
+  private final boolean isReadOnly;
+  private @Nullable Scratch temporary;
   private final FolderLock filesLock;
   private final FolderLock writingLock;
   private volatile List<LocalDate> skipped = List.of();
 
-  private DataFolder(Path root, Scratch temporary) {
+  private DataFolder(Path root, @Nullable Scratch temporary) {
+    this.isReadOnly = temporary == null;
     this.root = root;
     this.temporary = temporary;
     this.filesLock = new FolderLock(root.resolve(SCRATCH).resolve(FILES_LOCK));
@@ -70,17 +75,21 @@ public final class DataFolder {
     return new DataFolder(root, Scratch.among(shared));
   }
 
-  /** Opens a folder that this process only reads. It may lack the right to write there. */
-  public static DataFolder toRead(Path folder) throws IOException {
-    try {
-      return in(folder);
-    } catch (FileSystemException readOnly) {
-      return new DataFolder(folder.toAbsolutePath(), Scratch.inTemporaryFolder());
-    }
+  /** Opens a folder that this process only reads, and in which it changes nothing. */
+  public static DataFolder toRead(Path folder) {
+    return new DataFolder(folder.toAbsolutePath(), null);
+  }
+
+  /** Whether it was opened with {@link #toRead}. */
+  public boolean isReadOnly() {
+    return isReadOnly;
   }
 
   /** For files that DuckDB writes when memory is short, and for incomplete files. */
-  public Path scratch() {
+  public synchronized Path scratch() {
+    if (temporary == null) {
+      temporary = Scratch.ofAReader(root.resolve(SCRATCH));
+    }
     return temporary.folder();
   }
 
@@ -108,6 +117,34 @@ public final class DataFolder {
   /** The list of the fields that are deleted for good; it may not exist. */
   public Path deletedFields() {
     return root.resolve("deleted-fields.txt");
+  }
+
+  /** The list of the deletions that a replay of the topic must not undo; it may not exist. */
+  Path deletedMessages() {
+    return root.resolve("deleted-messages.txt");
+  }
+
+  /** How far the packed days reach in the topic; it may not exist. */
+  Path topicPosition() {
+    return root.resolve("topic-position.txt");
+  }
+
+  /** Writes a list so that a crash leaves the old one or the new one. It has no messages. */
+  void replace(Path list, Collection<String> lines) throws IOException {
+    var complete = Files.write(scratch().resolve(list.getFileName()), lines);
+    Ownership.makeReadable(complete, root);
+    DurableFile.move(complete, list);
+  }
+
+  /** The lines of a list, without comments; none if it does not exist. */
+  static List<String> lines(Path list) throws IOException {
+    return Files.notExists(list)
+        ? List.of()
+        : TextFile.read(list)
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .toList();
   }
 
   Path openDay(LocalDate day) {
@@ -219,12 +256,24 @@ public final class DataFolder {
 
   /** Whether anything is stored here, or was until a deletion. */
   public boolean hasDays() throws IOException {
+    return !days().isEmpty() || Files.exists(deletionMark());
+  }
+
+  /** The days of which any file is here. */
+  NavigableSet<LocalDate> days() throws IOException {
+    var days = packedDays();
+    days.addAll(openDays());
+    days.addAll(damagedDays());
+    return days;
+  }
+
+  /** The days that are packed for any product. */
+  NavigableSet<LocalDate> packedDays() throws IOException {
+    var days = new TreeSet<LocalDate>();
     for (var product : products()) {
-      if (!packedDays(product).isEmpty()) {
-        return true;
-      }
+      days.addAll(packedDays(product));
     }
-    return !openDays().isEmpty() || !damagedDays().isEmpty() || Files.exists(deletionMark());
+    return days;
   }
 
   /** Days that have not been packed, in order. */

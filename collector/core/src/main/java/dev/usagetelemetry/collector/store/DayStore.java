@@ -16,9 +16,6 @@ public interface DayStore extends AutoCloseable {
   void store(LocalDate day, List<StoredMessage> messages)
       throws NotStored, IOException, SQLException, InterruptedException;
 
-  /** No message is waiting, so other processes may read what is stored. */
-  default void rest() throws SQLException {}
-
   /** A day has begun, so those before it are over. */
   void begin(LocalDate day) throws IOException, SQLException;
 

@@ -1,9 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
 import dev.usagetelemetry.collector.schema.DeletedFields;
-import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,20 +32,17 @@ final class DeletedFieldsFile {
   }
 
   static void add(DataFolder data, String product, DeletedFields fields) throws IOException {
-    var lines = new TreeSet<>(lines(data));
-    fields.names().forEach(name -> lines.add(product + " " + name));
-    var complete = Files.write(data.scratch().resolve("deleted-fields"), lines);
-    Ownership.makeReadable(complete, data.root());
-    DurableFile.move(complete, data.deletedFields());
+    addLines(data, fields.names().stream().map(name -> product + " " + name).toList());
   }
 
-  private static List<String> lines(DataFolder data) throws IOException {
-    return Files.notExists(data.deletedFields())
-        ? List.of()
-        : TextFile.read(data.deletedFields())
-            .lines()
-            .map(String::strip)
-            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .toList();
+  static void addLines(DataFolder data, List<String> added) throws IOException {
+    var lines = new TreeSet<>(lines(data));
+    if (lines.addAll(added)) {
+      data.replace(data.deletedFields(), lines);
+    }
+  }
+
+  static List<String> lines(DataFolder data) throws IOException {
+    return DataFolder.lines(data.deletedFields());
   }
 }

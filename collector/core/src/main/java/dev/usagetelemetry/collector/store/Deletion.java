@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +22,16 @@ import tools.jackson.core.JacksonException;
  * rest.
  */
 public final class Deletion {
+  /** In bytes. A day's file that is no longer has only its headers, and nothing compressed. */
+  private static final int HEADERS = 3 * 4096;
+
   private final DataFolder data;
   private final Selection selection;
   private final boolean isErasing;
   private final List<Finding> findings = new ArrayList<>();
+
+  /** How far the open days that it has searched reach in the topic. */
+  private TopicPosition readUntil = TopicPosition.NONE;
 
   private Deletion(DataFolder data, Selection selection, boolean isErasing) {
     this.data = data;
@@ -44,12 +53,8 @@ public final class Deletion {
 
   private List<Finding> run() throws IOException, SQLException, InterruptedException {
     NativeLibrary.load(data.scratch());
-    var lock = data.filesLock().take();
+    var lock = isErasing ? data.filesLock().take() : data.filesLock().share();
     try (lock) {
-      if (isErasing) {
-        data.removeSummaries(selection::concerns);
-        data.removeCopies();
-      }
       if (selection instanceof Selection.Fields fields) {
         schemas(fields);
       }
@@ -64,8 +69,17 @@ public final class Deletion {
     return List.copyOf(findings);
   }
 
+  /**
+   * Before a file changes, since after a crash the next run would find no reason to remove them.
+   */
+  private void removeWhatWasDerived() throws IOException {
+    data.removeSummaries(selection::concerns);
+    data.removeCopies();
+  }
+
   private void schemas(Selection.Fields deleted) throws IOException {
     if (isErasing) {
+      removeWhatWasDerived();
       DeletedFieldsFile.add(data, deleted.product(), deleted.fields());
     }
     for (var file : KeptSchemas.files(data, deleted.product())) {
@@ -101,6 +115,7 @@ public final class Deletion {
       var eraser = new PackedDayEraser(connection, file, selection);
       var found = eraser.find();
       if (found.isPresent() && isErasing) {
+        removeWhatWasDerived();
         eraser.erase(data.scratch());
       }
       found.ifPresent(findings::add);
@@ -108,7 +123,7 @@ public final class Deletion {
       if (DamagedFiles.isIntact(connection, file)) {
         throw failure;
       }
-      damaged(file, selection instanceof Selection.Messages all && all.values().isEmpty());
+      damaged(file, selection.signs().isEmpty());
     }
   }
 
@@ -116,6 +131,7 @@ public final class Deletion {
   private void openDays() throws IOException, SQLException, InterruptedException {
     if (selection instanceof Selection.Messages
         && data.openDays().stream().noneMatch(selection::concerns)) {
+      remember();
       return;
     }
     var lock = data.writingLock().take();
@@ -125,6 +141,23 @@ public final class Deletion {
           openDay(day);
         }
       }
+      remember();
+    }
+  }
+
+  /** Keeps a replay of the topic from undoing it. The list of deleted fields does so for those. */
+  private void remember() throws IOException {
+    var position = readUntil.with(TopicPosition.ofPackedDays(data));
+    var isKnown = !position.next().isEmpty();
+    if (isErasing
+        && selection instanceof Selection.Messages messages
+        && (isKnown || !findings.isEmpty())) {
+      var isWhole = isKnown && findings.stream().allMatch(each -> each.kind() == Finding.Kind.DAY);
+      DeletedMessages.add(
+          data,
+          messages,
+          position,
+          isWhole ? Optional.empty() : Optional.of(LocalDate.now(ZoneOffset.UTC)));
     }
   }
 
@@ -133,18 +166,16 @@ public final class Deletion {
     Optional<Finding> found;
     try {
       found = eraser.find();
+      readUntil = readUntil.with(eraser.position());
     } catch (SQLException failure) {
       if (!DamagedFiles.mayExplain(failure)) {
         throw failure;
       }
-      damaged(
-          data.openDay(day),
-          selection instanceof Selection.Messages all
-              && all.values().isEmpty()
-              && all.product().isEmpty());
+      damaged(data.openDay(day), isOfWholeDays());
       return;
     }
     if (found.isPresent() && isErasing) {
+      removeWhatWasDerived();
       eraser.erase();
     }
     found.ifPresent(findings::add);
@@ -157,21 +188,54 @@ public final class Deletion {
     findings.add(
         new Finding(file, isAllSelected ? Finding.Kind.DISCARDED : Finding.Kind.UNREADABLE, 0));
     if (isAllSelected && isErasing) {
+      removeWhatWasDerived();
       Files.delete(file);
     }
   }
 
-  /** A damaged file keeps its name, by which the page knows of a gap. */
+  private boolean isOfWholeDays() {
+    return selection.signs().isEmpty() && selection.product().isEmpty();
+  }
+
   private void leftovers() throws IOException {
     for (var file : data.leftovers(selection::concerns)) {
-      if (Files.size(file) > 0) {
-        findings.add(new Finding(file, Finding.Kind.DISCARDED, 0));
-        if (isErasing && String.valueOf(file.getFileName()).contains(DataFolder.DAMAGED)) {
-          DurableFile.replace(Files.writeString(data.scratch().resolve("empty"), ""), file);
-        } else if (isErasing) {
-          Files.delete(file);
-        }
+      if (Files.size(file) == 0) {
+        continue;
       }
+      if (isOfWholeDays()) {
+        overwrite(file, Finding.Kind.DISCARDED, "");
+      } else if (String.valueOf(file.getFileName()).contains(".wal")
+          || Files.size(file) <= HEADERS) {
+        plainLeftover(file);
+      } else {
+        findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
+      }
+    }
+  }
+
+  private void plainLeftover(Path file) throws IOException {
+    var bytes = Files.readString(file, ISO_8859_1);
+    if (!selection.signs().isEmpty()) {
+      var rest = DamagedLog.without(selection, bytes);
+      if (!rest.equals(bytes)) {
+        overwrite(file, Finding.Kind.LOG, rest);
+      }
+    } else if (bytes.contains(selection.product())) {
+      // Nothing tells this product's messages from those of others.
+      findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
+    }
+  }
+
+  /** A damaged file keeps its name, by which the page knows of a gap. */
+  private void overwrite(Path file, Finding.Kind kind, String bytes) throws IOException {
+    findings.add(new Finding(file, kind, 0));
+    if (isErasing
+        && bytes.isEmpty()
+        && !String.valueOf(file.getFileName()).contains(DataFolder.DAMAGED)) {
+      Files.delete(file);
+    } else if (isErasing) {
+      DurableFile.replace(
+          Files.writeString(data.scratch().resolve("rest"), bytes, ISO_8859_1), file);
     }
   }
 }

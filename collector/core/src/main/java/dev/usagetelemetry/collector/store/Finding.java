@@ -14,10 +14,9 @@ public record Finding(Path file, Kind kind, long messages) {
     DAY,
     /** A kept schema, which is written anew. */
     SCHEMA,
-    /**
-     * It cannot be searched, and all of it is selected or no collector reads it. All that it has
-     * goes.
-     */
+    /** A damaged log, in which only what is selected is overwritten. */
+    LOG,
+    /** It cannot be searched, and all of it is selected. */
     DISCARDED,
     /** It cannot be searched, but has more than the selection and may be mended. It stays. */
     UNREADABLE

@@ -37,9 +37,11 @@ final class FolderLock {
     return Files.isReadable(file) ? hold(true) : () -> {};
   }
 
-  /** Waits for all other processes. */
+  /**
+   * Takes the lock alone, once all others have released it. A backup has no lock, and no writer.
+   */
   Closeable take() throws IOException {
-    return hold(false);
+    return Files.notExists(file) ? () -> {} : hold(false);
   }
 
   private synchronized Closeable hold(boolean isShared) throws IOException {

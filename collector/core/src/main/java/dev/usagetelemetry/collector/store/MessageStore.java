@@ -1,10 +1,9 @@
 package dev.usagetelemetry.collector.store;
 
-import java.sql.Connection;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,44 +31,66 @@ public final class MessageStore implements Destination, AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /** After a full disk, DuckDB must be reopened and reads its log: too slow for each message. */
-  private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+
+  /** A message waits so long for a deletion. Its sender has given up by then. */
+  private static final Duration LONG_DELETION = Duration.ofSeconds(15);
 
   private record Waiting(StoredMessage message, CompletableFuture<@Nullable Void> stored) {}
 
   private final DataFolder data;
   private final Clock clock;
   private final BlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(LONGEST_QUEUE);
-  private final Thread writer = new Thread(this::write, "message-store");
-  private volatile @Nullable OpenDay open;
-  private volatile @Nullable Instant downUntil;
+  private final Thread thread = new Thread(this::write, "message-store");
+  private final DayWriter writer;
+  private volatile boolean isDown;
   private volatile boolean closed;
+  private long failedAt;
 
   private MessageStore(DataFolder data, Clock clock) {
     this.data = data;
     this.clock = clock;
+    this.writer = new DayWriter(data);
   }
 
   /**
-   * Opens today's file. Waits a little if another process has it.
+   * Opens today's file. Waits a little if another process has it. On a full disk, the store begins
+   * as down, so that its collector can remove old days and serve its page.
    *
    * @throws SQLException if it cannot be opened, for example because another collector has it
    */
   public static MessageStore open(DataFolder data, Clock clock)
       throws SQLException, InterruptedException {
     var store = new MessageStore(data, clock);
-    var until = Instant.now().plus(PATIENCE);
-    while (store.open == null) {
+    NativeLibrary.load(data.scratch());
+    try {
+      store.openToday();
+      Disk.probe(data);
+    } catch (SQLException failure) {
+      if (DayFile.isInUse(failure) || !Disk.explains(failure, data)) {
+        throw failure;
+      }
+      store.fail(failure);
+    } catch (IOException failure) {
+      store.fail(failure);
+    }
+    store.thread.start();
+    return store;
+  }
+
+  private void openToday() throws SQLException, InterruptedException {
+    var began = System.nanoTime();
+    while (true) {
       try {
-        store.open = OpenDay.open(data, store.today());
+        writer.write(today(), day -> {});
+        return;
       } catch (SQLException failure) {
-        if (!DayFile.isInUse(failure) || Instant.now().isAfter(until)) {
+        if (!DayFile.isInUse(failure) || hasPassed(PATIENCE, began)) {
           throw failure;
         }
         TimeUnit.MILLISECONDS.sleep(200);
       }
     }
-    store.writer.start();
-    return store;
   }
 
   /**
@@ -89,11 +110,10 @@ public final class MessageStore implements Destination, AutoCloseable {
     return waiting.stored();
   }
 
-  /** Whether messages can be stored, as far as one knows. */
+  /** Whether messages can be stored. After a failure, that is false until a write has worked. */
   @Override
   public boolean isUp() {
-    var until = downUntil;
-    return !closed && (until == null || clock.instant().isAfter(until));
+    return !closed && !isDown;
   }
 
   /** The current day in UTC, so that it is the same for nodes all over the world. */
@@ -101,118 +121,105 @@ public final class MessageStore implements Destination, AutoCloseable {
     return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
   }
 
-  /** The day that is open now, if there is one. */
-  synchronized @Nullable OpenDay openDay() {
-    return open;
-  }
-
-  /**
-   * Opens a day for a reader in this process. It waits while the store opens or closes a file: a
-   * closed connection cannot be shared, and Windows refuses a file that is still being closed.
-   *
-   * @return null if the day is over and the store has closed its file
-   */
-  synchronized @Nullable Connection connect(LocalDate day) throws SQLException {
-    var current = open;
-    if (current != null && current.day().equals(day)) {
-      return current.newConnection();
-    }
-    // After a failure, the store has closed today's file, and may open it again at any moment.
-    // DuckDB would refuse that if this process had opened it only for reading.
-    return day.isBefore(today()) ? null : DuckDb.file(data.openDay(day), data.scratch());
+  /** For the readers in this process. */
+  public DayWriter writer() {
+    return writer;
   }
 
   private void write() {
     var group = new ArrayList<Waiting>(LARGEST_GROUP);
-    while (!closed || !queue.isEmpty()) {
-      try {
+    try (writer) {
+      while (!closed || !queue.isEmpty()) {
         var first = queue.poll(100, TimeUnit.MILLISECONDS);
-        yieldToADeletion();
         if (first != null) {
           group.add(first);
-          queue.drainTo(group, LARGEST_GROUP - 1);
-          write(group);
-          group.clear();
-        } else {
-          closePastDay();
         }
-      } catch (InterruptedException unexpected) {
-        Thread.currentThread().interrupt();
-        return;
+        yieldToADeletion(group);
+        if (isDown && !closed && hasPassed(RETRY_PAUSE, failedAt)) {
+          probe();
+        }
+        queue.drainTo(group, LARGEST_GROUP - group.size());
+        if (group.isEmpty()) {
+          writer.closeUnless(today());
+        } else {
+          write(group);
+        }
       }
+    } catch (InterruptedException unexpected) {
+      Thread.currentThread().interrupt();
     }
-    closeDay();
   }
 
+  /** Answers each message of a group, and empties the group. */
   private void write(List<Waiting> group) {
     try {
-      if (!isUp()) {
-        throw new SQLException("resting");
+      if (!isDown) {
+        writer.write(today(), day -> day.append(group.stream().map(Waiting::message).toList()));
+        group.forEach(each -> each.stored().complete(null));
+        group.clear();
       }
-      dayOfNow().append(group.stream().map(Waiting::message).toList());
-      downUntil = null;
-      group.forEach(each -> each.stored().complete(null));
     } catch (SQLException | RuntimeException failure) {
-      if (isUp()) {
-        downUntil = clock.instant().plus(RETRY_PAUSE);
-        LOG.warn("Messages cannot be stored: {}", firstLine(failure));
-        closeDay();
-      }
-      var notStored = new NotStored("the store is down", failure);
-      group.forEach(each -> each.stored().completeExceptionally(notStored));
+      fail(failure);
     }
+    refuse(group);
   }
 
-  private synchronized OpenDay dayOfNow() throws SQLException {
-    var current = open;
-    var today = today();
-    if (current != null && current.day().equals(today)) {
-      if (current.isInPlace()) {
-        return current;
-      }
-      LOG.warn(
-          "The file for {} was removed or replaced, with its messages. It is opened anew", today);
+  private static void refuse(List<Waiting> group) {
+    group.forEach(each -> each.stored().completeExceptionally(new NotStored("the store is down")));
+    group.clear();
+  }
+
+  private void fail(Exception failure) {
+    if (!isDown) {
+      LOG.warn("Messages cannot be stored: {}", Disk.cause(failure, data));
     }
-    closeDay();
-    var opened = OpenDay.open(data, today);
-    open = opened;
-    return opened;
+    isDown = true;
+    failedAt = System.nanoTime();
+  }
+
+  /** A load balancer sends no message to a collector that is not ready, so it has to try itself. */
+  private void probe() {
+    try {
+      Disk.probe(data);
+      writer.write(today(), OpenDay::writeFormat);
+      isDown = false;
+      LOG.info("Messages can be stored again");
+    } catch (IOException | SQLException | RuntimeException failure) {
+      fail(failure);
+    }
   }
 
   /** Waits until it is done. The open file then keeps a second collector out again. */
-  private void yieldToADeletion() {
-    if (open != null && data.writingLock().isTaken()) {
-      closeDay();
+  private void yieldToADeletion(List<Waiting> group) throws InterruptedException {
+    if (!data.writingLock().isTaken()) {
+      return;
+    }
+    writer.close();
+    var wasDown = isDown;
+    var began = System.nanoTime();
+    while (data.writingLock().isTaken() && !(closed && isDown)) {
+      TimeUnit.MILLISECONDS.sleep(50);
+      if (!isDown && hasPassed(LONG_DELETION, began)) {
+        isDown = true;
+        LOG.warn("A deletion has today's file. Messages get 503 until it is done");
+      }
+      if (isDown) {
+        queue.drainTo(group);
+        refuse(group);
+      }
+    }
+    if (!closed) {
+      isDown = wasDown;
       try {
-        var unused = dayOfNow();
+        writer.write(today(), day -> {});
       } catch (SQLException | RuntimeException failure) {
-        LOG.warn("Today's file cannot be opened after a deletion: {}", firstLine(failure));
+        fail(failure);
       }
     }
   }
 
-  /** Other processes can read a day only when it is closed, and no message may come at night. */
-  private void closePastDay() {
-    var current = open;
-    if (current != null && !current.day().equals(today())) {
-      closeDay();
-    }
-  }
-
-  private synchronized void closeDay() {
-    var current = open;
-    open = null;
-    if (current != null) {
-      try {
-        current.close();
-      } catch (SQLException | RuntimeException failure) {
-        LOG.warn("The file for {} could not be closed: {}", current.day(), firstLine(failure));
-      }
-    }
-  }
-
-  private static String firstLine(Throwable failure) {
-    return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+  private static boolean hasPassed(Duration time, long since) {
+    return System.nanoTime() - since >= time.toNanos();
   }
 
   /** Stores the accepted messages, and closes the file. */
@@ -220,7 +227,7 @@ public final class MessageStore implements Destination, AutoCloseable {
   public void close() {
     closed = true;
     try {
-      writer.join(TimeUnit.SECONDS.toMillis(30));
+      thread.join(TimeUnit.SECONDS.toMillis(30));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

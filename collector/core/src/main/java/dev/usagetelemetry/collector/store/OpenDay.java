@@ -26,8 +26,8 @@ final class OpenDay implements AutoCloseable {
           + " (product VARCHAR NOT NULL, node UUID NOT NULL,"
           + " body VARCHAR NOT NULL USING COMPRESSION zstd)";
 
-  /** A file without it is older, and has this format. */
-  private static final String FORMAT = "CREATE TABLE IF NOT EXISTS format AS SELECT 1 AS number";
+  /** A file without it has format 1. Format 2 may also have the table of {@link TopicPosition}. */
+  private static final String FORMAT = "CREATE TABLE IF NOT EXISTS format AS SELECT 2 AS number";
 
   private final LocalDate day;
   private final DuckDBConnection connection;
@@ -35,6 +35,7 @@ final class OpenDay implements AutoCloseable {
   private final Path file;
   private final Map<String, DeletedFields> deleted;
   private final Optional<Object> identity;
+  private boolean hasPositions;
 
   private OpenDay(
       LocalDate day, DuckDBConnection connection, Path file, Map<String, DeletedFields> deleted) {
@@ -63,7 +64,29 @@ final class OpenDay implements AutoCloseable {
   /** The same in another file. */
   static OpenDay open(DataFolder data, LocalDate day, Path file) throws SQLException, IOException {
     var deleted = DeletedFieldsFile.read(data);
-    var connection = DayFile.open(file, data.scratch());
+    // A full disk leaves a file without a header, which is not damaged: it never had a message.
+    var isNew = file.toFile().length() == 0 && DayFile.log(file).toFile().length() == 0;
+    try {
+      if (isNew && Files.exists(file)) {
+        remove(file);
+      }
+      return open(day, file, deleted, DayFile.open(file, data.scratch()));
+    } catch (SQLException failure) {
+      if (isNew && !DayFile.isInUse(failure)) {
+        remove(file);
+      }
+      throw failure;
+    }
+  }
+
+  private static void remove(Path file) throws IOException {
+    Files.deleteIfExists(DayFile.log(file));
+    Files.deleteIfExists(file);
+  }
+
+  private static OpenDay open(
+      LocalDate day, Path file, Map<String, DeletedFields> deleted, DuckDBConnection connection)
+      throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.execute(TABLE);
       statement.execute(FORMAT);
@@ -83,6 +106,39 @@ final class OpenDay implements AutoCloseable {
    * returns, it is in the write-ahead log, and the log is on disk.
    */
   void append(List<StoredMessage> messages) throws SQLException {
+    appendRows(messages);
+    requireDurable();
+  }
+
+  /**
+   * Stores messages of a topic and the place after them, both or neither. Close the day if it
+   * fails.
+   */
+  void append(List<StoredMessage> messages, TopicPosition after) throws SQLException {
+    execute("BEGIN");
+    if (!hasPositions) {
+      execute(TopicPosition.TABLE);
+      writeFormat();
+      hasPositions = true;
+    }
+    appendRows(messages);
+    after.appendTo(connection);
+    execute("COMMIT");
+    requireDurable();
+  }
+
+  /** Writes the number of the format anew, which also shows that the file can be written. */
+  void writeFormat() throws SQLException {
+    execute("UPDATE format SET number = 2");
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private void appendRows(List<StoredMessage> messages) throws SQLException {
     try (var appender = connection.createAppender("messages")) {
       for (var message : messages) {
         appender.beginRow();
@@ -93,11 +149,12 @@ final class OpenDay implements AutoCloseable {
       }
       appender.flush();
     }
-    if (!Files.exists(Path.of(file + ".wal"))) {
+  }
+
+  private void requireDurable() throws SQLException {
+    if (!Files.exists(DayFile.log(file))) {
       // Either DuckDB has just emptied its log, or it writes to one that somebody has removed.
-      try (var statement = connection.createStatement()) {
-        statement.execute("CHECKPOINT");
-      }
+      execute("CHECKPOINT");
     }
     if (!isInPlace()) {
       throw new SQLException(file + " was removed or replaced");

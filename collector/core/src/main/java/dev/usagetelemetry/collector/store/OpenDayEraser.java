@@ -27,6 +27,7 @@ final class OpenDayEraser {
   private final LocalDate day;
   private final Path file;
   private final Selection selection;
+  private TopicPosition position = TopicPosition.NONE;
 
   OpenDayEraser(DataFolder data, LocalDate day, Selection selection) {
     this.data = data;
@@ -39,6 +40,7 @@ final class OpenDayEraser {
   Optional<Finding> find() throws SQLException, IOException, InterruptedException {
     var messages = 0L;
     try (var connection = connect()) {
+      position = TopicPosition.of(connection);
       var last = lastRow(connection);
       for (var from = 0L; from <= last; from += AT_A_TIME) {
         messages += read(connection, from).stream().filter(selection::matches).count();
@@ -51,11 +53,16 @@ final class OpenDayEraser {
         : Optional.of(new Finding(file, Finding.Kind.DAY, messages));
   }
 
+  /** How far the day reaches in the topic, once {@link #find} has read it. */
+  TopicPosition position() {
+    return position;
+  }
+
   /** {@link OpenDay} itself leaves out the deleted fields. */
   void erase() throws SQLException, IOException {
     var rest = data.scratch().resolve("rest.duckdb");
     try {
-      try (var old = DuckDb.file(file, data.scratch());
+      try (var old = DayFile.write(file, data.scratch());
           var kept = OpenDay.open(data, day, rest)) {
         var last = lastRow(old);
         for (var from = 0L; from <= last; from += AT_A_TIME) {
@@ -64,20 +71,19 @@ final class OpenDayEraser {
                   .filter(each -> selection instanceof Selection.Fields || !selection.matches(each))
                   .toList());
         }
+        if (!position.next().isEmpty()) {
+          kept.append(List.of(), position);
+        }
       }
       // Closing moves a log into its file, but tells of no failure. One rename must replace all.
-      if (Files.exists(log(file)) || Files.exists(log(rest))) {
+      if (Files.exists(DayFile.log(file)) || Files.exists(DayFile.log(rest))) {
         throw new IOException(file + " cannot be written anew: check the free space of its disk");
       }
       DurableFile.replace(rest, file);
     } finally {
-      Files.deleteIfExists(log(rest));
+      Files.deleteIfExists(DayFile.log(rest));
       Files.deleteIfExists(rest);
     }
-  }
-
-  private static Path log(Path file) {
-    return Path.of(file + ".wal");
   }
 
   private Connection connect() throws SQLException, IOException, InterruptedException {

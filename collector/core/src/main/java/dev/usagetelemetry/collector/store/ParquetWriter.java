@@ -26,7 +26,7 @@ final class ParquetWriter {
   private static final String COPY =
       """
       COPY (%s) TO %s (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL %d, ROW_GROUP_SIZE %d,
-        KV_METADATA {format: '1'})
+        KV_METADATA {format: '2'})
       """;
 
   /** After a late message, or if the clock was set back, the day already has rows. */
@@ -60,7 +60,7 @@ final class ParquetWriter {
    */
   List<String> pack(LocalDate day) throws SQLException, IOException {
     var unknown = new ArrayList<String>();
-    try (var connection = DayFile.read(data.openDay(day), data.scratch())) {
+    try (var connection = DayFile.repairAndRead(data.openDay(day), data.scratch())) {
       for (var id : products(connection, Rows.Range.of(connection, "messages"))) {
         var product = find(id);
         if (product.isPresent()) {
@@ -76,6 +76,7 @@ final class ParquetWriter {
           unknown.add(id);
         }
       }
+      TopicPosition.of(connection).keepIn(data);
     }
     if (unknown.isEmpty()) {
       data.removeOpenDay(day);

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -45,14 +47,37 @@ public final class Scratch {
     }
   }
 
-  /** Makes one that only this user can read, and that goes when the process ends. */
-  static Scratch inTemporaryFolder() throws IOException {
-    var own = Files.createTempDirectory("telemetry");
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> removeIfPossible(own)));
-    return among(own);
+  /**
+   * Makes one that only this user can read, and that goes when the process ends. It is in the
+   * system's temporary folder, unless that cannot hold DuckDB's library.
+   *
+   * @param others where it is in that case
+   */
+  static Scratch ofAReader(Path others) {
+    try {
+      if (LibraryLoader.isNeeded() && Files.isWritable(requireNonNull(others.getParent()))) {
+        var isFirst = Files.notExists(others);
+        var scratch = among(others);
+        if (isFirst) {
+          Ownership.makeReadable(others, others.getParent());
+          Ownership.makeReadable(others.resolve(LOCK), others.getParent());
+        }
+        removeAtTheEnd(scratch.folder);
+        return scratch;
+      }
+      var own = Files.createTempDirectory("telemetry");
+      removeAtTheEnd(own);
+      return among(own);
+    } catch (IOException nowhere) {
+      throw new UncheckedIOException(nowhere);
+    }
   }
 
-  private static void removeIfPossible(Path folder) {
+  private static void removeAtTheEnd(Path folder) {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> removeIfPossible(folder)));
+  }
+
+  static void removeIfPossible(Path folder) {
     try {
       remove(folder);
     } catch (IOException | UncheckedIOException stays) {

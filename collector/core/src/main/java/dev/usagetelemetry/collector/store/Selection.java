@@ -13,6 +13,12 @@ import java.util.stream.Stream;
 
 /** What {@link Deletion} is to remove. */
 public sealed interface Selection {
+  /** The id of the product; empty for all products. */
+  String product();
+
+  /** Texts of which a selected message has at least one; none if whole days are selected. */
+  List<String> signs();
+
   boolean concerns(String product);
 
   boolean concerns(LocalDate day);
@@ -27,6 +33,11 @@ public sealed interface Selection {
    */
   record Messages(String product, Set<LocalDate> days, Set<String> versions, Set<UUID> receipts)
       implements Selection {
+    @Override
+    public List<String> signs() {
+      return values().values().stream().flatMap(List::stream).toList();
+    }
+
     @Override
     public boolean concerns(String id) {
       return product.isEmpty() || product.equals(id);
@@ -98,6 +109,13 @@ public sealed interface Selection {
               name + " is an entry of a field: delete " + name.substring(0, name.indexOf('.')));
         }
       }
+    }
+
+    @Override
+    public List<String> signs() {
+      return fields.names().stream()
+          .map(name -> name.substring(name.lastIndexOf('.') + 1) + '"')
+          .toList();
     }
 
     @Override

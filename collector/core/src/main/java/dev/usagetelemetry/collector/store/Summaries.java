@@ -102,6 +102,9 @@ public final class Summaries {
 
   /** Writes what is new. */
   public void save() {
+    if (data.isReadOnly()) {
+      return;
+    }
     try {
       for (var day : changed) {
         if (data.packedDay(product, day).equals(files.get(day))) {

@@ -132,4 +132,33 @@ class CurrentPageTest {
 
     assertThat(now(page.json())).contains("2026-11-29");
   }
+
+  @Test
+  void theLastPageStaysWhileNewOnesFailAndSaysSo() {
+    page.html();
+    work.remove().run();
+    fails = true;
+    clock.turn(Duration.ofMinutes(1));
+    var stale = page.html();
+    work.remove().run();
+    assertThat(now(stale)).contains("2026-11-28").containsOnlyOnce("This page is out of date");
+    assertThat(page.hasFailed()).isTrue();
+
+    fails = false;
+    clock.turn(Duration.ofMinutes(1));
+    var renewed = page.html();
+    work.remove().run();
+    assertThat(now(renewed)).contains("2026-11-29").doesNotContain("This page is out of date");
+    assertThat(page.hasFailed()).isFalse();
+  }
+
+  @Test
+  void aClockThatIsSetBackDoesNotKeepAPage() {
+    page.json();
+    work.remove().run();
+    clock.turn(Duration.ofDays(-400));
+    var asked = page.json();
+    work.remove().run();
+    assertThat(now(asked)).contains("2026-11-29");
+  }
 }

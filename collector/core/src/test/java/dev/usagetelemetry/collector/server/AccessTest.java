@@ -63,4 +63,16 @@ class AccessTest {
     assertThat(guesses.allow("a", "old")).isFalse();
     assertThat(guesses.allow("a", "right")).isTrue();
   }
+
+  @Test
+  void an_old_token_needs_a_new_one_and_must_not_open_the_page() {
+    assertThatThrownBy(() -> Access.of(Map.of(Access.OLD_TOKEN, "old"), false))
+        .hasMessageContaining("needs the new token");
+    assertThatThrownBy(
+            () ->
+                Access.of(
+                    Map.of(Access.TOKEN, "new", Access.OLD_TOKEN, "old", Access.PASSWORD, "old"),
+                    false))
+        .hasMessageContaining("must differ");
+  }
 }

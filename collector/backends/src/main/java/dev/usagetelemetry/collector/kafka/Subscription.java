@@ -1,0 +1,253 @@
+package dev.usagetelemetry.collector.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.store.NotStored;
+import dev.usagetelemetry.collector.store.RefusedCounts;
+import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.store.TopicPosition;
+import dev.usagetelemetry.collector.store.TopicRecord;
+import dev.usagetelemetry.collector.store.TopicStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
+
+/** One consumer of a topic, which finds the place of a store and fills that store step by step. */
+final class Subscription implements AutoCloseable {
+
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
+
+  /** For each answer of Kafka. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** Between two looks at the end of the topic. */
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  /** The end of each partition, at a {@link System#nanoTime}. */
+  private record Goal(Map<TopicPartition, Long> ends, long at) {}
+
+  private final Topic topic;
+  private final TopicStore store;
+  private final MeterRegistry metrics;
+  private final KafkaConsumer<String, String> consumer;
+  private final Admin admin;
+  private final GroupOffsets offsets;
+  private final Progress progress;
+
+  /** Of the topic in which the consumer has the right place; null if it has to seek first. */
+  private @Nullable String topicId;
+
+  private @Nullable Goal goal;
+  private long lookedAt = System.nanoTime();
+  private boolean hasJoined;
+
+  /** Whether the consumer is ahead of the store. */
+  private boolean isStoring;
+
+  /** Each kind of store has its own consumer group, unless the settings name one. */
+  Subscription(
+      ClientSettings settings, TopicStore store, Progress progress, MeterRegistry metrics) {
+    this.progress = progress;
+    this.topic = settings.topic();
+    this.store = store;
+    this.metrics = metrics;
+    this.consumer =
+        settings.client(
+            Map.of(
+                ConsumerConfig.GROUP_ID_CONFIG,
+                store.hasOwnPosition() ? "usage-telemetry-store" : "usage-telemetry-opensearch"),
+            // Kafka's own reset would skip messages without a word.
+            Map.of(
+                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                "none",
+                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+                false),
+            all -> new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
+    this.admin = settings.client(Map.of(), Map.of(), Admin::create);
+    this.offsets = new GroupOffsets(consumer, store, PATIENCE);
+    consumer.subscribe(List.of(topic.name()), new Rebalances());
+  }
+
+  /** Holds the consumer back until {@link #seek} has found its place. */
+  private final class Rebalances implements ConsumerRebalanceListener {
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> added) {
+      hasJoined = true;
+      losePlace();
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> taken) {
+      topicId = null;
+    }
+  }
+
+  /** Lets a {@link #read} on another thread end with a {@link KafkaException}. */
+  void wakeUp() {
+    consumer.wakeup();
+  }
+
+  /**
+   * Takes one step. After a failure, call {@link #losePlace}, since messages may have been read but
+   * not stored.
+   */
+  void read() throws NotStored, IOException, InterruptedException {
+    var records = consumer.poll(topicId == null ? Duration.ofMillis(100) : POLL_TIMEOUT);
+    if (topicId == null) {
+      seek();
+      return;
+    }
+    if (records.isEmpty()) {
+      store.rest();
+    } else {
+      isStoring = true;
+      store(records, topicId);
+      isStoring = false;
+    }
+    if (System.nanoTime() - lookedAt >= PAUSE.toNanos()) {
+      lookedAt = System.nanoTime();
+      look();
+    }
+  }
+
+  /** Holds the consumer until the next step has found the place of the store again. */
+  void losePlace() {
+    topicId = null;
+    consumer.pause(consumer.assignment());
+    // Without any position, a poll would fail.
+    consumer.assignment().forEach(partition -> consumer.seek(partition, 0));
+  }
+
+  private void seek() throws NotStored, IOException, InterruptedException {
+    store.rest();
+    var described = describe();
+    if (!hasJoined) {
+      progress.waitFor("this store has not joined its consumer group yet");
+      return;
+    }
+    var own = consumer.assignment();
+    // A folder with half of the messages would give a page that looks right.
+    if (store.hasOwnPosition() && own.size() < described.partitions().size()) {
+      progress.waitFor(
+          "this folder would get only %d of %d partitions. If another store is in the group %s, give each store its own --group"
+              .formatted(
+                  own.size(), described.partitions().size(), consumer.groupMetadata().groupId()));
+      return;
+    }
+    offsets.seek(described.topicId().toString());
+    consumer.resume(own);
+    isStoring = false;
+    topicId = described.topicId().toString();
+    goal = null;
+  }
+
+  private TopicDescription describe() throws InterruptedException {
+    var options = new DescribeTopicsOptions().timeoutMs((int) PATIENCE.toMillis());
+    try {
+      var described = admin.describeTopics(List.of(topic.name()), options).allTopicNames();
+      // The client's own limit does not pass if the clock is set back.
+      return requireNonNull(
+          described.get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS).get(topic.name()));
+    } catch (TimeoutException stalled) {
+      throw new KafkaException("Kafka does not answer at " + topic.brokers());
+    } catch (ExecutionException failure) {
+      throw failure.getCause() instanceof KafkaException cause
+          ? cause
+          : new KafkaException(failure);
+    }
+  }
+
+  private void store(ConsumerRecords<String, String> records, String id)
+      throws NotStored, IOException, InterruptedException {
+    var messages = new ArrayList<TopicRecord>();
+    for (var record : records) {
+      var product = record.headers().lastHeader(TopicWriter.PRODUCT);
+      if (product != null) {
+        messages.add(
+            new TopicRecord(
+                TopicPosition.partition(id, record.partition()),
+                record.offset(),
+                LocalDate.ofInstant(Instant.ofEpochMilli(record.timestamp()), ZoneOffset.UTC),
+                new StoredMessage(
+                    new String(product.value(), UTF_8),
+                    UUID.fromString(record.key()),
+                    record.value())));
+      }
+    }
+    store.store(messages);
+    progress.noteStored();
+    messages.stream()
+        .map(each -> each.message().product())
+        .filter(product -> !product.equals(RefusedCounts.ID))
+        .forEach(product -> metrics.counter("telemetry.messages", "product", product).increment());
+  }
+
+  /** A poll tells neither that Kafka is away nor how much is left, so this asks. */
+  private void look() throws IOException, InterruptedException {
+    if (!describe().topicId().toString().equals(topicId)) {
+      losePlace();
+      return;
+    }
+    offsets.commit();
+    if (goal == null || isReached(goal)) {
+      goal = new Goal(consumer.endOffsets(consumer.assignment(), PATIENCE), lookedAt);
+      if (isReached(goal)) {
+        progress.advance();
+      }
+    }
+  }
+
+  /** Tells the progress if it is. */
+  private boolean isReached(Goal some) {
+    var isReached =
+        some.ends().entrySet().stream()
+            .allMatch(end -> consumer.position(end.getKey(), PATIENCE) >= end.getValue());
+    if (isReached) {
+      progress.complete(some.at());
+    }
+    return isReached;
+  }
+
+  /** Commits first, so that the next store repeats nothing, even one of an earlier release. */
+  @Override
+  public void close() throws IOException {
+    try {
+      if (topicId != null && !isStoring) {
+        offsets.commit();
+      }
+    } catch (KafkaException away) {
+      // What is read again counts once.
+    } finally {
+      admin.close(Duration.ZERO);
+      try {
+        consumer.close(CloseOptions.timeout(PATIENCE));
+      } catch (KafkaException away) {
+        // The group drops a silent member.
+      }
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package dev.usagetelemetry.collector.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The deletions that a replay of the topic must not undo. Their list has digests in place of
+ * receipts and versions, since no file may keep a deleted value.
+ */
+final class DeletedMessages {
+
+  private static final String HEAD =
+      "# Format 1. Not stored again: PRODUCT DAYS VERSIONS RECEIPT BEFORE-DAY BEFORE-POSITION";
+
+  /** In place of a part that an entry does not have. */
+  private static final String NONE = "-";
+
+  /**
+   * A line of the list. An empty part is no condition.
+   *
+   * @param beforeDay and {@code beforePosition} say which messages had arrived at the time. Later
+   *     ones of the same day or version were not deleted
+   */
+  private record Entry(
+      List<String> product,
+      List<String> days,
+      List<String> versions,
+      List<String> receipt,
+      Optional<LocalDate> beforeDay,
+      TopicPosition beforePosition) {
+
+    boolean mayCover(TopicRecord record) {
+      return allows(product, record.message().product())
+          && allows(days, record.day().toString())
+          && (!receipt.isEmpty()
+              || beforeDay.filter(record.day()::isBefore).isPresent()
+              || beforePosition.isPast(record.partition(), record.offset()));
+    }
+  }
+
+  private final List<Entry> entries;
+
+  private DeletedMessages(List<Entry> entries) {
+    this.entries = entries;
+  }
+
+  /** Reads some lines of the folder's list. */
+  static DeletedMessages of(List<String> lines, DataFolder data) throws IOException {
+    var entries = new ArrayList<Entry>();
+    for (var line : lines) {
+      var parts =
+          Stream.of(line.split("\\s+", -1))
+              .map(part -> part.equals(NONE) ? List.<String>of() : List.of(part.split(",", -1)))
+              .toList();
+      if (parts.size() != 6
+          || !parts.get(4).stream().allMatch(day -> day.matches("\\d{4}-\\d\\d-\\d\\d"))) {
+        throw new IOException(data.deletedMessages() + " is damaged: restore it from a backup");
+      }
+      entries.add(
+          new Entry(
+              parts.get(0),
+              parts.get(1),
+              parts.get(2),
+              parts.get(3),
+              parts.get(4).stream().map(LocalDate::parse).findFirst(),
+              TopicPosition.of(parts.get(5), data.deletedMessages())));
+    }
+    return new DeletedMessages(entries);
+  }
+
+  /**
+   * Adds a deletion to the folder's list.
+   *
+   * @param read how far the days that it concerns reach in the topic
+   * @param beforeDay stands in where that is not known
+   */
+  static void add(
+      DataFolder data,
+      Selection.Messages deleted,
+      TopicPosition read,
+      Optional<LocalDate> beforeDay)
+      throws IOException {
+    var what =
+        String.join(
+            " ",
+            deleted.product().isEmpty() ? NONE : deleted.product(),
+            part(deleted.days().stream().sorted()),
+            part(
+                deleted.values().getOrDefault("version", List.of()).stream()
+                    .map(DeletedMessages::digest)));
+    addLines(
+        data,
+        deleted.receipts().isEmpty()
+            ? List.of(
+                String.join(
+                    " ", what, NONE, part(beforeDay.stream()), part(read.entries().stream())))
+            : deleted.receipts().stream()
+                .map(each -> String.join(" ", what, digest(each.toString()), NONE, NONE))
+                .toList());
+  }
+
+  /** Adds those that the list lacks, at its end. */
+  static void addLines(DataFolder data, List<String> added) throws IOException {
+    var lines = new LinkedHashSet<>(List.of(HEAD));
+    lines.addAll(DataFolder.lines(data.deletedMessages()));
+    if (lines.addAll(added)) {
+      data.replace(data.deletedMessages(), lines);
+    }
+  }
+
+  boolean cover(TopicRecord record) {
+    var candidates = entries.stream().filter(entry -> entry.mayCover(record)).toList();
+    if (candidates.isEmpty()) {
+      return false;
+    }
+    var message = StoredJson.parse(record.message().body());
+    var version = digest(message.path("version").stringValue(""));
+    var receipt = digest(message.path("receipt").stringValue(""));
+    return candidates.stream()
+        .anyMatch(entry -> allows(entry.versions(), version) && allows(entry.receipt(), receipt));
+  }
+
+  private static boolean allows(List<String> condition, String value) {
+    return condition.isEmpty() || condition.contains(value);
+  }
+
+  private static String part(Stream<?> values) {
+    var text = values.map(String::valueOf).collect(joining(","));
+    return text.isEmpty() ? NONE : text;
+  }
+
+  private static String digest(String value) {
+    return Long.toHexString(
+        UUID.nameUUIDFromBytes(value.getBytes(UTF_8)).getLeastSignificantBits());
+  }
+}

@@ -1,0 +1,17 @@
+package dev.usagetelemetry.collector.store;
+
+import java.io.IOException;
+
+/** Something could not be written, since the disk of the data folder has no room. */
+public final class DiskFull extends IOException {
+  DiskFull(DataFolder data, Exception cause) {
+    super(text(data), cause);
+  }
+
+  static String text(DataFolder data) {
+    return data.isReadOnly()
+        ? "the disk of %s is full".formatted(data.scratch())
+        : "the disk of %s is full: free some space, or restart with a shorter --keep"
+            .formatted(data.root());
+  }
+}

@@ -1,0 +1,182 @@
+package dev.usagetelemetry.collector.store;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A folder that is filled from a topic, and that knows its own place there (docs/decisions/0040).
+ */
+public final class TopicFolder implements TopicStore {
+
+  /** What a line of {@link #deletions} begins with. */
+  private static final String FIELD = "field ";
+
+  private static final String MESSAGES = "messages ";
+
+  private final DataFolder data;
+  private final DayWriter writer;
+  private final Clock clock;
+  private List<String> listed = List.of();
+  private DeletedMessages deleted;
+  private boolean hasFailed;
+
+  /** Opens no day yet. */
+  public TopicFolder(DataFolder data, DayWriter writer, Clock clock) throws IOException {
+    this.data = data;
+    this.writer = writer;
+    this.clock = clock;
+    this.deleted = DeletedMessages.of(listed, data);
+  }
+
+  @Override
+  public void store(List<TopicRecord> records) throws NotStored {
+    requireNoDeletion();
+    if (writer.hasLostItsFile()) {
+      throw new NotStored("a day has lost its file, so its messages are read again");
+    }
+    try {
+      if (hasFailed) {
+        Disk.probe(data);
+      }
+      readDeletions();
+      // Day by day in the order of the topic, so that no position is ever ahead of a message.
+      var from = 0;
+      for (var to = 1; to <= records.size(); to++) {
+        if (to == records.size() || !records.get(to).day().equals(records.get(from).day())) {
+          storeOneDay(records.subList(from, to));
+          from = to;
+        }
+      }
+      hasFailed = false;
+    } catch (SQLException | IOException failure) {
+      hasFailed = true;
+      throw later(failure);
+    }
+  }
+
+  private void readDeletions() throws IOException {
+    var lines = DataFolder.lines(data.deletedMessages());
+    if (!lines.equals(listed)) {
+      deleted = DeletedMessages.of(lines, data);
+      listed = lines;
+    }
+  }
+
+  private void storeOneDay(List<TopicRecord> records) throws SQLException {
+    var next = new TreeMap<String, Long>();
+    records.forEach(record -> next.put(record.partition(), record.offset() + 1));
+    var messages =
+        records.stream()
+            .filter(record -> !deleted.cover(record))
+            .map(TopicRecord::message)
+            .toList();
+    writer.write(records.get(0).day(), day -> day.append(messages, new TopicPosition(next)));
+  }
+
+  @Override
+  public boolean hasOwnPosition() {
+    return true;
+  }
+
+  /** Empty for a folder that has days but no position, as a store up to 1.1.0 has left it. */
+  @Override
+  public Optional<TopicPosition> position() throws NotStored, IOException {
+    requireNoDeletion();
+    var position = TopicPosition.NONE;
+    var hasDays = !data.packedDays().isEmpty();
+    var lock = data.writingLock().share();
+    try (lock) {
+      // The open days first: one that is packed meanwhile is then in the folder's file.
+      for (var day : data.openDays()) {
+        try (var connection = writer.connect(day, LocalDate.now(clock))) {
+          position = position.with(TopicPosition.of(connection));
+          hasDays |= Rows.Range.of(connection, "messages").to() > 0;
+        } catch (SQLException failure) {
+          // The messages of a damaged day are read again.
+          if (DayFile.isInUse(failure) || Disk.explains(failure, data)) {
+            throw later(failure);
+          }
+        }
+      }
+    }
+    position = position.with(TopicPosition.ofPackedDays(data));
+    return hasDays && position.next().isEmpty() ? Optional.empty() : Optional.of(position);
+  }
+
+  @Override
+  public void skipTo(TopicPosition position) throws NotStored {
+    try {
+      position.keepIn(data);
+    } catch (IOException failure) {
+      throw later(failure);
+    }
+  }
+
+  /** The fields, and then the messages, the latest deletion first. */
+  @Override
+  public List<String> deletions() throws IOException {
+    var lines = new ArrayList<String>();
+    DataFolder.lines(data.deletedMessages()).forEach(line -> lines.add(MESSAGES + line));
+    DeletedFieldsFile.lines(data).forEach(line -> lines.add(FIELD + line));
+    Collections.reverse(lines);
+    return lines;
+  }
+
+  /** It removes nothing that the folder has: a backup may have been restored to undo a deletion. */
+  @Override
+  public void inherit(List<String> deletions) throws NotStored {
+    try {
+      DeletedMessages.addLines(data, after(MESSAGES, deletions));
+      DeletedFieldsFile.addLines(data, after(FIELD, deletions));
+      // A day reads the list of fields when it is opened.
+      writer.close();
+    } catch (IOException failure) {
+      throw later(failure);
+    }
+  }
+
+  private static List<String> after(String kind, List<String> deletions) {
+    var lines = new ArrayList<String>();
+    deletions.stream()
+        .filter(line -> line.startsWith(kind))
+        .forEach(line -> lines.add(line.substring(kind.length())));
+    Collections.reverse(lines);
+    return lines;
+  }
+
+  /** Keeps today's file open, since the next message is for it. */
+  @Override
+  public void rest() {
+    if (data.writingLock().isTaken()) {
+      writer.close();
+    }
+    writer.closeUnless(LocalDate.now(clock));
+  }
+
+  private void requireNoDeletion() throws NotStored {
+    if (data.writingLock().isTaken()) {
+      writer.close();
+      throw new NotStored("a deletion is at work");
+    }
+  }
+
+  private NotStored later(Exception failure) {
+    return new NotStored(
+        failure instanceof SQLException ofDay && DayFile.isInUse(ofDay)
+            ? "another process has the file of a day"
+            : Disk.cause(failure, data),
+        failure);
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.usagetelemetry.collector.cli;
+
+import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.page.CurrentPage;
+import dev.usagetelemetry.collector.reload.FileWatch;
+import dev.usagetelemetry.collector.reload.Polling;
+import dev.usagetelemetry.collector.server.Documents;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.ArchiveMaintenance;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.DayWriter;
+import dev.usagetelemetry.collector.store.DiskFull;
+import dev.usagetelemetry.collector.store.Expiry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.Period;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The folder of a collector that keeps running, with its page. {@code run} and {@code store} differ
+ * only in where the messages come from.
+ */
+final class LiveFolder {
+
+  private final DataFolder data;
+  private final Period keep;
+  private final PrometheusMeterRegistry metrics;
+  private final Clock clock = Clock.systemUTC();
+  private final News news;
+  private final PublicationPolicy rules;
+  private final Archive archive;
+  private final FileWatch deletions;
+
+  /** Opens the folder, and reads the files that the options name. */
+  LiveFolder(
+      Path folder,
+      Period keep,
+      ProductOptions known,
+      ProductChoice choice,
+      FigureOptions figures,
+      PrometheusMeterRegistry metrics)
+      throws IOException {
+    Expiry.makeRoom(folder, LocalDate.now(clock), keep);
+    this.data = DataFolder.in(folder);
+    this.keep = keep;
+    this.metrics = metrics;
+    this.news = new News(known.reloaded(data, metrics), choice, figures.releases(), metrics, clock);
+    this.rules = figures.rules(news.state().all());
+    // Days that were stored before --products are still packed, and removed in time.
+    this.archive = new Archive(data, news.state().all());
+    this.deletions = new FileWatch(List.of(data.deletionMark()));
+  }
+
+  DataFolder data() {
+    return data;
+  }
+
+  News news() {
+    return news;
+  }
+
+  /**
+   * Begins to pack and expire days, and to follow changed files.
+   *
+   * @param isReady whether messages can be stored
+   * @return what readers get at each moment
+   */
+  Supplier<Documents> start(DayWriter writer, BooleanSupplier isReady) {
+    ArchiveMaintenance.start(archive, writer, keep);
+    var thread = Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "page"));
+    var page = new CurrentPage(() -> figures(writer), thread, clock);
+    page.renewOn(thread);
+    metrics.gauge("telemetry.page.failed", page, each -> each.hasFailed() ? 1 : 0);
+    Polling.start(
+        () -> {
+          var hasNews = news.refresh();
+          if (hasNews) {
+            archive.use(news.state().all());
+          }
+          if (deletions.hasChanged() || hasNews) {
+            page.outdate();
+          }
+        });
+    return news.derived(
+        now ->
+            new Documents(isReady, metrics)
+                .with(page, now.chosen(), rules.withServices())
+                .with(now.notices()));
+  }
+
+  private Figures figures(DayWriter writer)
+      throws IOException, SQLException, InterruptedException, CurrentPage.Explained {
+    var now = news.state();
+    var today = LocalDate.now(clock);
+    var maker = new FiguresMaker(data, now.chosen(), rules.with(now.catalog()));
+    try {
+      return archive.read(
+          today, rules.threshold().isOwnFleet(), writer, files -> maker.make(files, today));
+    } catch (DiskFull full) {
+      throw new CurrentPage.Explained("the disk is full", full);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.usagetelemetry.collector.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.schema.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Replaces each {@code @file} in a command line with the words in that file, as people save them.
+ * picocli's own reader takes each backslash for an escape and each {@code #} for a comment, and
+ * knows no byte order mark.
+ */
+final class OptionsFile {
+
+  /**
+   * Up to 1.1.0, a backslash within quotes had to be doubled, and such a value still means that.
+   */
+  private static final String ESCAPED = "\"(?<escaped>(?:[^\"\\\\]++|\\\\[\\\\\"])*+)\"(?=\\s|$)";
+
+  /** A quote that is not closed ends with its line. Word processors make the curly ones. */
+  private static final String LITERAL =
+      "\"(?<straight>[^\"]*+)\"?|'(?<single>[^']*+)'?|\u201c(?<curly>[^\u201d]*+)\u201d?";
+
+  /** A quote counts at the start of a word, or after a name and an equals sign. */
+  private static final Pattern WORD =
+      Pattern.compile(
+          "(?<comment>#.*)|(?<name>(?:[\\w-]++=)*+)(?:%s|%s)|\\S++".formatted(ESCAPED, LITERAL));
+
+  private final List<String> words = new ArrayList<>();
+  private final Set<Path> reading = new HashSet<>();
+
+  private OptionsFile() {}
+
+  static List<String> expand(List<String> arguments) throws IOException {
+    var expansion = new OptionsFile();
+    expansion.addAll(arguments);
+    return expansion.words;
+  }
+
+  private void addAll(List<String> arguments) throws IOException {
+    for (var word : arguments) {
+      if (word.startsWith("@@")) {
+        words.add(word.substring(1));
+      } else if (word.startsWith("@") && word.length() > 1) {
+        addFile(word);
+      } else {
+        words.add(word);
+      }
+    }
+  }
+
+  private void addFile(String word) throws IOException {
+    var file = new TypedPath().convert(word.substring(1)).toAbsolutePath().normalize();
+    var mayBeAValue = !words.isEmpty() && words.get(words.size() - 1).matches("-[^=]+");
+    if (mayBeAValue && Files.notExists(file)) {
+      words.add(word);
+    } else if (reading.add(file)) {
+      addAll(split(TextFile.read(file)));
+    }
+  }
+
+  private static List<String> split(String text) {
+    var split = new ArrayList<String>();
+    for (var line : text.lines().toList()) {
+      // A command that was copied from a shell has a backslash at the end of its lines.
+      var found = WORD.matcher(line.replaceFirst("\\s\\\\\\s*$", ""));
+      while (found.find() && found.group("comment") == null) {
+        split.add(
+            found.group("name") == null ? found.group() : found.group("name") + unquoted(found));
+      }
+    }
+    return split;
+  }
+
+  private static String unquoted(Matcher found) {
+    var escaped = found.group("escaped");
+    return escaped != null
+        ? escaped.replaceAll("\\\\(.)", "$1")
+        : Stream.of("straight", "single", "curly")
+            .map(found::group)
+            .filter(Objects::nonNull)
+            .collect(joining());
+  }
+}

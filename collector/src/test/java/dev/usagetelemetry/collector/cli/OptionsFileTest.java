@@ -1,0 +1,76 @@
+package dev.usagetelemetry.collector.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OptionsFileTest {
+
+  @TempDir Path folder;
+
+  private List<String> words(byte[] saved) throws IOException {
+    return OptionsFile.expand(List.of("@" + Files.write(folder.resolve("options"), saved)));
+  }
+
+  static Stream<Arguments> lines() {
+    return Stream.of(
+        Arguments.of("\"D:\\Usage Telemetry\\new\"", "D:\\Usage Telemetry\\new"),
+        Arguments.of("\"D:\\Usage Telemetry\\\" # a remark", "D:\\Usage Telemetry\\"),
+        Arguments.of("\"D:\\\\as in\\\\1.1.0\"", "D:\\as in\\1.1.0"),
+        Arguments.of("\"\\\\server\\a share\"", "\\\\server\\a share"),
+        Arguments.of("D:\\telemetry\\new \\", "D:\\telemetry\\new"),
+        Arguments.of("team#1/messages  # a \"remark", "team#1/messages"),
+        Arguments.of("'room # 1'", "room # 1"),
+        Arguments.of("/home/o'brien", "/home/o'brien"),
+        Arguments.of("--data=\"my messages\"", "--data=my messages"),
+        Arguments.of("--schema=shop='my shop.json'", "--schema=shop=my shop.json"),
+        Arguments.of("\u201cmy messages\u201d", "my messages"),
+        Arguments.of("@@home", "@home"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lines")
+  void a_word_is_read_as_it_was_meant(String line, String word) throws IOException {
+    assertThat(words((line + "\r\n--last").getBytes(UTF_8))).containsExactly(word, "--last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void a_byte_order_mark_is_no_part_of_an_option(String encoding) throws IOException {
+    assertThat(words("\ufeff--data B\u00fcro".getBytes(encoding)))
+        .containsExactly("--data", "B\u00fcro");
+  }
+
+  @Test
+  void a_file_may_name_another_and_is_read_once() throws IOException {
+    var other =
+        Files.writeString(
+            folder.resolve("more options"), "--keep P9D '@" + folder.resolve("options") + "'");
+
+    assertThat(words(("'@" + other + "' --yes").getBytes(UTF_8)))
+        .containsExactly("--keep", "P9D", "--yes");
+  }
+
+  @Test
+  void a_missing_file_is_named_unless_it_may_be_the_value_of_an_option() throws IOException {
+    var printed = new StringWriter();
+
+    assertThat(Main.commandLine().setErr(new PrintWriter(printed)).execute("run", "@none.options"))
+        .isEqualTo(2);
+    assertThat(printed.toString()).contains("none.options does not exist").hasLineCount(1);
+    assertThat(OptionsFile.expand(List.of("--data", "@home"))).containsExactly("--data", "@home");
+  }
+}
