@@ -16,6 +16,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An organization's policy, in a real server. */
 @Tag("full")
@@ -132,6 +134,47 @@ class PolicyIT {
       assertThat(process.console()).doesNotContain("Telemetry\n").doesNotContain("sage telemetry");
       assertThat(AgentTool.in(directory).run("preview", Long.toString(process.pid())).exit())
           .isEqualTo(1);
+    }
+  }
+
+  /** The kubelet gives a ConfigMap's folder the mode 777, and links the files through "..data". */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          mount --bind -o ro volume volume                              | volume         | true
+          mount --bind volume volume                                    | volume         | false
+          mkdir 'my etc'; mount --bind -o ro volume 'my etc'            | my etc         | false
+          mkdir -m 750 pod; mv volume pod; mkdir 'my etc'; mount --bind -o ro pod/volume 'my etc' | my etc | true
+          mkdir -m 777 open; mv volume open; mount --bind -o ro open/volume open/volume | open/volume | false
+          cp -L volume/policy open; chmod 666 open; ln -sf ../open volume/policy; mount --bind -o ro volume volume | volume | false
+          """)
+  void a_policy_on_a_read_only_mount_is_trusted_unless_others_can_change_it_another_way(
+      String mounting, String folder, boolean isTrusted) throws Exception {
+    try (var theirs = new Receiver();
+        var own = new Receiver()) {
+      var script =
+          """
+          (mount -t tmpfs -o mode=755 none /media; cd /media; mkdir -m 777 volume; mkdir volume/..2026
+           printf 'mode=redirect\\nendpoint=%s' >volume/..2026/policy
+           ln -s ..2026 volume/..data; ln -s ..data/policy volume/policy; %s)
+          exec "$@"
+          """
+              .formatted(own.url(), mounting);
+      var store = new EventStore(directory);
+      var command =
+          store
+              .command(theirs)
+              .variable("USAGE_TELEMETRY_POLICY", "/media/" + folder + "/policy")
+              .under("unshare", "--mount", "sh", "-ec", script, "sh");
+      try (var process = store.start(command)) {
+        process.awaitOnConsole("\"uptime\"");
+
+        assertThat(process.console().contains("Sending usage telemetry to " + own.url()))
+            .isEqualTo(isTrusted);
+        assertThat(process.console().contains("any local user")).isEqualTo(!isTrusted);
+      }
     }
   }
 

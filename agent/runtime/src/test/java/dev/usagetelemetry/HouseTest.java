@@ -60,7 +60,7 @@ class HouseTest {
 
   /** By then, the server has chosen its default file system. */
   private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED =
-      ".*\\.file\\.(OpenFiles|FileWriters)";
+      ".*\\.file\\.(OpenFiles|FileWriters|Mounts(\\$Mount)?)";
 
   /** Linked only after the server has created its LogManager, which JulLogging checks first. */
   private static final String SPEAKS_TO_THE_LOG_MANAGER_OF_THE_SERVER =
@@ -168,6 +168,8 @@ class HouseTest {
     noClasses()
         .that(not(resideInAPackage(ROOT + "file..")))
         .and(not(nameMatching(LOOKS_AT_OPEN_DESCRIPTORS)))
+        // It reads the distribution's defaults, whose place is fixed, and can load no other class.
+        .and(not(nameMatching(".*\\.entry\\.Dormant")))
         // It stands for the JDK's own methods.
         .and(not(nameMatching(".*\\.java8\\.IoBackports\\$OfFiles")))
         .should()
@@ -236,7 +238,10 @@ class HouseTest {
   @Test
   void nothing_makes_a_thread_but_as_a_guest() {
     noClasses()
-        .that(not(nameMatching(".*\\.AgentThread(\\$Making)?|.*\\.wiring\\.Telemetry")))
+        .that(
+            not(
+                nameMatching(
+                    ".*\\.AgentThread(\\$Making)?|.*\\.wiring\\.Telemetry|.*\\.entry\\.Dormant")))
         .should()
         .callConstructorWhere(target(owner(assignableTo(Thread.class))))
         .check(CLASSES);

@@ -12,6 +12,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether any local user could have written a file. It uses {@code java.nio.file}, so it must
@@ -19,6 +20,7 @@ import java.util.Set;
  */
 public final class FileWriters {
 
+  private static final int SEARCHABLE_BY_OTHERS = 1;
   private static final int WRITABLE_BY_OTHERS = 2;
   private static final int STICKY = 1 << 9;
 
@@ -37,28 +39,59 @@ public final class FileWriters {
       var path = file.toPath().toAbsolutePath();
       return File.separatorChar == '\\'
           ? !writersOnWindows(systemFile()).containsAll(writersOnWindows(path))
-          : isOpenOnUnix(path) || isOpenOnUnix(path.toRealPath());
+          : isOpenOnUnix(path, Mounts.ofThisProcess());
     } catch (IOException | RuntimeException unknown) {
       return true;
     }
   }
 
+  /** Whoever can replace a link can lead it elsewhere, so both the name and its target count. */
+  static boolean isOpenOnUnix(Path file, Mounts mounts) throws IOException {
+    return isReplaceable(file, mounts) || isReplaceable(file.toRealPath(), mounts);
+  }
+
   /**
    * In a sticky folder such as /tmp, everybody may create a file, but only its owner replace it.
    */
-  private static boolean isOpenOnUnix(Path file) throws IOException {
-    if ((mode(file) & WRITABLE_BY_OTHERS) != 0) {
+  private static boolean isReplaceable(Path file, Mounts mounts) throws IOException {
+    if (isWritableByOthers(file, mounts)) {
       return true;
     }
     var child = file;
     for (var folder = file.getParent(); folder != null; folder = folder.getParent()) {
-      if ((mode(folder) & WRITABLE_BY_OTHERS) != 0
+      if (isWritableByOthers(folder, mounts)
           && ((mode(folder) & STICKY) == 0 || !isRootsOrOurs(child))) {
         return true;
       }
       child = folder;
     }
     return false;
+  }
+
+  /**
+   * Permissions give nothing on a read-only mount, such as a ConfigMap's folder with its mode 777,
+   * unless others can also reach the file through a mount that can be written.
+   */
+  private static boolean isWritableByOthers(Path path, Mounts mounts) throws IOException {
+    if ((mode(path) & WRITABLE_BY_OTHERS) == 0) {
+      return false;
+    }
+    var real = path.toRealPath();
+    if (!mounts.isReadOnly(real)) {
+      return true;
+    }
+    for (var alias : mounts.writableAliasesOf(real)) {
+      if (isReachableByOthers(alias.getParent())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** From the root down, since this process may not look into a closed folder either. */
+  private static boolean isReachableByOthers(@Nullable Path folder) throws IOException {
+    return folder == null
+        || (isReachableByOthers(folder.getParent()) && (mode(folder) & SEARCHABLE_BY_OTHERS) != 0);
   }
 
   private static int mode(Path path) throws IOException {

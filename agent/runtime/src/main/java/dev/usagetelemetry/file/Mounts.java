@@ -1,0 +1,92 @@
+package dev.usagetelemetry.file;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The mounts that this process sees, as Linux lists them in {@code /proc/self/mountinfo}. */
+final class Mounts {
+  /**
+   * One mount.
+   *
+   * @param device identifies the file system
+   * @param root the folder of that file system that is mounted
+   * @param point where it is mounted
+   */
+  private record Mount(String device, Path root, Path point, boolean isReadOnly) {}
+
+  /** In the order of mounting. */
+  private final List<Mount> mounts = new ArrayList<>();
+
+  /** Reads a table in the format of proc_pid_mountinfo(5). */
+  Mounts(String table) {
+    for (var line : table.split("\n", -1)) {
+      var fields = line.split(" ", -1);
+      if (fields.length >= 10) {
+        var options = "," + fields[5] + "," + fields[fields.length - 1] + ",";
+        mounts.add(
+            new Mount(fields[2], path(fields[3]), path(fields[4]), options.contains(",ro,")));
+      }
+    }
+  }
+
+  /** None on a system without that table, where only permissions count. */
+  static Mounts ofThisProcess() {
+    try {
+      return new Mounts(SystemFile.text(new File("/proc/self/mountinfo")));
+    } catch (IOException | InvalidPathException unknown) {
+      return new Mounts("");
+    }
+  }
+
+  /** The kernel writes blanks and backslashes as octal escapes, and other bytes as they are. */
+  private static Path path(String field) {
+    var bytes =
+        field
+            .replace("\\040", " ")
+            .replace("\\011", "\t")
+            .replace("\\012", "\n")
+            .replace("\\134", "\\");
+    return Path.of(new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+  }
+
+  /** Whether nobody can write through this path, which has no links. */
+  boolean isReadOnly(Path real) {
+    return mountOf(real).filter(Mount::isReadOnly).isPresent();
+  }
+
+  /** The other paths that lead to one file, and that are on a mount that can be written. */
+  List<Path> writableAliasesOf(Path real) {
+    var aliases = new ArrayList<Path>();
+    var own = mountOf(real).orElseThrow();
+    var inFileSystem = own.root.resolve(own.point.relativize(real));
+    for (var other : mounts) {
+      if (!other.isReadOnly
+          && other.device.equals(own.device)
+          && inFileSystem.startsWith(other.root)) {
+        var alias = other.point.resolve(other.root.relativize(inFileSystem));
+        if (mountOf(alias).equals(Optional.of(other))) {
+          aliases.add(alias);
+        }
+      }
+    }
+    return aliases;
+  }
+
+  /** The deepest mount above a path; of several at one point, the last one hides the others. */
+  private Optional<Mount> mountOf(Path real) {
+    var found = Optional.<Mount>empty();
+    for (var mount : mounts) {
+      if (real.startsWith(mount.point)
+          && (found.isEmpty() || mount.point.startsWith(found.get().point))) {
+        found = Optional.of(mount);
+      }
+    }
+    return found;
+  }
+}
