@@ -2,6 +2,7 @@ package dev.usagetelemetry.transmit;
 
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.transmit.Failure.Kind;
+import dev.usagetelemetry.transmit.Failure.Lack;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +20,16 @@ import org.jspecify.annotations.Nullable;
 /** Connects to an endpoint, directly or through a proxy, and encrypted if the endpoint is. */
 final class Connector {
 
+  /** How proxies such as nginx answer if they end the handshake first, and refuse afterward. */
+  private static final List<Integer> WITHOUT_CERTIFICATE = List.of(400, 401, 403, 496);
+
   private final Endpoint endpoint;
   private final ProxySettings proxies;
   private final Duration atMost;
   private final Tls tls;
+
+  /** Null until TLS begins, so that plain HTTP loads none of its classes. */
+  private @Nullable NoClientCertificate certificate;
 
   Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls tls) {
     this.endpoint = endpoint;
@@ -49,14 +57,33 @@ final class Connector {
     if (!endpoint.isEncrypted()) {
       return reach(owner);
     }
+    var keys = new NoClientCertificate();
+    certificate = keys;
     try {
-      return tls.wrap(reach(owner), endpoint.host(), endpoint.port(), true);
+      return tls.wrap(reach(owner), endpoint.host(), endpoint.port(), true, keys);
     } catch (SSLException refused) {
       if (!Tls.isUnderscored(endpoint.host())) {
         throw refused;
       }
-      return tls.wrap(reach(owner), endpoint.host(), endpoint.port(), false);
+      return tls.wrap(reach(owner), endpoint.host(), endpoint.port(), false, keys);
     }
+  }
+
+  /** A failure on this connection, with what TLS has lacked if that can explain it. */
+  Failure explained(Failure failure) {
+    if (certificate == null) {
+      return failure;
+    } else if (certificate.wasAskedFor()) {
+      var isRefused =
+          failure.isRefusedConnection() || WITHOUT_CERTIFICATE.contains(failure.status());
+      return isRefused ? failure.lacking(Lack.CLIENT_CERTIFICATE) : failure;
+    }
+    // Without the curves, the signature of an authority that uses them cannot be checked either.
+    var isOfTheHandshake =
+        failure.isRefusedConnection() || failure.kind() == Kind.CERTIFICATE_NOT_TRUSTED;
+    return isOfTheHandshake && !Tls.hasEllipticCurves()
+        ? failure.lacking(Lack.ELLIPTIC_CURVES)
+        : failure;
   }
 
   private Socket reach(SocketOwner owner) throws IOException {

@@ -42,7 +42,7 @@ final class Exchange implements Runnable {
       conclude(post());
     } catch (Throwable failure) {
       swallowed.note("sending", failure);
-      conclude(new Outcome.Failed(SendingException.failureOf(failure)));
+      conclude(new Outcome.Failed(connector.explained(SendingException.failureOf(failure))));
     } finally {
       close();
     }
@@ -119,7 +119,8 @@ final class Exchange implements Runnable {
             : asked;
     boolean isFinal = !request.format().isRetryable(answer.status());
     Kind kind = answer.isRedirect() ? Kind.REDIRECT : isFinal ? refusal(answer) : Kind.STATUS;
-    return new Outcome.Failed(Failure.of(kind, answer.status()), wait, isFinal);
+    return new Outcome.Failed(
+        connector.explained(Failure.of(kind, answer.status())), wait, isFinal);
   }
 
   /** A collector gives its reason as a code, since no text from the network may reach a log. */

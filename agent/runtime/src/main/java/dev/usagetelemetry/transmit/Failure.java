@@ -6,8 +6,32 @@ package dev.usagetelemetry.transmit;
  *
  * @param status of HTTP, from the endpoint or the proxy; 0 if none came
  * @param exception the simple name of an exception that we have no words for; else empty
+ * @param lack what TLS has lacked, which the endpoint only shows by refusing or by hanging up
  */
-public record Failure(Kind kind, int status, String exception) {
+public record Failure(Kind kind, int status, String exception, Lack lack) {
+  /** A failure that nothing missing explains. */
+  public Failure(Kind kind, int status, String exception) {
+    this(kind, status, exception, Lack.NOTHING);
+  }
+
+  /** What this JVM or the agent does not have, and an endpoint may need. */
+  public enum Lack {
+    NOTHING(""),
+    CLIENT_CERTIFICATE(
+        "; the endpoint has asked for a client certificate, and the agent never presents one"),
+    ELLIPTIC_CURVES("; this JVM has no elliptic curves, which need the module jdk.crypto.ec");
+
+    private final String words;
+
+    Lack(String words) {
+      this.words = words;
+    }
+
+    /** What follows the words of a failure. */
+    public String words() {
+      return words;
+    }
+  }
 
   /** The ways in which an attempt can fail. */
   public enum Kind {
@@ -51,6 +75,18 @@ public record Failure(Kind kind, int status, String exception) {
     return new Failure(kind, status, "");
   }
 
+  /** This failure with its likely cause. */
+  Failure lacking(Lack cause) {
+    return new Failure(kind, status, exception, cause);
+  }
+
+  /** Whether the peer has ended TLS, or the connection under it, without an answer. */
+  boolean isRefusedConnection() {
+    return kind == Kind.HANDSHAKE_FAILED
+        || kind == Kind.CONNECTION_BROKEN
+        || kind == Kind.RESPONSE_CUT_OFF;
+  }
+
   /** Whether the endpoint says that it gets too many messages. */
   public boolean isThrottling() {
     return kind == Kind.STATUS && status == TOO_MANY_REQUESTS;
@@ -75,6 +111,10 @@ public record Failure(Kind kind, int status, String exception) {
   /** In a few words, such as {@code status 500}. */
   @Override
   public String toString() {
+    return what() + lack.words;
+  }
+
+  private String what() {
     return switch (kind) {
       case STATUS, PROXY_STATUS -> kind.words + status;
       case REDIRECT -> kind.words + status + ", redirects are not followed";

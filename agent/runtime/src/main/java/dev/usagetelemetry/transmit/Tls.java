@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyManagementException;
+import java.security.Security;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -15,6 +18,8 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.StandardConstants;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds TLS to a connected socket, with our own SSL context. The server can replace the JVM's
@@ -36,11 +41,11 @@ class Tls {
    *     server with several hosts shows the certificate of another one; with it, a server in Java
    *     refuses the connection
    */
-  SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName)
+  SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName, KeyManager keys)
       throws IOException {
     // A certificate and a virtual host have no final dot.
     String host = named.endsWith(".") ? named.substring(0, named.length() - 1) : named;
-    SSLSocket socket = (SSLSocket) factory().createSocket(connected, host, port, true);
+    SSLSocket socket = (SSLSocket) factory(keys).createSocket(connected, host, port, true);
     SSLParameters parameters = socket.getSSLParameters();
     // Without it a socket accepts a trusted certificate of any other host.
     parameters.setEndpointIdentificationAlgorithm(isUnderscored(host) ? null : "HTTPS");
@@ -85,14 +90,31 @@ class Tls {
     throw new SendingException(Kind.CERTIFICATE_NOT_TRUSTED);
   }
 
-  /** Trusts the JVM's trust store; presents no client certificate. */
-  SSLSocketFactory factory() throws IOException {
+  /**
+   * Whether this JVM can agree on a key as nearly all endpoints demand. Up to Java 21, an image
+   * from jlink lacks that unless it has the module {@code jdk.crypto.ec}.
+   */
+  static boolean hasEllipticCurves() {
+    return Security.getProviders("KeyAgreement.ECDH") != null;
+  }
+
+  private SSLSocketFactory factory(KeyManager keys) throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, null, null);
+      try {
+        context.init(new KeyManager[] {keys}, trusted(), null);
+      } catch (KeyManagementException inFipsMode) {
+        // There, the JDK takes only key managers of its own. Without one, it presents nothing.
+        context.init(null, trusted(), null);
+      }
       return context.getSocketFactory();
     } catch (GeneralSecurityException noTls) {
       throw new SendingException(Kind.NO_TLS, noTls);
     }
+  }
+
+  /** Null stands for the JVM's trust store. */
+  TrustManager @Nullable [] trusted() throws GeneralSecurityException, IOException {
+    return null;
   }
 }

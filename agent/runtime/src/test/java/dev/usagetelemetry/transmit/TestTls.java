@@ -8,7 +8,7 @@ import java.security.KeyStore;
 import java.util.Objects;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** TLS with the certificates in the test resources, each valid for 100 years and self-signed. */
@@ -31,11 +31,16 @@ final class TestTls {
   static SSLContext context(String certificate) throws GeneralSecurityException, IOException {
     var keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store(certificate), PASSWORD);
+    var context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), trust(certificate), null);
+    return context;
+  }
+
+  private static TrustManager[] trust(String certificate)
+      throws GeneralSecurityException, IOException {
     var trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(trusted(certificate));
-    var context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-    return context;
+    return trust.getTrustManagers();
   }
 
   /** A trust store with a password, as vendors ship it. Without the password, it appears empty. */
@@ -69,12 +74,8 @@ final class TestTls {
   static Tls trusting(String certificate) {
     return new Tls() {
       @Override
-      SSLSocketFactory factory() throws IOException {
-        try {
-          return context(certificate).getSocketFactory();
-        } catch (GeneralSecurityException e) {
-          throw new IOException(e);
-        }
+      TrustManager[] trusted() throws GeneralSecurityException, IOException {
+        return trust(certificate);
       }
     };
   }
