@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.assertion.Silence;
@@ -7,6 +9,7 @@ import dev.usagetelemetry.it.assertion.WarningsOnly;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +92,33 @@ class WildFlyIT extends ServerTrial<WildFly> {
                       rest: false, transactions: false, web: false, webServices: false}}
         """
             .formatted(stability));
+  }
+
+  /** No real EAP is published on Maven Central, so this is WildFly with the manifest of one. */
+  @Test
+  void jboss_eap_does_not_send_its_version_as_that_of_wildfly() throws Exception {
+    var server = server(newest(), directory).with("bare.xml");
+    var slot = Files.createDirectories(directory.resolve("modules/org/jboss/as/product/main"));
+    Files.writeString(
+        slot.resolve("module.xml"),
+        """
+        <module name="org.jboss.as.product" xmlns="urn:jboss:module:1.9">
+          <resources><resource-root path="."/></resources>
+        </module>
+        """);
+    Files.writeString(
+        Files.createDirectory(slot.resolve("META-INF")).resolve("MANIFEST.MF"),
+        "JBoss-Product-Release-Name: JBoss EAP\nJBoss-Product-Release-Version: 8.0 Update 12.0\n");
+    var modules = directory.resolve("modules") + ":" + server.files().resolve("modules");
+    try (var receiver = new Receiver();
+        var process =
+            server
+                .commandWithAgent(QuickSettings.reportingTo(receiver))
+                .variable("JBOSS_MODULEPATH", modules)
+                .start()) {
+      assertThat(receiver.awaitAny().has("version")).isFalse();
+      assertThat(server.log(process)).contains("JBoss EAP 8.0 Update 12.0");
+    }
   }
 
   /** Only for administration, so that no subsystem exports anything. */
