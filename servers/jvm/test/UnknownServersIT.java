@@ -20,7 +20,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** JVMs that no profile knows or follows. They all start together, since each needs a minute. */
@@ -40,6 +43,7 @@ class UnknownServersIT {
   private record Running(JavaProcess process, Receiver receiver) {}
 
   private final Map<String, Running> running = new HashMap<>();
+  private final List<JavaCommand> labeled = new ArrayList<>();
   private Path directory;
   private String classes;
 
@@ -60,6 +64,15 @@ class UnknownServersIT {
     start("distribution", inDistribution(listener("http")));
     start("no port", inDistribution(listener("no")));
     start("java 8", counted("http").on(java8));
+    start("worker", labeled(counted("no")));
+    start("worker on java 8", labeled(counted("no").on(java8)));
+    start("worker of a distribution", labeled(inDistribution(listener("no"))));
+    start("worker that has closed a port", labeled(counted("closed")));
+    start("labeled without the setting", labeled(listener("no")));
+    start("labeled tool", labeled(tool("org.gradle", "BuildDaemon")));
+    start("labeled tool of a product", labeled(tool("kafka.tools", "ConsoleConsumer")));
+    start("label without a policy", counted("no").variable("OTEL_SERVICE_NAME", "shop"));
+    start("bad setting", counted("no").variable("USAGE_TELEMETRY_IDS", "some"));
     // The last to start: when it reports, the others have had their minute.
     start("http", counted("http"));
     running.get("http").receiver().awaitAny();
@@ -81,6 +94,20 @@ class UnknownServersIT {
     return listener(way).variable(SETTING, "true");
   }
 
+  private JavaCommand tool(String inPackage, String name) throws IOException {
+    ClientSources.compile(Built.jdk(), ".", "jvm/" + name + ".java", directory);
+    return new JavaCommand(directory)
+        .option("-Xmx64m")
+        .variable(SETTING, "true")
+        .main(classes, inPackage + "." + name);
+  }
+
+  /** The policy gets its endpoint with the receiver. */
+  private JavaCommand labeled(JavaCommand command) {
+    labeled.add(command);
+    return command;
+  }
+
   /** Only this JVM sees the defaults. */
   private JavaCommand inDistribution(JavaCommand command) throws IOException {
     var folder = Files.createDirectories(directory.resolve("share/usage-telemetry"));
@@ -95,6 +122,9 @@ class UnknownServersIT {
 
   private void start(String name, JavaCommand command) throws IOException {
     var receiver = new Receiver();
+    if (labeled.contains(command)) {
+      LabelingPolicy.apply(command, receiver, directory);
+    }
     var process = command.agent(QuickSettings.reportingTo(receiver)).start();
     running.put(name, new Running(process, receiver));
     process.awaitOnConsole("It runs");
@@ -117,7 +147,38 @@ class UnknownServersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"without the setting", "closed", "rmi", "no port"})
+  @ValueSource(
+      strings = {
+        "worker",
+        "worker on java 8",
+        "worker of a distribution",
+        "worker that has closed a port"
+      })
+  void a_labeled_process_that_has_run_for_a_minute_reports_without_a_port(String name)
+      throws IOException {
+    var jvm = running.get(name);
+    var message = jvm.receiver().awaitAny();
+
+    assertThat(message.at("/uptime").asString()).isBetween("00:01:00", "00:01:59");
+    assertThat(jvm.receiver().headerFields()).contains("usage-telemetry-service: shop");
+    assertThat(OurLines.disclosures(jvm.process().console())).isEqualTo(1);
+    assertThat(OurLines.complaints(jvm.process().console())).isEmpty();
+    assertThat(status(name)).contains("Java server", "shop");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "without the setting",
+        "closed",
+        "rmi",
+        "no port",
+        "labeled without the setting",
+        "labeled tool",
+        "labeled tool of a product",
+        "label without a policy",
+        "bad setting"
+      })
   void the_others_print_and_send_nothing(String name) {
     var jvm = running.get(name);
     assertThat(jvm.process().isAlive()).isTrue();
@@ -164,12 +225,22 @@ class UnknownServersIT {
     }
   }
 
-  @Test
-  void a_jvm_that_never_listens_loads_three_classes_of_the_agent() throws IOException {
-    var log = directory.resolve("classes.log");
-    try (var process = counted("no").option("-Xlog:class+load:" + log).agent("").start()) {
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0", "'', 0"})
+  void
+      in_its_first_minute_a_jvm_that_never_listens_loads_three_classes_and_starts_at_most_one_daemon(
+          String setting, int threads) throws IOException {
+    var log = directory.resolve("classes-" + setting + ".log");
+    var command = listener("no").variable(SETTING, setting).option("-Xlog:class+load:" + log);
+    try (var process = command.agent("").start()) {
       process.awaitOnConsole("It runs");
+
+      assertThat(process.tool("jcmd", process.pidOfJvm(), "Thread.print").lines())
+          .filteredOn(line -> line.startsWith("\"usage-telemetry"))
+          .hasSize(threads)
+          .allMatch(line -> line.contains(" daemon "));
     }
+
     assertThat(Files.readAllLines(log))
         .filteredOn(line -> line.contains(" dev.usagetelemetry."))
         .hasSize(3);

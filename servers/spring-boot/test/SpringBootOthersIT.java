@@ -6,6 +6,7 @@ import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ShadedJar;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.assertion.OurLines;
@@ -25,9 +26,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -78,6 +81,47 @@ class SpringBootOthersIT {
       var message = receiver.awaitNext("{configuration: {web: 'None', activeProfileCount: 2}}");
       assertThat(message.at("/configuration").has("insecure")).isFalse();
       assertThat(OurLines.complaints(process.console())).isEmpty();
+    }
+  }
+
+  @Test
+  void a_runner_that_loops_reports_after_a_minute_only_if_a_policy_labels_it() throws IOException {
+    var jars = Artifacts.classPath(name("3.4.5", Shape.WORKER), STARTER + ":3.4.5");
+    var classes =
+        ClientSources.compile(Built.jdk(), jars, "spring-boot/LoopingRunner.java", directory);
+    Function<Receiver, JavaCommand> runner =
+        receiver ->
+            new JavaCommand(directory)
+                .main(classes + File.pathSeparator + jars, "planted.LoopingRunner")
+                .variable("USAGE_TELEMETRY_UNKNOWN_SERVERS", "true")
+                .agent(QuickSettings.reportingTo(receiver));
+    try (var silent = new Receiver();
+        var unlabeled = runner.apply(silent).start();
+        var receiver = new Receiver();
+        var labeled = LabelingPolicy.apply(runner.apply(receiver), receiver, directory).start()) {
+      receiver.awaitNext(
+          "{version: '3.4.5', configuration: {web: 'None'}, beans: {count: '<positive>'}}");
+      receiver.awaitNext("{version: '3.4.5'}");
+
+      assertThat(labeled.console()).containsOnlyOnce("usage data about Spring Boot");
+      assertThat(OurLines.in(unlabeled.console())).isEmpty();
+      assertThat(silent.bodies()).isEmpty();
+    }
+  }
+
+  /** Before 2.7, Spring Boot itself takes the application's version for its own. */
+  @ParameterizedTest
+  @CsvSource({"2.5.15, ''", "3.4.5, 3.4.5"})
+  void in_one_shaded_jar_it_sends_its_own_version_or_none(String version, String sent)
+      throws IOException {
+    var libraries = Artifacts.folder(name(version, Shape.WORKER), STARTER + ":" + version);
+    var jar = ShadedJar.of(libraries, directory.resolve("shop.jar"));
+    try (var receiver = new Receiver();
+        var process = start(OLD, version, jar.toString(), receiver)) {
+      assertThat(receiver.awaitAny().at("/version").asString("")).isEqualTo(sent);
+      assertThat(String.join("", receiver.bodies()))
+          .as(process.console())
+          .doesNotContain(ShadedJar.VERSION);
     }
   }
 

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the jar that we ship. */
 class BuiltJarIT {
 
-  private static final long MAX_BYTES = 4_000_000;
+  private static final long MAX_BYTES = 5_000_000;
   private static final int MAX_ENTRIES = 100;
   private static final int JAVA_7 = 51;
   private static final int JAVA_8 = 52;

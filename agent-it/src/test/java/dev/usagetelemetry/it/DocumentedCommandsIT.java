@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.FleetGuide;
+import dev.usagetelemetry.it.document.Printed;
 import dev.usagetelemetry.it.document.RunElsewhere;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.endpoint.Certificate;
@@ -16,11 +17,9 @@ import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,12 +41,6 @@ public class DocumentedCommandsIT {
       export USAGE_TELEMETRY_CONSOLE=always USAGE_TELEMETRY_LEDGER="$PWD/FILE"
       """;
 
-  private static final Pattern OF_THIS_MACHINE =
-      Pattern.compile(
-          "(\"(?:uptime|coreCount|is\\w+|processorArchitecture|total(?:DiskSpace|Memory))\": )[^,\\n]+");
-
-  private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-
   @TempDir Path directory;
 
   @Test
@@ -68,7 +61,9 @@ public class DocumentedCommandsIT {
           printed = run(terminal, block.text());
           last = Optional.of(block);
         } else if (last.filter(block::isRightBelow).isPresent()) {
-          assertThat(normalize(printed)).as(block.toString()).contains(normalize(block.text()));
+          assertThat(Printed.normalize(printed))
+              .as(block.toString())
+              .contains(Printed.normalize(block.text()));
           last = Optional.of(block);
         }
       }
@@ -129,18 +124,5 @@ public class DocumentedCommandsIT {
                 : " -jar my-server.jar")
         .replace("--last HASH", "--last $(tail -n 1 FILE | head -c -1 | sha256sum | head -c 64)")
         .replace("--endpoint URL", "--endpoint http://127.0.0.1:8080/");
-  }
-
-  /** Removes figures of the machine, and numbers the ids in order of appearance. */
-  private static String normalize(String text) {
-    var ids = new ArrayList<String>();
-    return ID.matcher(OF_THIS_MACHINE.matcher(text).replaceAll("$1"))
-        .replaceAll(
-            id -> {
-              if (!ids.contains(id.group())) {
-                ids.add(id.group());
-              }
-              return "id " + ids.indexOf(id.group());
-            });
   }
 }

@@ -20,6 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guide for platform teams works as written, against the real collector. */
 @Tag("full")
@@ -65,6 +67,23 @@ class FleetGuideIT {
       for (var server : List.of(unknown, otherUnknown, tomcat, otherTomcat)) {
         assertThat(FleetGuide.complaints(server.console())).isEmpty();
       }
+    }
+  }
+
+  /** OpenTelemetry's Operator sets the first variable in a pod, which replaces the image's. */
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "NEITHER"})
+  void a_pod_that_replaces_a_variable_sends_one_message(String variable) throws Exception {
+    try (var guide = new FleetGuide(directory);
+        var tomcat =
+            new EmbeddedServer(directory)
+                .start(
+                    guide.inImage(new JavaCommand(directory)).variable(variable, "-Dof.the.pod"))) {
+      tomcat.awaitOnConsole("CVE-2026-1");
+
+      assertThat(guide.get("metrics")).contains("telemetry_messages_total{product=\"tomcat\"} 1");
+      assertThat(tomcat.console()).containsOnlyOnce("Sending usage telemetry");
+      assertThat(FleetGuide.complaints(tomcat.console())).isEmpty();
     }
   }
 

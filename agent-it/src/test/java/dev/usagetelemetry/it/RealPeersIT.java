@@ -3,11 +3,14 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.document.FleetGuide;
 import dev.usagetelemetry.it.endpoint.Nginx;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Ports;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
@@ -121,15 +124,75 @@ class RealPeersIT {
     }
   }
 
+  /** It completes the handshake, and then answers with the status 400. */
+  @Test
+  void the_log_says_that_nginx_demands_a_client_certificate() throws Exception {
+    certificate("ours", "IP:127.0.0.1");
+    var demanding =
+        virtualHost("ours", "_")
+            .replace(
+                "location",
+                "ssl_verify_client on; ssl_client_certificate %s/ours.pem; location"
+                    .formatted(directory));
+    try (var nginx = Nginx.start(directory, demanding);
+        var server = send("https://127.0.0.1:" + port + "/t", command -> command)) {
+      server.awaitOnConsole("could not be sent");
+
+      assertThat(server.console())
+          .as(nginx.console())
+          .containsPattern("could not be sent: .*asked for a client certificate");
+    }
+  }
+
+  /** Since Java 22, the curves are in java.base. */
+  @Test
+  @Tag("any-jdk")
+  void
+      an_image_from_jlink_reaches_nginx_with_the_modules_of_the_guide_and_else_names_the_missing_one()
+          throws Exception {
+    certificate("ours", "IP:127.0.0.1");
+    var modules = FleetGuide.modulesForJlink();
+    var endpoint = "https://127.0.0.1:" + port + "/t";
+    try (var nginx = Nginx.start(directory, virtualHost("ours", "_"))) {
+      try (var server = storeOn(image("whole", modules), endpoint)) {
+        awaitSent(server, nginx);
+      }
+      try (var server = storeOn(image("small", modules.replace(",jdk.crypto.ec", "")), endpoint)) {
+        server.awaitOnConsole("could not be sent");
+
+        assertThat(server.console()).containsPattern("could not be sent: .*jdk.crypto.ec");
+      }
+    }
+  }
+
+  /** The event store itself needs java.logging. */
+  private Path image(String name, String modules) throws IOException {
+    var image = directory.resolve(name);
+    new JavaCommand(directory)
+        .program(Jdk.of(17).orElseThrow().resolve("bin/jlink"), "--output", image.toString())
+        .argument("--add-modules", modules + ",java.logging")
+        .succeed();
+    return image;
+  }
+
+  private JavaProcess storeOn(Path image, String endpoint) throws IOException {
+    var store = new EventStore(Files.createTempDirectory(directory, "store"));
+    return store.start(
+        trusting(
+            store.command(EventStore.settings(",endpoint=" + endpoint)).on(image).keepingLedger()));
+  }
+
+  private JavaCommand trusting(JavaCommand command) {
+    return command.option(
+        "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.p12"),
+        "-Djavax.net.ssl.trustStorePassword=" + PASSWORD);
+  }
+
   private JavaProcess send(String endpoint, UnaryOperator<JavaCommand> addition)
       throws IOException {
     var server = new EmbeddedServer(directory.resolve("server"));
     var command = server.command("first-report=PT2S,interval=PT2S,endpoint=" + endpoint);
-    return server.start(
-        addition.apply(
-            command.option(
-                "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.p12"),
-                "-Djavax.net.ssl.trustStorePassword=" + PASSWORD)));
+    return server.start(addition.apply(trusting(command)));
   }
 
   private static void awaitSent(JavaProcess server, JavaProcess peer) {

@@ -19,10 +19,9 @@ public final class AgentPromises {
   private AgentPromises() {}
 
   /**
-   * Checks what the agent promises: one disclosure in the server's log and one on the console;
-   * every message in full in the log and in the ledger, and not on standard error as well; no field
-   * left out; no planted name in any of this or in the answers of its commands; and every message
-   * valid by the product's schema.
+   * Checks what the agent promises: the disclosure and every message once in the server's log and
+   * once on the console; every message in the ledger; no field left out; no planted name in any of
+   * this or in the answers of its commands; and every message valid by the product's schema.
    */
   public static void assertPromisesKept(RealServer server, JavaProcess process, Receiver receiver)
       throws IOException {
@@ -32,16 +31,12 @@ public final class AgentPromises {
       var uptime = "\"uptime\": \"" + Receiver.parse(body).at("/uptime").asString() + "\"";
       // Some servers write their log asynchronously.
       Wait.until("a message in the log", () -> server.log(process).contains(uptime));
+      Wait.until("a message on the console", () -> process.console().contains(uptime));
+      assertThat(server.log(process)).as("the log").containsOnlyOnce(uptime);
+      assertThat(process.console()).as("the console").containsOnlyOnce(uptime);
     }
-    var log = server.log(process);
-    assertThat(OurLines.disclosures(log)).as("disclosures in the log").isEqualTo(1);
+    assertThat(OurLines.disclosures(server.log(process))).as("disclosures in the log").isEqualTo(1);
     assertThat(OurLines.disclosures(process.console())).as("on the console").isEqualTo(1);
-    // A server without a log uses standard error.
-    if (!log.contains(process.err())) {
-      assertThat(process.err().lines().filter(line -> line.startsWith("Sending usage telemetry")))
-          .as("messages that are in the log and also on standard error")
-          .isEmpty();
-    }
     assertNothingLeftOutOrLeaked(server, process, receiver);
     var schema = PrintedSchema.of(server.id());
     schema.assertValid(sent);

@@ -76,6 +76,11 @@ public final class FleetGuide implements AutoCloseable {
     collector.awaitOnConsole("Listening on ");
   }
 
+  /** The modules that the guide gives to jlink, with commas between them. */
+  public static String modulesForJlink() throws IOException {
+    return Files.readString(PAGE).replaceFirst("(?s).*--add-modules ([a-z.,]+).*", "$1");
+  }
+
   private static String block(String language) throws IOException {
     return FencedBlock.in(PAGE).stream()
         .filter(block -> block.language().equals(language))
@@ -118,7 +123,7 @@ public final class FleetGuide implements AutoCloseable {
     }
     command
         .variable("USAGE_TELEMETRY_FIRST_REPORT", "PT1S")
-        .variable("_JAVA_OPTIONS", "-Djavax.net.ssl.trustStore=" + trusted);
+        .option("-Djavax.net.ssl.trustStore=" + trusted);
     // Out of the temporary folder: a policy below a folder that everybody may write cannot
     // redirect.
     var copying = "mount -t tmpfs -o mode=755 none /media && cp \"$0\" /media && exec \"$@\"";

@@ -27,6 +27,7 @@ public final class Terminal implements AutoCloseable {
           "agent.jar receive ", "Receiving at ",
           // The end of a message.
           "-javaagent:dist/", "\n}\n",
+          "/event-store.jar", "\n}\n",
           "-jar my-server.jar", "\n}\n",
           "-jar job-server.jar", "\n}\n");
 
@@ -74,6 +75,11 @@ public final class Terminal implements AutoCloseable {
     var result = shell(commands).run();
     assertThat(result.exit()).as(commands + result.out() + result.err()).isZero();
     return result.out() + result.err();
+  }
+
+  /** What a server has printed so far, by the part of its command that tells its kind. */
+  public String printedBy(String kind) {
+    return serving.get(kind).console();
   }
 
   private String serve(String kind, String commands) throws IOException {

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.it.host;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
@@ -53,6 +52,6 @@ public final class EventStore {
   }
 
   public static Path profile() {
-    return Resource.file("/profiles/event-store.json");
+    return Built.documents().resolve("examples/event-store/event-store.json");
   }
 }

@@ -4,10 +4,10 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.instrument.HookIndex;
-import dev.usagetelemetry.instrument.HookLine;
+import dev.usagetelemetry.instrument.HookLineWriter;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileException;
-import dev.usagetelemetry.profile.ProfileHeaderLine;
+import dev.usagetelemetry.profile.ProfileHeaderWriter;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.settings.Key;
 import java.io.IOException;
@@ -76,8 +76,8 @@ public final class IndexWriter {
         var text = Files.readString(folder.resolve("profile.json"));
         var profile = profile(text, folder.getFileName().toString());
         write(classes.resolve("profiles/" + profile.id() + ".json"), text);
-        profile.hooks().forEach(hook -> hooks.add(HookLine.write(hook)));
-        headers.add(ProfileHeaderLine.write(profile.header()));
+        profile.hooks().forEach(hook -> hooks.add(HookLineWriter.write(hook)));
+        headers.add(ProfileHeaderWriter.write(profile.header()));
         lines(folder.resolve("released-fields.txt"))
             .forEach(set -> released.add(profile.id() + "\t" + set));
         ownCode.addAll(profile.header().ownCode());
@@ -98,7 +98,7 @@ public final class IndexWriter {
     write(
         Path.of(arguments[2], "dev/usagetelemetry/entry/HookedClasses.java"),
         HOOKED_CLASSES.formatted(
-            HookLine.classNames(hooks),
+            HookLineWriter.classNames(hooks),
             String.join(",", Key.all()),
             String.join(",", listeners),
             String.join(",", ownCode),

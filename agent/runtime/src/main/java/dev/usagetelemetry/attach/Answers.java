@@ -1,6 +1,7 @@
 package dev.usagetelemetry.attach;
 
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Reporter.Occasion;
@@ -163,7 +164,7 @@ public final class Answers {
     var overloads = new Overloads(List.of(loaded));
     for (var hook : profile.hooks()) {
       var hint = server.hasCaptured(hook) ? "" : overloads.describeOthers(hook);
-      hooks.put(hook.describe(), server.stateOf(hook) + hint);
+      hooks.put(hook.describe(), new HookStates(server).of(hook) + hint);
     }
     writeTexts("hooks", hooks, answer);
   }

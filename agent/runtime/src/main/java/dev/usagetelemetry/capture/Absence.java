@@ -6,7 +6,9 @@ import dev.usagetelemetry.model.Field.Alternatives;
 import dev.usagetelemetry.model.Field.Source;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.profile.ExprText;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ public final class Absence {
    * the server's text, so it is not repeated.
    */
   public String why(Field field) {
+    if (field.kind() instanceof FieldKind.Members && !isAbsent(field.source())) {
+      return "there is no member that has both an id and a listed state";
+    }
     var isOfAList =
         field.kind() instanceof FieldKind.Token || field.kind() instanceof FieldKind.Tally;
     if (isOfAList
@@ -38,6 +43,21 @@ public final class Absence {
       }
     }
     return why(field.source());
+  }
+
+  private boolean isAbsent(Source source) {
+    return readings.read(source, null) == null;
+  }
+
+  /** Why each operand that the readings have passed over had no value, by its text. */
+  public Map<String, String> ofSkippedOperands() {
+    var reasons = new LinkedHashMap<String, String>();
+    for (var operand : readings.skippedOperands()) {
+      var why =
+          readings.isOfAnElement(operand) ? "it has no value for some elements" : why(operand);
+      reasons.put("operand " + ExprText.of(operand), "was skipped, since " + why);
+    }
+    return reasons;
   }
 
   /** Why the last alternative of a source, the one for the oldest versions, gives nothing. */

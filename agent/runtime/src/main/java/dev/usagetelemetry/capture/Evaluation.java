@@ -233,15 +233,20 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   @Override
   public @Nullable Object aggregate(Expr.Aggregate expr, @Nullable Object it) {
     var operands = new ArrayList<Object>();
+    var absent = new ArrayList<Expr>(0);
     for (var operand : expr.of()) {
       var value = value(operand, it);
       if (value != null) {
         operands.add(value);
       } else if (readings.dependsOnGoneObject(operand)) {
         return null; // The other operands alone would give a number that is too small.
+      } else {
+        absent.add(operand);
       }
     }
-    return operands.isEmpty() ? null : Aggregates.of(expr.function(), operands, elements);
+    return operands.isEmpty()
+        ? null
+        : readings.despite(absent, Aggregates.of(expr.function(), operands, elements));
   }
 
   @Override
@@ -250,40 +255,29 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     if (items == null) {
       return null;
     }
-    return expr.quantifier() == Quantifier.WHERE
-        ? where(items, expr.condition())
-        : holds(items, expr);
-  }
-
-  /** The elements for which a condition holds; null if it is unknown for all. */
-  private @Nullable ManyValues where(List<Object> items, Expr condition) {
     var kept = new ArrayList<Object>();
-    var known = items.isEmpty();
-    for (var item : items) {
-      ReadingFailed.throwIfCancelled();
-      var holds = test(condition, item);
-      known |= holds != null;
-      if (holds != null && holds) {
-        kept.add(item);
-      }
-    }
-    return known ? new ManyValues(kept) : null;
-  }
-
-  /** Whether a condition holds for any, all or none. */
-  private @Nullable Boolean holds(List<Object> items, Expr.Quantified expr) {
-    // "any" and "none" look for one that holds, "all" for one that does not.
+    var unknown = 0;
+    // "any" and "none" look for an element that meets the condition, "all" for one that does not.
     var sought = expr.quantifier() != Quantifier.ALL;
-    var known = items.isEmpty();
     for (var item : items) {
       ReadingFailed.throwIfCancelled();
       var holds = test(expr.condition(), item);
-      if (holds != null && holds == sought) {
+      if (holds == null) {
+        unknown++;
+      } else if (holds == sought && expr.quantifier() != Quantifier.WHERE) {
         return expr.quantifier() == Quantifier.ANY;
+      } else if (holds == sought) {
+        kept.add(item);
       }
-      known |= holds != null;
     }
-    return known ? (Boolean) (expr.quantifier() != Quantifier.ANY) : null;
+    if (unknown > 0 && unknown == items.size()) {
+      return null;
+    }
+    return readings.despite(
+        unknown == 0 ? List.of() : List.of(expr.condition()),
+        expr.quantifier() == Quantifier.WHERE
+            ? new ManyValues(kept)
+            : (Object) (expr.quantifier() != Quantifier.ANY));
   }
 
   @Override
@@ -391,7 +385,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     }
     var second = test(expr.right(), it);
     if (second != null && second == decisive) {
-      return decisive;
+      return readings.despite(first == null ? List.of(expr.left()) : List.of(), decisive);
     }
     return (first == null || second == null) ? null : (Boolean) !decisive;
   }

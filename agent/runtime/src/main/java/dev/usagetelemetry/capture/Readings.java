@@ -10,6 +10,7 @@ import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ public final class Readings {
   private final Set<String> perElementLets;
   private final DerivedFromText derived;
   private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
+  private final SkippedOperands skipped = new SkippedOperands();
   private @Nullable Field upstreamVersion;
 
   /** For a profile without counters. */
@@ -134,18 +136,35 @@ public final class Readings {
     if (source instanceof Alternatives alternatives) {
       return first(alternatives.expressions(), it);
     }
-    @Nullable Object none = null;
+    @Nullable Object token = null;
+    var unknown = new ArrayList<Expr>(0);
     for (var each : ((Cases) source).cases()) {
       var holds = evaluation.test(each.condition(), it);
-      if (holds != null && holds) {
-        return each.token();
-      }
       if (holds == null && dependsOnGoneObject(each.condition())) {
         return null;
+      } else if (holds == null) {
+        unknown.add(each.condition());
+      } else if (holds) {
+        token = each.token();
+        break;
+      } else {
+        token = "";
       }
-      none = holds == null ? none : "";
     }
-    return none;
+    return despite(unknown, token);
+  }
+
+  /** Passes a value on, and notes the operands that it lacks unless it is absent itself. */
+  <T> @Nullable T despite(List<Expr> absentOperands, @Nullable T value) {
+    for (var i = 0; value != null && i < absentOperands.size(); i++) {
+      skipped.add(absentOperands.get(i));
+    }
+    return value;
+  }
+
+  /** The operands that the readings so far have passed over. */
+  List<Expr> skippedOperands() {
+    return skipped.all();
   }
 
   /** The first of several expressions that gives a value. */
@@ -215,6 +234,16 @@ public final class Readings {
         addNames(lets.getOrDefault(name.name(), List.of()), to);
       }
     }
+  }
+
+  /** Whether an expression has a value only for an element, directly or through a let. */
+  boolean isOfAnElement(Expr expr) {
+    if (expr instanceof Expr.Quantified quantified) {
+      return isOfAnElement(quantified.of());
+    }
+    return expr instanceof Expr.It
+        || (expr instanceof Expr.Name name && perElementLets.contains(name.name()))
+        || expr.operands().stream().anyMatch(this::isOfAnElement);
   }
 
   /** The alternatives of a {@code let}; null if the name is that of a capture. */

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.consent;
 
+import dev.usagetelemetry.model.IdLifetime;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogLine;
+import java.util.Optional;
 
 /**
  * The text that the agent shows once the server has started: a heading, a rule and three sentences.
@@ -40,40 +43,37 @@ public final class Disclosure {
   }
 
   /** The text for a state. Lines are separated by {@code \n}, without a final line end. */
-  public static String text(Identity identity, Consent consent) {
+  public static String text(Identity identity, Optional<IdLifetime> ids, Consent consent) {
     // Each instanceof loads a class while the server is starting, so the usual cases come first.
     if (consent instanceof Consent.Granted granted) {
       return granted.explicitOptIn().isPresent()
-          ? optedIn(identity, granted.explicitOptIn().get())
-          : block(identity, will(identity), choice(identity, granted));
+          ? AskingFirst.optedIn(identity, ids, granted.explicitOptIn().get())
+          : block(identity, will(identity, ids), choice(identity, granted));
     }
     if (consent instanceof Consent.NoEndpoint) {
-      return block(identity, will(identity), NOT_SENT + ", since no endpoint is set.");
+      return block(identity, will(identity, ids), NOT_SENT + ", since no endpoint is set.");
     }
     if (consent instanceof Consent.OptedOut out) {
       if (out.hasDeclinedOptIn()) {
-        return line(identity, "nothing is sent, " + out.because());
+        return AskingFirst.line(identity, "nothing is sent, " + out.because());
       }
       return block(
           identity,
-          will(identity),
+          will(identity, ids),
           out.isCertain()
               ? OPTED_OUT + out.by().source() + ": nothing is sent."
               : NOT_SENT + ", since " + out.by().source() + ", which counts as opted out.");
     }
     if (consent instanceof Consent.NotOptedIn not) {
-      var declinedBy = not.answer().declinedBy();
-      return declinedBy != null && declinedBy.isByVariable()
-          ? line(identity, "nothing is sent, " + not.because())
-          : block(identity, would(identity), question(not));
+      return AskingFirst.asking(identity, ids, not);
     }
-    return block(identity, will(identity), NOT_SENT + ", " + consent.because() + ".");
+    return block(identity, will(identity, ids), NOT_SENT + ", " + consent.because() + ".");
   }
 
   /** Avoids {@code String.format}, whose first call in a JVM loads 30 classes. */
   private static String block(Identity identity, String what, String choice) {
     return ("\n" + HEADING + "\n" + RULE + "\n")
-        + (what + (identity.promise().isEmpty() ? "" : " " + identity.promise()))
+        + what
         + (identity.asksForNotices() ? " " + NOTICES + "\n" : "\n")
         + (choice + "\n")
         // No full stop: terminals and log viewers would make it part of the link.
@@ -87,12 +87,38 @@ public final class Disclosure {
         : identity.moreInformation();
   }
 
-  private static String will(Identity identity) {
-    return capitalized(identity.company()) + " collects " + data(identity) + PURPOSE;
+  private static String will(Identity identity, Optional<IdLifetime> ids) {
+    return capitalized(identity.company())
+        + " collects "
+        + data(identity)
+        + PURPOSE
+        + promise(identity, ids);
   }
 
-  private static String would(Identity identity) {
-    return capitalized(identity.company()) + " would like to collect " + data(identity) + PURPOSE;
+  /**
+   * What the messages hold, in sentences that each follow a blank. Only strict messages are called
+   * "anonymous" instead: if ids last, two messages show whether they are from one server, and most
+   * servers are the only ones with their exact sizes.
+   */
+  private static String promise(Identity identity, Optional<IdLifetime> ids) {
+    var names =
+        identity.service().isEmpty()
+            ? " It holds no names"
+            : " It is labeled with the service name \""
+                + identity.service()
+                + "\". It holds no other names";
+    return (identity.isAnonymous() ? "" : names + addressesAnd(ids))
+        + (identity.until().isEmpty() ? "" : " This ends on " + identity.until() + ".");
+  }
+
+  private static String addressesAnd(Optional<IdLifetime> ids) {
+    var change = " and no addresses, and its ids change ";
+    if (ids.isEmpty()) {
+      return ", no addresses and no ids.";
+    } else if (ids.get().longest() == Ids.PROCESS) {
+      return change + "at each start.";
+    }
+    return change + (ids.get() == IdLifetime.PERIOD ? "every 90 days." : "at least every 90 days.");
   }
 
   private static String data(Identity identity) {
@@ -125,41 +151,61 @@ public final class Disclosure {
         + also;
   }
 
-  /** Asks for an opt-in, and says that it can be limited to today's fields. */
-  private static String question(Consent.NotOptedIn not) {
-    var optIn = not.answer().question();
-    var isUnclear = !not.answer().notUnderstood().isEmpty();
-    var how = isUnclear ? ", " + not.because() + ". To opt in, set " : " unless you opt in: set ";
-    var fields = optIn.fields().name();
-    return (NOT_SENT + how + "the environment variable " + optIn.variable() + " to true")
-        + (fields.isEmpty()
-            ? "."
-            : ", or to " + fields + " to share today's fields and no later ones.");
-  }
-
-  private static String optedIn(Identity identity, OptIn.Yes yes) {
-    return yes.isByVariable()
-        ? line(
-            identity,
-            "you share it with "
-                + identity.company()
-                + " by setting "
-                + yes.source()
-                + (identity.asksForNotices() ? ", and get notices in return, " + NO_NOTICES : ""))
-        : block(
-            identity,
-            will(identity),
-            "You have opted in by setting " + yes.source() + ". " + optOut(identity));
-  }
-
-  private static String line(Identity identity, String what) {
-    return LogLine.SHORT_DISCLOSURE.with(subject(identity), what, more(identity)).toString();
-  }
-
   /** Capitalizes a company that is described and not named, such as "your organization". */
   private static String capitalized(String company) {
     return company.startsWith("the ") || company.startsWith("your ")
         ? Character.toUpperCase(company.charAt(0)) + company.substring(1)
         : company;
+  }
+
+  /** The question of a product that asks first, or the answer to it. Most starts load neither. */
+  private static final class AskingFirst {
+    private AskingFirst() {}
+
+    static String asking(Identity identity, Optional<IdLifetime> ids, Consent.NotOptedIn not) {
+      var declinedBy = not.answer().declinedBy();
+      return declinedBy != null && declinedBy.isByVariable()
+          ? line(identity, "nothing is sent, " + not.because())
+          : block(identity, would(identity, ids), question(not));
+    }
+
+    private static String would(Identity identity, Optional<IdLifetime> ids) {
+      return capitalized(identity.company())
+          + " would like to collect "
+          + data(identity)
+          + PURPOSE
+          + promise(identity, ids);
+    }
+
+    /** Asks for an opt-in, and says that it can be limited to today's fields. */
+    private static String question(Consent.NotOptedIn not) {
+      var optIn = not.answer().question();
+      var isUnclear = !not.answer().notUnderstood().isEmpty();
+      var how = isUnclear ? ", " + not.because() + ". To opt in, set " : " unless you opt in: set ";
+      var fields = optIn.fields().name();
+      return (NOT_SENT + how + "the environment variable " + optIn.variable() + " to true")
+          + (fields.isEmpty()
+              ? "."
+              : ", or to " + fields + " to share today's fields and no later ones.");
+    }
+
+    static String optedIn(Identity identity, Optional<IdLifetime> ids, OptIn.Yes yes) {
+      return yes.isByVariable()
+          ? line(
+              identity,
+              "you share it with "
+                  + identity.company()
+                  + " by setting "
+                  + yes.source()
+                  + (identity.asksForNotices() ? ", and get notices in return, " + NO_NOTICES : ""))
+          : block(
+              identity,
+              will(identity, ids),
+              "You have opted in by setting " + yes.source() + ". " + optOut(identity));
+    }
+
+    static String line(Identity identity, String what) {
+      return LogLine.SHORT_DISCLOSURE.with(subject(identity), what, more(identity)).toString();
+    }
   }
 }

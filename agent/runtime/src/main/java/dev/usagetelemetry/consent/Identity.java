@@ -1,6 +1,5 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -25,7 +24,8 @@ import java.util.ArrayList;
  * @param optOutSetting the product's own setting that opts out too; empty if it has none
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
  *     can be linked to the next
- * @param promise more about the messages, in whole sentences; may be empty
+ * @param service the label of the messages; empty if they have none
+ * @param until the day on which the collection ends; empty if it does not
  * @param asksForNotices whether the answer to a message can bring notices
  */
 public record Identity(
@@ -37,7 +37,8 @@ public record Identity(
     String optOutVariable,
     String optOutSetting,
     boolean isAnonymous,
-    String promise,
+    String service,
+    String until,
     boolean asksForNotices) {
 
   private static final String STOCK_JAR = "usage-telemetry-agent.jar";
@@ -82,7 +83,8 @@ public record Identity(
             .optOutSetting()
             .orElse(header.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
         settings.precision() == Precision.STRICT && settings.service().isEmpty(),
-        promise(settings),
+        settings.service().isPresent() ? settings.service().get().text() : "",
+        settings.until().isPresent() ? settings.until().get().toString() : "",
         settings.asksForNotices());
   }
 
@@ -91,32 +93,6 @@ public record Identity(
     return settings.profiles().isEmpty() && header.rank() != Rank.UNKNOWN
         ? "dictionary " + header.id()
         : "preview PID";
-  }
-
-  /**
-   * Does not say "anonymous" unless messages are strict: if ids last, two messages show whether
-   * they are from the same server, and most servers are the only ones with their exact sizes.
-   */
-  private static String promise(Settings settings) {
-    var promise = "";
-    var service = settings.service();
-    if (settings.precision() != Precision.STRICT || service.isPresent()) {
-      var names =
-          service.isEmpty()
-              ? "It holds no names"
-              : "It is labeled with the service name \""
-                  + service.get().text()
-                  + "\". It holds no other names";
-      promise =
-          settings.ids() == Ids.NONE
-              ? names + ", no addresses and no ids."
-              : names
-                  + " and no addresses, and its ids change "
-                  + (settings.ids() == Ids.PERIOD ? "every 90 days." : "at each start.");
-    }
-    return settings.until().isPresent()
-        ? (promise + " This ends on " + settings.until().get() + ".").strip()
-        : promise;
   }
 
   /** The name of the agent's jar, without its path, as one word for the shell. */

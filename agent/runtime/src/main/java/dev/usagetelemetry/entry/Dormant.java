@@ -1,6 +1,9 @@
 package dev.usagetelemetry.entry;
 
 import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.IllegalClassFormatException;
 import java.lang.instrument.Instrumentation;
@@ -8,8 +11,12 @@ import java.security.ProtectionDomain;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Waits for a server: a transformer that looks up the name of each class that the JVM loads. In a
@@ -35,9 +42,14 @@ import java.util.Set;
  * never listens pays nothing for that setting. So they do if a distribution has defaults, which may
  * hold it.
  *
+ * <p>A worker shows itself by no class, only by its age. So with {@code unknown-servers}, one
+ * daemon thread sleeps for a minute, and then asks whether a policy labels this process as a
+ * service. This class is that thread's work too, since a fourth class would cost every tool of an
+ * image.
+ *
  * <p>docs/performance.md has what this costs, and docs/decisions/0001 why it is built this way.
  */
-final class Dormant implements ClassFileTransformer {
+final class Dormant implements ClassFileTransformer, Runnable {
 
   /** The keys of all settings. */
   static final Set<String> SETTINGS = namesIn(HookedClasses.SETTINGS);
@@ -49,6 +61,17 @@ final class Dormant implements ClassFileTransformer {
 
   /** Nearly every server loads this class when it begins to listen, and hardly any tool does. */
   private static final String SERVER_CHANNEL = "sun/nio/ch/ServerSocketChannelImpl";
+
+  private static final String UNKNOWN_SERVERS = "unknown-servers";
+  private static final String WORKERS = "dev.usagetelemetry.start.Workers";
+
+  /** A process that ends sooner is a tool or a short job. */
+  private static final long WORKERS_AGE_NANOS = 60_000_000_000L;
+
+  /** A file of defaults has a few lines. */
+  private static final int LONGEST_DEFAULTS = 65_536;
+
+  private final long begin = System.nanoTime();
 
   /** Null if the watcher has to see every class. */
   private final Set<String> names;
@@ -62,6 +85,7 @@ final class Dormant implements ClassFileTransformer {
   private final Instrumentation instrumentation;
   private final IsolatedLoader loader;
   private final boolean watchesListeners;
+  private final boolean awaitsWorker;
 
   private volatile ClassFileTransformer watcher;
   private boolean woken;
@@ -73,11 +97,18 @@ final class Dormant implements ClassFileTransformer {
     this.properties = properties();
     this.names =
         allArguments.size() > 1 || hasServerSetting() ? null : namesIn(HookedClasses.NAMES);
-    this.watchesListeners =
-        isSet(System.getenv("USAGE_TELEMETRY_UNKNOWN_SERVERS"))
-            || isSet(properties.get("usage.telemetry.unknown-servers"))
-            || (arguments != null && arguments.contains("unknown-servers"))
-            || new File(DEFAULTS).exists();
+    String variable = System.getenv("USAGE_TELEMETRY_UNKNOWN_SERVERS");
+    String property = properties.get("usage.telemetry.unknown-servers");
+    boolean hasDefaults = new File(DEFAULTS).exists();
+    boolean isInArguments = arguments != null && arguments.contains(UNKNOWN_SERVERS);
+    boolean isGiven = isSet(variable) || isSet(property) || isInArguments;
+    this.watchesListeners = isGiven || hasDefaults;
+    this.awaitsWorker =
+        isGiven
+            ? mayBeYes(variable)
+                || mayBeYes(property)
+                || (isInArguments && mayTurnOnUnknownServers(arguments.replace(',', '\n')))
+            : hasDefaults && mayTurnOnUnknownServers(defaults());
     if (names != null && watchesListeners) {
       names.addAll(namesIn(HookedClasses.LISTENERS));
     }
@@ -95,12 +126,106 @@ final class Dormant implements ClassFileTransformer {
   static void watch(String arguments, Instrumentation instrumentation, List<String> allArguments) {
     Dormant dormant = new Dormant(arguments, instrumentation, allArguments);
     instrumentation.addTransformer(dormant, true);
+    boolean awaitsWorker = dormant.awaitsWorker;
     if (dormant.names == null || dormant.hasMissedHookedClass()) {
       ClassFileTransformer watcher = dormant.wakeUp();
       if (watcher instanceof Runnable) {
         ((Runnable) watcher).run();
       }
+      // The agent has read all settings by now, also those in a file.
+      awaitsWorker =
+          watcher instanceof Supplier && Boolean.TRUE.equals(((Supplier<?>) watcher).get());
     }
+    if (awaitsWorker) {
+      dormant.startTimer();
+    }
+  }
+
+  /** Like {@code AgentThread}, which this package cannot see. */
+  private void startTimer() {
+    ThreadGroup root = Thread.currentThread().getThreadGroup();
+    while (root.getParent() != null) {
+      root = root.getParent();
+    }
+    Thread timer = new Thread(root, this, "usage-telemetry-timer");
+    timer.setDaemon(true);
+    timer.setContextClassLoader(null);
+    try {
+      timer.start();
+    } catch (OutOfMemoryError noThread) {
+      // Servers are still recognized by their classes.
+    }
+  }
+
+  /** The timer's work. The agent stays asleep, and so silent, unless this process is a worker. */
+  @Override
+  @SuppressWarnings("unchecked") // Workers and Watcher implement exactly these types.
+  public void run() {
+    try {
+      sleepUntil(begin + WORKERS_AGE_NANOS);
+      ClassFileTransformer awake = watcher;
+      if (awake == null) {
+        Object workers = loader.loadClass(WORKERS).getConstructor().newInstance();
+        boolean isWorker =
+            ((BiPredicate<String, Map<String, String>>) workers).test(arguments, properties);
+        awake = isWorker ? wakeUp() : null;
+      }
+      if (awake instanceof Consumer) {
+        ((Consumer<Long>) awake).accept(begin);
+      }
+    } catch (Throwable ours) {
+      // The host's handler of uncaught exceptions must not hear of this thread.
+    }
+  }
+
+  private static void sleepUntil(long nanos) {
+    for (long left = nanos - System.nanoTime(); left > 0; left = nanos - System.nanoTime()) {
+      try {
+        Thread.sleep(left / 1_000_000 + 1);
+      } catch (InterruptedException byTheHost) {
+        // Some hosts interrupt every thread that they find.
+      }
+    }
+  }
+
+  /** Only decides on the timer; the settings are parsed when it ends. */
+  private static boolean mayTurnOnUnknownServers(String lines) {
+    for (String line : lines.split("\n", -1)) {
+      int key = line.indexOf(UNKNOWN_SERVERS);
+      if (key >= 0
+          && line.lastIndexOf('#', key) < 0
+          && mayBeYes(line.substring(key + UNKNOWN_SERVERS.length()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a value has one of the words of {@link Typed#saysYes}, without loading that class. */
+  private static boolean mayBeYes(String value) {
+    String lower = value == null ? "" : value.toLowerCase(Locale.ROOT);
+    return lower.contains("true")
+        || lower.contains("1")
+        || lower.contains("yes")
+        || lower.contains("on");
+  }
+
+  /** The ASCII characters of the defaults, whether they are saved as UTF-8 or as UTF-16. */
+  private static String defaults() {
+    StringBuilder text = new StringBuilder();
+    if (new File(DEFAULTS).isFile()) {
+      try (InputStream in = new FileInputStream(DEFAULTS)) {
+        byte[] bytes = new byte[LONGEST_DEFAULTS];
+        for (int i = 0, length = in.read(bytes); i < length; i++) {
+          if (bytes[i] > 0) {
+            text.append((char) bytes[i]);
+          }
+        }
+      } catch (IOException reportedOnceAServerIsSeen) {
+        // Defaults that cannot be read turn nothing on.
+      }
+    }
+    return text.toString();
   }
 
   private static Map<String, String> properties() {

@@ -1,7 +1,9 @@
 package dev.usagetelemetry.entry;
 
 import java.lang.instrument.Instrumentation;
+import java.net.URL;
 import java.security.CodeSource;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -52,7 +54,28 @@ public final class Premain {
 
   /** Called by the JVM for {@code -javaagent}, before the application's main method. */
   public static void premain(String arguments, Instrumentation instrumentation) {
-    enter(arguments, instrumentation);
+    if (!repeatsAnOption(arguments == null ? "" : arguments)) {
+      enter(arguments, instrumentation);
+    }
+  }
+
+  /**
+   * Whether the only jar of the agent was attached with these arguments before. An image names the
+   * agent in two variables, since a pod may replace either, and that is one copy.
+   */
+  private static boolean repeatsAnOption(String arguments) {
+    try {
+      if (!ALL_ARGUMENTS.contains(arguments)) {
+        return false;
+      }
+      Enumeration<URL> jars =
+          ClassLoader.getSystemResources(
+              Premain.class.getName().replace('.', '/').concat(".class"));
+      jars.nextElement();
+      return !jars.hasMoreElements();
+    } catch (Throwable unknown) {
+      return false;
+    }
   }
 
   /** Called by the JVM when the agent is attached while the JVM is running. */

@@ -24,8 +24,8 @@ public final class HookIndex {
   private final Map<String, String> listeners = new HashMap<>(4);
 
   /**
-   * Reads lines that {@link HookLine#write} has written. It uses no reader and gives the charset as
-   * a string, since a reader and {@code StandardCharsets} would load 12 more classes.
+   * Reads lines that {@link HookLineWriter#write} has written. It uses no reader and gives the
+   * charset as a string, since a reader and {@code StandardCharsets} would load 12 more classes.
    */
   @SuppressWarnings("StringCharset") // see above
   public HookIndex read(InputStream index) throws IOException {
@@ -39,7 +39,7 @@ public final class HookIndex {
     return this;
   }
 
-  /** Adds one hook, in the format of {@link HookLine#write}. */
+  /** Adds one hook, in the format of {@link HookLineWriter#write}. */
   public void add(String line) {
     add(line, linesByInternalName);
   }

@@ -8,8 +8,6 @@ import dev.usagetelemetry.model.Hook.Meaning;
 import dev.usagetelemetry.model.Hook.Point;
 import dev.usagetelemetry.model.Hook.Taken;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,36 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HookLine {
 
-  private static final String TAB = "\t";
+  static final String TAB = "\t";
 
   private HookLine() {}
-
-  public static String write(Hook hook) {
-    var condition = hook.condition();
-    return String.join(
-            TAB,
-            hook.className().replace('.', '/'),
-            hook.profile(),
-            hook.point().name(),
-            hook.method(),
-            hook.parameters(),
-            write(hook.valueToCapture()),
-            condition == null ? "" : write(condition.tested()),
-            condition == null ? "" : condition.kind().name(),
-            condition == null ? "" : condition.operand(),
-            hook.requiredSlot(),
-            hook.slot(),
-            hook.effect().name(),
-            hook.meaning().name(),
-            hook.label())
-        + (hook.texts().isEmpty() ? "" : TAB + String.join(TAB, hook.texts()));
-  }
-
-  private static String write(Taken taken) {
-    return taken.fields().isEmpty()
-        ? Integer.toString(taken.argument())
-        : taken.argument() + "." + taken.fields();
-  }
 
   /** The internal name of the hooked class. */
   static String internalName(String line) {
@@ -65,21 +36,6 @@ public final class HookLine {
   static boolean isOf(String profile, String line) {
     var from = line.indexOf(TAB) + 1;
     return line.startsWith(profile, from) && line.startsWith(TAB, from + profile.length());
-  }
-
-  /**
-   * The internal names of the classes that lines of the index hook, each once and after a blank,
-   * without the listeners. The entry looks up each class of a JVM in this list. A single blank if
-   * there are none.
-   */
-  public static String classNames(Collection<String> lines) {
-    var names = new LinkedHashSet<String>();
-    for (var line : lines) {
-      if (!isOfListener(line)) {
-        names.add(internalName(line));
-      }
-    }
-    return " " + String.join(" ", names);
   }
 
   /**

@@ -53,6 +53,8 @@ final class Signal {
         awaited = Completion.fireWhenComplete(value, this, host, captured, awaited);
       } else if (holds(condition, value)) {
         pass(host, captured);
+      } else if (hook.meaning() == Hook.Meaning.STARTED && condition.kind() == Kind.CAPTURED) {
+        receiver.declinedStart(hook, host, captured);
       }
     } catch (Throwable ours) {
       receiver.recordError("condition", ours);

@@ -71,6 +71,22 @@ public interface SignalReceiver {
     return false;
   }
 
+  /** The place of a start was reached with an object that its {@code if} does not accept. */
+  default void declinedStart(Hook hook, Class<?> host, @Nullable Object captured) {}
+
+  /** Whether the settings let a process without a port count. */
+  default boolean countsWorkers() {
+    return false;
+  }
+
+  /** Whether this process, which has run for a minute, is a service and does not report yet. */
+  default boolean isWorker() {
+    return false;
+  }
+
+  /** This process counts as a server, since this value of {@link System#nanoTime}. */
+  default void workerRuns(long begin) {}
+
   /** Whether a program has loaded a copy of the agent, for which there is no option to remove. */
   default boolean isAnyCopyLoadedAtRunTime() {
     return false;

@@ -9,6 +9,8 @@ import java.security.ProtectionDomain;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <p>In a server, it stays as long as the JVM runs: if another agent retransforms a woven class,
  * the JVM starts from the original class file and calls only the registered transformers. Without
  * the watcher, the class would lose its hooks (docs/decisions/0007).
+ *
+ * <p>The entry sees only the JDK's types, and so calls this class through the JDK's interfaces.
  */
-public final class Watcher implements ClassFileTransformer, Runnable {
+public final class Watcher
+    implements ClassFileTransformer, Runnable, Supplier<Boolean>, Consumer<Long> {
 
   private final HookIndex index;
   private final Instrumentation instrumentation;
@@ -97,11 +102,7 @@ public final class Watcher implements ClassFileTransformer, Runnable {
   }
 
   private synchronized byte @Nullable [] weave(String lines, byte[] classFile) throws Exception {
-    if (gone) {
-      return null;
-    }
-    if (weaver == null && DispatcherBridge.isDispatcherDefined()) {
-      stepAside();
+    if (!isFirstCopy()) {
       return null;
     }
     var weaver = weaver();
@@ -133,6 +134,42 @@ public final class Watcher implements ClassFileTransformer, Runnable {
       weaver = ready;
     }
     return ready;
+  }
+
+  private synchronized boolean isFirstCopy() {
+    if (!gone && weaver == null && DispatcherBridge.isDispatcherDefined()) {
+      stepAside();
+    }
+    return !gone;
+  }
+
+  /** Whether the entry should say when this process has run for a minute. */
+  @Override
+  public Boolean get() {
+    return receiver.countsWorkers();
+  }
+
+  /** This process has run for a minute, since this value of {@link System#nanoTime}. */
+  @Override
+  public void accept(Long begin) {
+    Privileged.perform(
+        () -> {
+          if (receiver.isWorker() && defineDispatcher()) {
+            receiver.workerRuns(begin);
+          }
+        });
+  }
+
+  /** No class of a worker is woven, but questions and other copies need the dispatcher too. */
+  private synchronized boolean defineDispatcher() {
+    try {
+      if (isFirstCopy()) {
+        weaver();
+      }
+    } catch (Throwable failure) {
+      leaveWith(failure);
+    }
+    return !gone;
   }
 
   /** Another copy of the agent was first. */

@@ -35,7 +35,7 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
     for (@Nullable Object at = logger;
         at != null;
         at = Reflected.isTrue(at, isAdditive) ? Reflected.fieldOrNull(at, "parent") : null) {
-      best = best.or(ofAttached(at));
+      best = best.beside(ofAttached(at));
     }
     return ofLogger(logger).and(best);
   }
@@ -49,7 +49,7 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
             : (@Nullable Iterator<?>) attached;
     var best = Reach.NOBODY;
     while (each != null && each.hasNext()) {
-      best = best.or(ofAppender(each.next()));
+      best = best.beside(ofAppender(each.next()));
     }
     return best;
   }

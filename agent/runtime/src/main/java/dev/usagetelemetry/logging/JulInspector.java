@@ -63,7 +63,7 @@ final class JulInspector {
     }
     var best = Reach.NOBODY;
     for (var at = first; at != null; at = at.getUseParentHandlers() ? at.getParent() : null) {
-      best = best.or(best(at.getHandlers()));
+      best = best.beside(best(at.getHandlers()));
     }
     return filters.and(best);
   }
@@ -93,10 +93,10 @@ final class JulInspector {
       try {
         var handler = handlers[i];
         if (accepts(handler)) {
-          best = best.or(verdict(handler.getFilter()).and(ofHandler(handler)));
+          best = best.beside(verdict(handler.getFilter()).and(ofHandler(handler)));
         }
       } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
-        best = best.or(Reach.UNKNOWN);
+        best = best.beside(Reach.UNKNOWN);
       }
     }
     return best;

@@ -37,7 +37,7 @@ final class Log4j2Inspector {
         at = Reflected.isTrue(at, "isAdditive") ? Reflected.call(at, "getParent") : null) {
       filters = filters.and(event.ofFilter(at));
       var uses = (Object[]) Reflected.get(Reflected.field(at, "appenders"), "get");
-      best = best.or(filters.and(best(List.of(uses))));
+      best = best.beside(filters.and(best(List.of(uses))));
     }
     return best;
   }
@@ -46,9 +46,9 @@ final class Log4j2Inspector {
     var best = Reach.NOBODY;
     for (var use : uses) {
       try {
-        best = best.or(ofUse(use));
+        best = best.beside(ofUse(use));
       } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
-        best = best.or(Reach.UNKNOWN);
+        best = best.beside(Reach.UNKNOWN);
       }
     }
     return best;

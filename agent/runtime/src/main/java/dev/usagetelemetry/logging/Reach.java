@@ -12,6 +12,8 @@ public enum Reach {
   CONSOLE_OR_NULL_DEVICE,
   /** An output that the agent understands writes all of it to a file. */
   LOG,
+  /** A file gets all of it, and another output, which may be a console, is not understood. */
+  LOG_AND_UNKNOWN,
   /** A console of this process gets all of it. */
   CONSOLE;
 
@@ -19,10 +21,21 @@ public enum Reach {
   static final Reach UNHINDERED = CONSOLE;
 
   boolean isShown() {
-    return this == LOG || this == CONSOLE;
+    return compareTo(LOG) >= 0;
   }
 
-  /** For two outputs side by side, of which one is enough. */
+  /** For two outputs that both get the text. */
+  Reach beside(Reach other) {
+    var better = or(other);
+    var worse = and(other);
+    if (better.isShown() && worse == CONSOLE_OR_NULL_DEVICE) {
+      // The file proves that the text was shown, and a console would not need a second copy.
+      return CONSOLE;
+    }
+    return better == LOG && worse == UNKNOWN ? LOG_AND_UNKNOWN : better;
+  }
+
+  /** The better of the two. */
   Reach or(Reach other) {
     return compareTo(other) >= 0 ? this : other;
   }

@@ -5,8 +5,8 @@ import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 
 /**
- * Writes to the server's own log and to standard error, so that an operator sees everything once.
- * Standard error gets whatever the log does not take.
+ * Writes to the server's own log and to standard error, so that each text is once in the log and
+ * once on the console.
  *
  * <p>Only this class says whether the disclosure or a message was shown, and a message may be sent
  * only if it was. The server's log counts if an output that the agent understands writes all of the
@@ -26,8 +26,8 @@ public final class TelemetryLog {
    *
    * @param standardError of the process, even if the server redirects {@code System.err}
    * @param mode what also goes to standard error; texts that the log has not taken always do
-   * @param serverReachesConsole whether the server's stock configuration already writes its log to
-   *     the console, so that the disclosure would be there twice
+   * @param serverReachesConsole whether the server's stock configuration writes its log to the
+   *     console, so that an output that the agent does not understand is taken for that console
    */
   public TelemetryLog(
       Output server, Output standardError, ConsoleMode mode, boolean serverReachesConsole) {
@@ -38,22 +38,20 @@ public final class TelemetryLog {
   }
 
   /**
-   * Writes the disclosure to the server's log, and to the console for the operator who starts it.
-   */
-  public boolean disclose(String text) {
-    return write(text, !serverReachesConsole);
-  }
-
-  /**
-   * Writes a message or a status line: to the server's log, else to standard error. Never throws.
+   * Writes the disclosure. Never throws.
    *
    * @return whether the text went where a person can read it; false if in doubt
    */
-  public boolean info(LogText text) {
-    return write(text.toString(), false);
+  public boolean disclose(String text) {
+    return write(text);
   }
 
-  private boolean write(String text, boolean alsoOnConsole) {
+  /** Writes a message or a status line, like {@link #disclose}. */
+  public boolean info(LogText text) {
+    return write(text.toString());
+  }
+
+  private boolean write(String text) {
     // Some start scripts, such as WildFly's, treat this word on the console as a failed start.
     String harmless = text.replace("WARNING", "Warning");
     var inServerLog = server.write(harmless);
@@ -64,12 +62,20 @@ public final class TelemetryLog {
     boolean wantsConsole =
         !inServerLog.isShown()
             || mode == ConsoleMode.ALWAYS
-            || (mode == ConsoleMode.AUTO && alsoOnConsole && inServerLog != Reach.CONSOLE);
-    var isOnConsole = wantsConsole && standardError.write(harmless).isShown();
-    if (isOnConsole && inServerLog == Reach.LOGGER_OFF && !hasNamedLogger) {
+            || (mode == ConsoleMode.AUTO && !isOnConsole(inServerLog));
+    var isOnStandardError = wantsConsole && standardError.write(harmless).isShown();
+    if (isOnStandardError && inServerLog == Reach.LOGGER_OFF && !hasNamedLogger) {
       hasNamedLogger =
           standardError.write(LogLine.LOGGER_OFF.with(LogRoute.LOGGER).toString()).isShown();
     }
-    return isOnConsole || inServerLog.isShown();
+    return isOnStandardError || inServerLog.isShown();
+  }
+
+  /**
+   * The profile speaks of the stock configuration, so it counts only where the agent cannot see.
+   */
+  private boolean isOnConsole(Reach inServerLog) {
+    return inServerLog == Reach.CONSOLE
+        || (inServerLog == Reach.LOG_AND_UNKNOWN && serverReachesConsole);
   }
 }

@@ -2,9 +2,7 @@ package dev.usagetelemetry.model;
 
 /** Whether lines go to the console (standard error) as well as to the server's own log. */
 public enum ConsoleMode {
-  /**
-   * The disclosure, unless the server's log is on the console, and whatever that log does not take.
-   */
+  /** Whatever the server's log does not bring to the console itself. */
   AUTO,
   /** Everything. */
   ALWAYS,

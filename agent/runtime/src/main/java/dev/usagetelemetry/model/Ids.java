@@ -7,5 +7,15 @@ public enum Ids {
   /** For one run of the process. Each node uses different ids. */
   PROCESS,
   /** Messages have no ids and no {@code gossip}, which is a list of ids. */
-  NONE
+  NONE;
+
+  /** Whether these ids last longer than the others. */
+  public boolean outlasts(Ids others) {
+    return compareTo(others) < 0;
+  }
+
+  /** What is left of these ids under a limit. */
+  public Ids limitedTo(Ids limit) {
+    return outlasts(limit) ? limit : this;
+  }
 }

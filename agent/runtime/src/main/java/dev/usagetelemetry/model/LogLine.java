@@ -30,6 +30,7 @@ public enum LogLine {
   COLLECTION_ENDED(Form.NOTE, "nothing more is collected, since this collection ended on {DATE}"),
   NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),
   FIELDS_LEFT_OUT(Form.NOTE, "left out because they could not be read: {FIELDS}"),
+  KEY_NOT_USED(Form.NOTE, "this server's pseudonymKey {PROBLEM}"),
   DEPRECATED_IN_USE(Form.NOTE, "this server uses a deprecated feature: {FEATURE}"),
   ADVISORIES(
       Form.NOTE,

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.model;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,12 @@ public record Profile(
   }
 
   /** An entry under one key of the message. */
-  public sealed interface Entry permits Section, Field {}
+  public sealed interface Entry permits Section, Field {
+    /** The fields of a section, or the one field. */
+    default Collection<Field> all() {
+      return this instanceof Section section ? section.fields().values() : List.of((Field) this);
+    }
+  }
 
   public record Section(Map<String, Field> fields) implements Entry {}
 
@@ -105,12 +111,7 @@ public record Profile(
 
   /** Whether any field of its message, in a section or not, is of some sort. */
   public boolean hasField(Predicate<Field> sort) {
-    return message.values().stream()
-        .anyMatch(
-            entry ->
-                entry instanceof Section section
-                    ? section.fields().values().stream().anyMatch(sort)
-                    : sort.test((Field) entry));
+    return message.values().stream().flatMap(entry -> entry.all().stream()).anyMatch(sort);
   }
 
   public String id() {

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param optOutSetting the product's own setting that opts out, in words, if it has one
  * @param isOptOutForWholeJvm whether that setting stops the messages of any product around it
  * @param hasConfiguration whether it captures the configuration of applications
+ * @param ids how long its ids can last: it may have none, or no key that outlasts a process
  * @param rank decides which profile reports if several recognize one JVM
  * @param parts ids of the profiles of the products inside this one, whatever their rank: they do
  *     not report if this one does
@@ -35,6 +36,7 @@ public record ProfileHeader(
     Optional<String> optOutSetting,
     boolean isOptOutForWholeJvm,
     boolean hasConfiguration,
+    Ids ids,
     Rank rank,
     List<String> parts,
     List<String> ownCode,

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.profile;
 
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.LogDeclaration.Framework;
 import dev.usagetelemetry.model.Profile.Rank;
@@ -16,37 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProfileHeaderLine {
 
-  private static final String TAB = "\t";
-  private static final int FIELDS = 14;
+  static final String TAB = "\t";
+  private static final int FIELDS = 15;
 
   /** Stands for a way to the log that is an expression, which only the profile has. */
-  private static final String IN_PROFILE = "?";
+  static final String IN_PROFILE = "?";
 
   private ProfileHeaderLine() {}
-
-  /** Writes the line. Every profile has one, so the index also tells which profiles there are. */
-  public static String write(ProfileHeader header) {
-    var ways = new ArrayList<String>();
-    for (var way : header.log()) {
-      ways.add(way instanceof Framework it ? it.name() + ":" + it.relocatedPackage() : IN_PROFILE);
-    }
-    return String.join(
-        TAB,
-        header.id(),
-        header.product(),
-        header.company().orElse(""),
-        header.moreInformation().orElse(""),
-        header.optOutVariable().orElse(""),
-        header.rank().name(),
-        String.join(",", header.parts()),
-        String.join(",", ways),
-        Boolean.toString(header.logReachesConsole()),
-        String.join(",", header.ownCode()),
-        String.join(",", header.ownProperties()),
-        header.optOutSetting().orElse(""),
-        Boolean.toString(header.isOptOutForWholeJvm()),
-        Boolean.toString(header.hasConfiguration()));
-  }
 
   /** The header of a profile in an index, null if it has no line, or needs the profile. */
   public static @Nullable ProfileHeader find(String id, String index) {
@@ -92,6 +69,7 @@ public final class ProfileHeaderLine {
         optional(fields[11]),
         Boolean.parseBoolean(fields[12]),
         Boolean.parseBoolean(fields[13]),
+        Ids.valueOf(fields[14]),
         Rank.valueOf(fields[5]),
         list(fields[6]),
         list(fields[9]),

@@ -1,8 +1,10 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.HostAndPort;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
 import java.io.IOException;
@@ -69,8 +71,8 @@ public final class ProfileReader {
   }
 
   /**
-   * The same without its message, for a start that only needs the switch. A profile with counters
-   * stays whole, since its message says by which texts they count.
+   * The same without its message, for a start that only needs the switch or the key. A profile with
+   * counters stays whole, since its message says by which texts they count.
    */
   public static Profile readBuiltInForItsSwitch(String text) throws IOException {
     try {
@@ -106,6 +108,7 @@ public final class ProfileReader {
     var hooks = new CaptureReader(id).read(captures);
     var fields = new FieldReader(names);
     var message = fields.message(keys.require("message"), hooks, lets);
+    var pseudonymKey = pseudonymKey(keys, fields);
     var header =
         new ProfileHeader(
             id,
@@ -116,6 +119,7 @@ public final class ProfileReader {
             OptOutReader.setting(keys.get("optOut")),
             OptOutReader.isForWholeJvm(keys.get("optOut")),
             CaptureReader.anyHasMeaning(Hook.Meaning.CONFIGURATION, hooks),
+            ids(message, pseudonymKey),
             Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT")),
             parts(keys),
             names(keys, "ownCode", CODE, "a package or a class, such as com.example.server"),
@@ -131,7 +135,7 @@ public final class ProfileReader {
         keys.get("packages") == null ? List.of() : packages(keys),
         CountedTexts.addTo(hooks, message),
         lets,
-        pseudonymKey(keys, fields),
+        pseudonymKey,
         fields.expressions(keys.get("dataDirectory")),
         keys.get("facts") == null ? List.of() : FactReader.read(keys.require("facts")),
         leaders(keys, message),
@@ -140,6 +144,17 @@ public final class ProfileReader {
         slow(keys, message),
         purposes(keys, message),
         message);
+  }
+
+  private static Ids ids(Map<String, Profile.Entry> message, List<Expr> pseudonymKey) {
+    for (var entry : message.values()) {
+      for (var field : entry.all()) {
+        if (field.kind() instanceof FieldKind.Id || field.kind() instanceof FieldKind.Members) {
+          return pseudonymKey.isEmpty() ? Ids.PROCESS : Ids.PERIOD;
+        }
+      }
+    }
+    return Ids.NONE;
   }
 
   /** With a key that everybody knows, anybody could compute the pseudonym of a name. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.recognize;
 
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -82,6 +83,7 @@ public final class NamedServer {
             Optional.empty(),
             false,
             false,
+            Ids.NONE,
             Rank.UNKNOWN,
             BUILT_ON,
             List.of(),

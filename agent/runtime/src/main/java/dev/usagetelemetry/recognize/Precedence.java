@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * woven but that product has not started yet, it gets a minute after the part's start, and up to
  * half an hour while a thread is seen to be starting it. Nothing is disclosed in that time.
  *
- * <p>Some servers are only a guess: a JVM that listens, and a container such as Netty that runs
- * inside other containers. They report only if they still listen after a while, never in a tool,
- * and they wait longer for a higher server.
+ * <p>Some servers are only a guess: a JVM that listens, a worker, and a container such as Netty
+ * that runs inside other containers. They report only if they still serve after a while, never in a
+ * tool, and they wait longer for a higher server.
  */
 public final class Precedence {
 
@@ -94,6 +94,10 @@ public final class Precedence {
     @Nullable Server guess = null;
     while (true) {
       var started = candidate();
+      if (started != null && started.isWorker()) {
+        acceptRunners();
+        started = candidate();
+      }
       if (guess != null && guess != started) {
         // The time of a guess is not taken from the wait of a server that is certain.
         begin = Ticker.NEVER;
@@ -103,7 +107,8 @@ public final class Precedence {
         ticker.parkUntil(Ticker.NEVER);
         continue;
       }
-      begin = Math.min(begin, ticker.nanos());
+      // A worker has had its minute by the time that it counts as started.
+      begin = Math.min(begin, ticker.nanos() - (started.isWorker() ? PATIENCE : 0));
       var end = begin + patience(header(started));
       if (ticker.nanos() < end) {
         ticker.parkUntil(Math.min(end, ticker.nanos() + LOOK_AGAIN));
@@ -113,6 +118,15 @@ public final class Precedence {
         ticker.parkUntil(ticker.nanos() + LOOK_AT_THREADS_AGAIN);
       } else if (started == candidate()) {
         return started;
+      }
+    }
+  }
+
+  /** A worker that runs inside a framework reports as that framework. */
+  private void acceptRunners() throws IOException {
+    for (var server : servers.values()) {
+      if (header(server).rank() == Rank.FRAMEWORK) {
+        server.acceptDeclinedStart();
       }
     }
   }
@@ -132,7 +146,7 @@ public final class Precedence {
 
   private boolean serves() throws IOException {
     for (var server : servers.values()) {
-      if (server.stillListens() && header(server).rank() != Rank.COMPONENT) {
+      if (server.stillServes() && header(server).rank() != Rank.COMPONENT) {
         return true;
       }
     }
@@ -275,7 +289,7 @@ public final class Precedence {
 
   private boolean holds(Server guess) {
     var command = process.property("sun.java.command");
-    return guess.stillListens() && (command == null || !Tools.isTool(command));
+    return guess.stillServes() && (command == null || !Tools.isTool(command));
   }
 
   private ProfileHeader header(Server server) throws IOException {

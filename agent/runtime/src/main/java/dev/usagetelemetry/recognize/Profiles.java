@@ -1,7 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.instrument.HookIndex;
-import dev.usagetelemetry.instrument.HookLine;
+import dev.usagetelemetry.instrument.HookLineWriter;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -82,12 +82,12 @@ public final class Profiles {
     for (var profile : operators.values()) {
       index.dropProfile(profile.id());
       for (var hook : profile.hooks()) {
-        index.add(HookLine.write(hook));
+        index.add(HookLineWriter.write(hook));
       }
     }
     if (named.isPresent()) {
       for (var hook : named.get().hooks()) {
-        index.add(HookLine.write(hook));
+        index.add(HookLineWriter.write(hook));
       }
       operators.put(named.get().id(), named.get());
     }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +42,8 @@ public final class Server {
   private volatile @Nullable WeakReference<Thread> startingThread;
 
   private volatile List<String> starters = List.of();
+  private volatile @Nullable DeclinedStart declined;
+  private volatile boolean isWorker;
   private volatile boolean everStarted;
   private volatile boolean stopped;
   private volatile long startedAt;
@@ -77,6 +78,11 @@ public final class Server {
     return placed.contains(hook);
   }
 
+  /** Whether any hook of a capture is in place. */
+  boolean hasPlaced(String slot) {
+    return haveSlot(placed, slot);
+  }
+
   /** A hook is in place. */
   public void recordPlaced(Hook hook) {
     if (firstThread == null && isOfThisProduct(hook)) {
@@ -95,7 +101,7 @@ public final class Server {
     refusals.put(hook.slot(), why);
   }
 
-  private String whyMissed(Hook hook) {
+  String whyMissed(Hook hook) {
     return refusals.getOrDefault(hook.slot(), "this version does not have it");
   }
 
@@ -130,15 +136,15 @@ public final class Server {
     return hook.requiredSlot().isEmpty() || haveSlot(placed, hook.requiredSlot());
   }
 
-  /** False once all the ports that have made it a server are closed again. */
-  boolean stillListens() {
+  /** False once all the ports that have made it a server are closed again; a worker needs none. */
+  boolean stillServes() {
     for (var hook : fired) {
       if (hook.meaning() == Hook.Meaning.STARTED
           && (hook.effect() != Hook.Effect.KEEP_ALL || !captured.all(hook.slot()).isEmpty())) {
         return true;
       }
     }
-    return false;
+    return isWorker;
   }
 
   private static boolean signalsStart(List<Hook> hooks) {
@@ -148,17 +154,6 @@ public final class Server {
       }
     }
     return false;
-  }
-
-  /** Captures that this version does not support, not even through an alternative hook. */
-  public Map<String, String> missingCaptures() {
-    var missing = new TreeMap<String, String>();
-    for (var hook : missed) {
-      if (!haveSlot(placed, hook.slot())) {
-        missing.put("capture " + hook.slot(), whyMissed(hook));
-      }
-    }
-    return missing;
   }
 
   private static boolean haveSlot(List<Hook> hooks, String slot) {
@@ -234,6 +229,10 @@ public final class Server {
     return hooks;
   }
 
+  boolean hasFired(Hook hook) {
+    return fired.contains(hook);
+  }
+
   /** The hooks whose class is loaded, but lacks their method. */
   List<Hook> missed() {
     return missed;
@@ -242,26 +241,6 @@ public final class Server {
   /** Whether a hook's capture has been taken, by this hook or by another. */
   public boolean hasCaptured(Hook hook) {
     return haveSlot(fired, hook.slot());
-  }
-
-  /** The outcome of a hook, in words. */
-  public String stateOf(Hook hook) {
-    if (placed.contains(hook) && hook.counts()) {
-      return "in place, and counts";
-    } else if (placed.contains(hook)) {
-      return fired.contains(hook) ? "has fired" : "in place, but " + whyNotTaken(hook);
-    }
-    return missed.contains(hook) ? whyMissed(hook) : "its class is not loaded";
-  }
-
-  /** A hook at the end of a method cannot tell whether it still runs or was never called. */
-  private String whyNotTaken(Hook hook) {
-    if (lacksOneBefore(hook)) {
-      return hook.requiredSlot() + " was not captured before";
-    } else if (hook.condition() != null) {
-      return "its \"if\" was never met";
-    }
-    return hook.point() == Hook.Point.ENTRY ? "never called" : "never called, or it never returned";
   }
 
   /** Notes which code has started it, from the stack of the thread that signals its first start. */
@@ -320,17 +299,45 @@ public final class Server {
    * it has only created one of its parts again, as ZooKeeper does after each election, so nothing
    * changes.
    */
-  public synchronized void started() {
+  public void started() {
+    started(System.nanoTime());
+  }
+
+  private synchronized void started(long nanos) {
     if (everStarted && !stopped) {
       return;
     }
-    startedAt = System.nanoTime();
+    startedAt = nanos;
     firstStartedAt = everStarted ? firstStartedAt : startedAt;
     everStarted = true;
     stopped = false;
     var running = loop;
     if (running != null) {
       running.serverStarted();
+    }
+  }
+
+  /** The process is a service without a port, since this value of {@link System#nanoTime}. */
+  public void startedAsWorker(long nanos) {
+    isWorker = true;
+    started(nanos);
+  }
+
+  boolean isWorker() {
+    return isWorker;
+  }
+
+  /** Keeps the latest one, in case this process turns out to be a worker. */
+  public void recordDeclinedStart(DeclinedStart start) {
+    declined = start;
+  }
+
+  /** Takes a declined start for the real one, if its method is still running. */
+  void acceptDeclinedStart() {
+    var start = declined;
+    if (start != null && !everStarted && start.goesOn() && acceptSignal(start.hook())) {
+      start.keepIn(captured);
+      started(start.nanos());
     }
   }
 

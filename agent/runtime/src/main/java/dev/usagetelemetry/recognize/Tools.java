@@ -1,5 +1,8 @@
 package dev.usagetelemetry.recognize;
 
+import dev.usagetelemetry.model.ProfileHeader;
+import java.util.List;
+
 /**
  * Knows what listens on a port without being a server: the JVM's own services, other agents, build
  * tools with their daemons, compilers, shells and IDEs. A setting of a base image reaches them all.
@@ -91,6 +94,15 @@ public final class Tools {
     var program = isPath ? command.substring(0, jar + ".jar".length()) : first;
     var name = Math.max(program.lastIndexOf('/'), program.lastIndexOf('\\')) + 1;
     return beginsWithAny(TOOLS, program.substring(name));
+  }
+
+  /**
+   * The same for a JVM without a port. A known product's own code is then one of its tools, such as
+   * Kafka's console consumer: the product's servers listen.
+   */
+  public static boolean isTool(String command, List<ProfileHeader> products) {
+    var mainClass = command.split(" ", 2)[0];
+    return isTool(command) || products.stream().anyMatch(product -> product.owns(mainClass));
   }
 
   private static boolean beginsWithAny(String[] beginnings, String name) {

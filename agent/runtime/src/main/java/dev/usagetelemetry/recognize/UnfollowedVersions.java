@@ -1,12 +1,9 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.instrument.HookSite;
-import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
 import java.io.IOException;
-import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * neither is another process of a version that has such a method.
  */
 public final class UnfollowedVersions {
-
-  private static final String APACHE = "org.apache.";
 
   private final Precedence precedence;
   private final Profiles profiles;
@@ -45,16 +40,10 @@ public final class UnfollowedVersions {
     var products = new ArrayList<String>(0);
     if (rank != Rank.PRODUCT) {
       for (var product : withoutStartHook()) {
-        var server = servers.get(product.id());
-        var starts = profiles.index().startsOf(product.id());
-        var isAtWork = server != null && server.isAtWork();
-        var lacksMethod = server != null && server.lacksStartMethod();
-        var loader = loaderOf(server);
-        var lacksClass =
-            rank == Rank.UNKNOWN
-                && seesAllOfAProduct(loader)
-                && (isAtWork || isOfOneProject(precedence.mainClass(), starts));
-        if ((lacksMethod || lacksClass) && !couldStart(starts, server, loader)) {
+        var starts =
+            new StartMethods(
+                profiles.index().startsOf(product.id()), servers.get(product.id()), jvm);
+        if (starts.areMissing(rank == Rank.UNKNOWN, precedence.mainClass())) {
           products.add(product.product());
         }
       }
@@ -92,46 +81,5 @@ public final class UnfollowedVersions {
 
   private static boolean reportsAsItself(ProfileHeader product) {
     return product.rank() != Rank.COMPONENT && product.rank() != Rank.UNKNOWN;
-  }
-
-  /** A product may own code that also runs without it, as Pulsar does BookKeeper's. */
-  private static boolean isOfOneProject(String mainClass, List<Hook> starts) {
-    var names = mainClass.startsWith(APACHE) ? APACHE.length() : 0;
-    var project = mainClass.substring(0, mainClass.indexOf('.', names) + 1);
-    for (var hook : starts) {
-      if (hook.className().startsWith(project)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** In a system of modules, the class of the start may be where this loader cannot see it. */
-  private static boolean seesAllOfAProduct(@Nullable ClassLoader loader) {
-    return loader == ClassLoader.getSystemClassLoader() || loader instanceof URLClassLoader;
-  }
-
-  private static boolean couldStart(
-      List<Hook> starts, @Nullable Server server, @Nullable ClassLoader loader) {
-    for (var hook : starts) {
-      if ((server == null || server.couldBeDue(hook)) && HookSite.exists(hook, loader)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** The loader of one of its hooked classes, or else that of the main class. */
-  private @Nullable ClassLoader loaderOf(@Nullable Server server) {
-    if (server != null) {
-      var loaded = jvm.loaded();
-      for (var hook : server.hooks()) {
-        var hooked = JvmClasses.ofName(hook.className(), loaded);
-        if (hooked != null && Server.isOfThisProduct(hook)) {
-          return hooked.getClassLoader();
-        }
-      }
-    }
-    return ClassLoader.getSystemClassLoader();
   }
 }

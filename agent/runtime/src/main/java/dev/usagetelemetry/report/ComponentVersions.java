@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -36,27 +36,36 @@ final class ComponentVersions {
 
   /** Each product has a reading of its own, so that one that fails or hangs costs no other. */
   static Map<String, Callable<PartResult>> readings(
-      List<Reporter.Embedded> others, Supplier<Pseudonyms> pseudonyms) {
-    var copies = new LinkedHashMap<String, List<Supplier<Optional<MessagePart>>>>();
+      List<Reporter.Embedded> others, Supplier<Pseudonyms> pseudonyms, boolean explains) {
+    var copies = new LinkedHashMap<String, List<Reporter.Embedded>>();
     for (var other : others) {
-      if (other.profile().message().get("version") instanceof Field field) {
-        copies
-            .computeIfAbsent(nameOf(other.profile()), none -> new ArrayList<>())
-            .add(() -> other.gate(pseudonyms).read(field));
+      if (other.profile().message().get("version") instanceof Field) {
+        copies.computeIfAbsent(nameOf(other.profile()), none -> new ArrayList<>()).add(other);
       }
     }
     var all = new LinkedHashMap<String, Callable<PartResult>>();
-    copies.forEach((name, each) -> all.put(name, () -> oldest(each)));
+    copies.forEach((name, each) -> all.put(name, () -> oldest(each, pseudonyms, explains)));
     return all;
   }
 
   /** A message has one version of a product, and the oldest copy is the likeliest to be exposed. */
-  private static PartResult oldest(List<Supplier<Optional<MessagePart>>> copies) {
+  private static PartResult oldest(
+      List<Reporter.Embedded> copies, Supplier<Pseudonyms> pseudonyms, boolean explains) {
+    var first = copies.get(0);
     var oldest =
         copies.stream()
-            .flatMap(each -> each.get().stream())
+            .flatMap(each -> each.gate(pseudonyms).read(versionOf(each)).stream())
             .reduce((kept, next) -> mayBeOlder(next, kept) ? next : kept);
-    return new PartResult(oldest, Map.of(), Map.of());
+    return new PartResult(
+        oldest,
+        Map.of(),
+        explains && oldest.isEmpty()
+            ? Map.of(nameOf(first.profile()), first.whyAbsent(versionOf(first)))
+            : Map.of());
+  }
+
+  private static Field versionOf(Reporter.Embedded component) {
+    return (Field) Objects.requireNonNull(component.profile().message().get("version"));
   }
 
   /** A version without a place in the order may be the oldest, and clears nobody. */

@@ -2,6 +2,9 @@ package dev.usagetelemetry.report;
 
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How much detail a message contains.
@@ -16,15 +19,29 @@ public record Detail(Precision precision, Ids ids, String rotation, boolean hasR
 
   /** The same message with this detail. */
   Message of(Message exact) {
-    var leftOut = CommonField.leftOut(precision);
+    return exact.with(this::reduced);
+  }
+
+  /** The fields of a message that this detail removes, each with that reason. */
+  Map<String, String> removedFrom(Message exact) {
+    var removed = new LinkedHashMap<String, String>();
+    var unused =
+        exact.with(
+            (key, value) -> {
+              if (reduced(key, value) == null) {
+                removed.put(key, "the settings precision, privacy or ids remove it");
+              }
+              return value;
+            });
+    return removed;
+  }
+
+  private @Nullable MessagePart reduced(String key, MessagePart value) {
     var hasIds = ids != Ids.NONE && precision != Precision.STRICT;
-    return exact.with(
-        (key, value) -> {
-          if (leftOut.contains(key) || (!hasIds && linksMessages(key, value))) {
-            return null;
-          }
-          return precision == Precision.EXACT ? value : Coarse.of(key, value);
-        });
+    if (CommonField.leftOut(precision).contains(key) || (!hasIds && linksMessages(key, value))) {
+      return null;
+    }
+    return precision == Precision.EXACT ? value : Coarse.of(key, value);
   }
 
   /**

@@ -59,16 +59,24 @@ public record FieldSet(Map<String, SentType> fields) {
     var lifetime = ids == Ids.PROCESS ? Reduction.OF_ONE_RUN : Reduction.NONE;
     fields.forEach(
         (key, sent) -> {
-          var isId =
-              sent.type() == FieldType.Plain.PSEUDONYM
-                  || (sent.type() instanceof FieldType.Listed listed
-                      && listed.listing() == FieldType.Listing.MEMBERS);
+          var isId = isId(sent);
           if (!isId || ids != Ids.NONE) {
             reduced.put(key, new SentType(sent.type(), isId ? lifetime : rounding));
           }
         });
     reduced.keySet().removeAll(CommonField.leftOut(precision));
     return new FieldSet(reduced);
+  }
+
+  /** Whether any field holds a pseudonym. */
+  public boolean hasIds() {
+    return fields.values().stream().anyMatch(FieldSet::isId);
+  }
+
+  private static boolean isId(SentType sent) {
+    return sent.type() == FieldType.Plain.PSEUDONYM
+        || (sent.type() instanceof FieldType.Listed listed
+            && listed.listing() == FieldType.Listing.MEMBERS);
   }
 
   /**

@@ -93,7 +93,9 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
 
   @Override
   public Optional<MessagePart> members(Reading.Members reading) {
-    return Optional.of(stateByPseudonym(reading.members(), reading.vocabulary()));
+    var members = stateByPseudonym(reading.members(), reading.vocabulary());
+    // A node knows at least itself, so an empty list only says that nothing could be read.
+    return members.states().isEmpty() ? Optional.empty() : Optional.of(members);
   }
 
   private static Value.Version versionIn(String text) {
@@ -139,7 +141,8 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /** If two members have the same id, the first one counts. */
-  private MessagePart stateByPseudonym(List<Reading.Member> members, Vocabulary vocabulary) {
+  private MessagePart.Members stateByPseudonym(
+      List<Reading.Member> members, Vocabulary vocabulary) {
     Map<UUID, Value.Token> states = new LinkedHashMap<>();
     for (var member : members) {
       var state = tokenFor(member.state(), vocabulary);

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.report;
 
 import dev.usagetelemetry.model.Fact;
+import dev.usagetelemetry.model.Profile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,6 +67,18 @@ final class MachineFacts {
       facts.add(fact.key(), () -> read(fact, environment, root));
     }
     return new MessagePart.Section(facts.fields);
+  }
+
+  /** The facts that a profile's messages may have and a section lacks, each with the reason. */
+  static Map<String, String> missingIn(MessagePart.Section known, Profile profile) {
+    var unknown = new LinkedHashMap<String, String>();
+    for (var field : CommonField.of(profile, List.of())) {
+      if (field.key().startsWith(CommonField.ENVIRONMENT)) {
+        unknown.put(field.key(), "this system does not tell");
+      }
+    }
+    known.fields().keySet().forEach(fact -> unknown.remove(CommonField.ENVIRONMENT + fact));
+    return unknown;
   }
 
   private static @Nullable Value read(Fact fact, Map<String, String> environment, Path root) {

@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 record PartResult(
     Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
 
-  PartResult(MessagePart value) {
-    this(Optional.of(value), Map.of(), Map.of());
-  }
-
   /** If a field fails, the rest of its section stays (docs/decisions/0008). */
   static PartResult read(
       String key,
@@ -53,6 +49,9 @@ record PartResult(
                 leftOut.put(of, ReadingRunner.reason(failure));
               }
             });
+    if (values.isEmpty() && whyAbsent != null) {
+      absent.put(key, "none of its fields has a value");
+    }
     return new PartResult(Optional.of(new MessagePart.Section(values)), leftOut, absent);
   }
 

@@ -2,12 +2,12 @@ package dev.usagetelemetry.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usagetelemetry.model.PseudonymKeys;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Set;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -42,16 +42,7 @@ public final class Pseudonyms {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final long PERIOD_MILLIS = Duration.ofDays(90).toMillis();
-  private static final int SHORTEST_KEY_BYTES = 16;
   private static final int RANDOM_KEY_BYTES = 32;
-
-  /** Cluster ids that images and tutorials of Kafka set, so that everybody knows them. */
-  private static final Set<String> PUBLIC =
-      Set.of(
-          "5L6g3nShT-eMCtK--X86sw",
-          "MkU3OEVBNTcwNTJENDM2Qk",
-          "4L6g3nShT-eMCtK--X86sw",
-          "abcdefghijklmnopqrstuv");
 
   private final SecretKeySpec key;
   private final boolean isOfProcess;
@@ -64,17 +55,16 @@ public final class Pseudonyms {
    * @param key a secret that only the nodes of one cluster share
    * @param rotation any text; changing it changes all pseudonyms at once; all nodes of a cluster
    *     need the same text
-   * @throws IllegalArgumentException if the key is public, or has fewer than 16 bytes: such a
-   *     "cluster id" is a name, and guessing it is enough to undo every pseudonym
+   * @throws IllegalArgumentException if {@link PseudonymKeys} refuses the key
    */
   public Pseudonyms(byte[] key, String rotation, Clock clock) {
     this(key, rotation, clock, false);
+    if (PseudonymKeys.lifetimeWith(new String(key, UTF_8)).refusesKey()) {
+      throw new IllegalArgumentException("Too easy to guess for a key");
+    }
   }
 
   private Pseudonyms(byte[] key, String rotation, Clock clock, boolean isOfProcess) {
-    if (key.length < SHORTEST_KEY_BYTES || PUBLIC.contains(new String(key, UTF_8))) {
-      throw new IllegalArgumentException("Too short or too well known for a key");
-    }
     this.isOfProcess = isOfProcess;
     this.key = new SecretKeySpec(key, ALGORITHM);
     this.rotation = rotation.getBytes(UTF_8);

@@ -9,12 +9,14 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.PseudonymKeys;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -38,6 +40,8 @@ public final class Reporter {
   private static final Duration EACH_SLOW_PART = Duration.ofSeconds(30);
 
   private static final Duration SLOW_IN_ALL = Duration.ofSeconds(60);
+
+  private static final String UNUSED = "the operands and the pseudonymKey";
 
   private final Profile profile;
   private final Function<Occasion, Readings> newReadings;
@@ -110,6 +114,10 @@ public final class Reporter {
     Gate gate(Supplier<Pseudonyms> pseudonyms) {
       return new Gate(readings, pseudonyms);
     }
+
+    String whyAbsent(Field field) {
+      return new Absence(readings).why(field);
+    }
   }
 
   /**
@@ -145,11 +153,36 @@ public final class Reporter {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
       version = parts.get("version") instanceof Value.Version exact ? exact.text() : "";
-      var report = new Report(detail.of(new Message(parts)), leftOut, absent);
+      var message = detail.of(new Message(parts));
+      if (occasion == Occasion.PREVIEW) {
+        absent.putAll(detail.removedFrom(new Message(parts)));
+        absent.putAll(unused(own, others));
+      }
+      var report = new Report(message, leftOut, absent);
       return occasion == Occasion.MESSAGE
           ? report.naming(deprecated.newIn(entries(others), parts))
           : report;
     }
+  }
+
+  /**
+   * What the profiles name and the message was made without: operands, and a refused key. Finding
+   * out why reads the server again, and so has a deadline.
+   */
+  private Map<String, String> unused(Readings own, List<Embedded> others) {
+    Callable<Map<String, String>> reading =
+        () -> {
+          var reasons = new LinkedHashMap<>(new Absence(own).ofSkippedOperands());
+          others.forEach(
+              other -> reasons.putAll(new Absence(other.readings()).ofSkippedOperands()));
+          var ids = PseudonymKeys.lifetimeWith(key(own));
+          if (ids.refusesKey() && profile.header().ids() != Ids.NONE) {
+            reasons.put("pseudonymKey", ids.refusal());
+          }
+          return reasons;
+        };
+    var failures = new LinkedHashMap<String, String>();
+    return runner.collect(Map.of(UNUSED, reading), failures).getOrDefault(UNUSED, failures);
   }
 
   /** That of the last report, exact even if messages are coarse; empty if it had none. */
@@ -177,7 +210,7 @@ public final class Reporter {
       }
       var own = newReadings.apply(Occasion.DEPRECATIONS);
       var parts = new LinkedHashMap<String, MessagePart>();
-      collect(readingsOf(marked, own, others, null), slow(others), new LinkedHashMap<>())
+      collect(readingsOf(marked, own, others, false), slow(others), new LinkedHashMap<>())
           .forEach((key, part) -> part.value().ifPresent(value -> parts.put(key, value)));
       return deprecated.newIn(marked, parts);
     }
@@ -255,10 +288,7 @@ public final class Reporter {
 
   /** How to read these entries, each from the product that has it. */
   private Map<String, Callable<PartResult>> readingsOf(
-      Map<String, Profile.Entry> entries,
-      Readings own,
-      List<Embedded> others,
-      @Nullable Function<Field, String> whyAbsent) {
+      Map<String, Profile.Entry> entries, Readings own, List<Embedded> others, boolean explains) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(own));
     var all = new LinkedHashMap<String, Callable<PartResult>>();
     entries.forEach(
@@ -270,12 +300,10 @@ public final class Reporter {
                           other.addsSections()
                               && other.profile().additionsTo(profile).containsKey(key))
                   .findFirst();
-          var gate = new Gate(component.map(Embedded::readings).orElse(own), pseudonyms);
-          all.put(
-              key,
-              () ->
-                  PartResult.read(
-                      key, entry, gate, component.isEmpty() ? whyAbsent : null, swallowed));
+          var readings = component.map(Embedded::readings).orElse(own);
+          var gate = new Gate(readings, pseudonyms);
+          Function<Field, String> whyAbsent = explains ? new Absence(readings)::why : null;
+          all.put(key, () -> PartResult.read(key, entry, gate, whyAbsent, swallowed));
         });
     return all;
   }
@@ -283,17 +311,20 @@ public final class Reporter {
   /** How to read each part of a message. */
   private Map<String, Callable<PartResult>> readings(
       Readings readings, List<Embedded> others, boolean explains) {
-    var all =
-        readingsOf(entries(others), readings, others, explains ? new Absence(readings)::why : null);
+    var all = readingsOf(entries(others), readings, others, explains);
     if (profile.hasCounters() || others.stream().anyMatch(other -> other.profile().hasCounters())) {
       all.putIfAbsent(Profile.COUNTED_FOR, () -> countedFor(readings, others));
     }
-    all.putAll(ComponentVersions.readings(others, ofThisProcess));
+    all.putAll(ComponentVersions.readings(others, ofThisProcess, explains));
     all.put(
         "environment",
-        () ->
-            new PartResult(
-                MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts())));
+        () -> {
+          var facts = MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts());
+          return new PartResult(
+              Optional.of(facts),
+              Map.of(),
+              explains ? MachineFacts.missingIn(facts, profile) : Map.of());
+        });
     return all;
   }
 
@@ -302,13 +333,13 @@ public final class Reporter {
    * covers it. Without a random key, ids are comparable only within this process.
    */
   private Pseudonyms pseudonyms(Readings readings) {
-    var key = detail.ids() == Ids.PERIOD ? readings.text(profile.pseudonymKey()) : null;
-    try {
-      return key == null
-          ? ofThisProcess.get()
-          : new Pseudonyms(key.getBytes(UTF_8), detail.rotation(), clock);
-    } catch (IllegalArgumentException tooShortToBeRandom) {
-      return ofThisProcess.get();
-    }
+    var key = key(readings);
+    return key == null || PseudonymKeys.lifetimeWith(key).refusesKey()
+        ? ofThisProcess.get()
+        : new Pseudonyms(key.getBytes(UTF_8), detail.rotation(), clock);
+  }
+
+  private @Nullable String key(Readings readings) {
+    return detail.ids() == Ids.PERIOD ? readings.text(profile.pseudonymKey()) : null;
   }
 }

@@ -1,12 +1,15 @@
 package dev.usagetelemetry.schedule;
 
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Makes and sends the messages of one server. */
@@ -19,6 +22,9 @@ public interface MessageSender {
   default Consent lastingConsent() {
     return consent();
   }
+
+  /** How long the ids of a message would last now; empty without ids. May read the server's key. */
+  Optional<IdLifetime> ids() throws IOException;
 
   /** Reads the server. */
   Report report() throws Exception;

@@ -4,7 +4,10 @@ import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.logging.TelemetryLog;
+import dev.usagetelemetry.model.IdLifetime;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogLine;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +53,11 @@ public final class TelemetryLoop implements Runnable {
 
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
+
+  /** What the disclosure has said about ids. */
+  private Ids disclosedIds = Ids.NONE;
+
+  private boolean hasNamedRefusedKey;
 
   /** When the loop last looked for deprecated features, in nanoseconds of the ticker. */
   private long lastLook;
@@ -126,9 +134,7 @@ public final class TelemetryLoop implements Runnable {
       after = now == before ? after : now.began;
       before = now;
       if (waitUntil(nextDue(now, after), now)) {
-        if (!disclosed) {
-          tryDisclose();
-        }
+        tryDisclose();
         lastLook = ticker.nanos();
         runCycle(now);
         after = ticker.nanos();
@@ -136,10 +142,24 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
-  private void disclose() {
+  /** Ids can come to last longer than disclosed, as when a component joins a cluster. */
+  private void discloseIfDue() throws IOException {
+    var ids = sender.ids();
+    var longest = ids.isPresent() ? ids.get().longest() : Ids.NONE;
+    if (!disclosed || longest.outlasts(disclosedIds)) {
+      disclosed = false;
+      disclosedIds = longest;
+      disclose(ids);
+    }
+    if (ids.isPresent() && ids.get().refusesKey() && !hasNamedRefusedKey) {
+      hasNamedRefusedKey = log.info(LogLine.KEY_NOT_USED.with(ids.get().refusal()));
+    }
+  }
+
+  private void disclose(Optional<IdLifetime> ids) {
     var heldBack = sender.consent().heldBack();
     var consent = sender.lastingConsent();
-    disclosed = log.disclose(Disclosure.text(identity, consent));
+    disclosed = log.disclose(Disclosure.text(identity, ids, consent));
     if (heldBack.isPresent()) {
       log.info(heldBack.get());
     }
@@ -195,7 +215,7 @@ public final class TelemetryLoop implements Runnable {
 
   private void tryDisclose() {
     try {
-      disclose();
+      discloseIfDue();
     } catch (Throwable failure) {
       failed(failure, true);
     }

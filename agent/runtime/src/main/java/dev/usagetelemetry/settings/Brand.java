@@ -1,8 +1,6 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
-import dev.usagetelemetry.settings.Statement.Authority;
-import java.io.File;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -11,8 +9,7 @@ import java.util.Map;
 /**
  * The settings that a supplier has built in, which operators override. A vendor writes them into
  * its own copy of the agent's jar. Our jar has an empty file, since the JVM would search all its
- * modules for a missing one. A distribution that packages the server for an operating system has a
- * file of its own, which overrides the vendor's.
+ * modules for a missing one.
  */
 public final class Brand {
 
@@ -41,26 +38,6 @@ public final class Brand {
           : SettingsFile.read(in.readAllBytes());
     } catch (IOException | BadSetting damaged) {
       throw new BadSetting("brand", Origin.of(Origin.Kind.VENDORS_JAR), "cannot be read");
-    }
-  }
-
-  /**
-   * Whether the jar of any copy of the agent requires an opt-in. All copies share the classes of
-   * the first jar, but the JVM puts each jar on the system class path.
-   */
-  static boolean anyRequiresOptIn() {
-    try {
-      var files = ClassLoader.getSystemResources("agent".concat(RESOURCE));
-      while (files.hasMoreElements()) {
-        try (var in = files.nextElement().openStream()) {
-          if (requiresOptIn(SettingsFile.read(in.readAllBytes()).getOrDefault(Key.CONSENT, ""))) {
-            return true;
-          }
-        }
-      }
-      return false;
-    } catch (IOException | BadSetting damaged) {
-      return true;
     }
   }
 
@@ -102,18 +79,5 @@ public final class Brand {
     return Key.all().contains(key)
         && !OF_OPERATORS.contains(key)
         && !(key.equals(Key.CONSOLE) && Typed.word(value).equalsIgnoreCase("never"));
-  }
-
-  /** Reads the defaults of a distribution. If they are invalid, the agent stays off. */
-  static List<Statement> ofDistribution(File defaults) throws BadSetting {
-    var origin = Origin.of(Origin.Kind.DISTRIBUTION);
-    var named = new Statement("defaults", defaults.getPath(), origin, Authority.VALUE_ONLY);
-    var statements = SettingsFile.read(named, origin.kind(), Key.ALL);
-    for (var each : statements) {
-      if (!mayHold(each.key(), each.value())) {
-        throw each.bad("can only be set by an operator; to ask first, set consent=opt-in");
-      }
-    }
-    return statements;
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.settings.Statement.Authority;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -63,7 +64,7 @@ public final class LateStatements {
 
   /** The jar of any copy can require an opt-in. */
   public static List<Statement> inJarsOfCopies() {
-    return Brand.anyRequiresOptIn()
+    return anyJarRequiresOptIn()
         ? List.of(statement(Key.CONSENT, "opt-in", Origin.Kind.JAR_OF_A_COPY))
         : List.of();
   }
@@ -79,5 +80,26 @@ public final class LateStatements {
 
   private static Statement statement(String key, String value, Origin.Kind kind) {
     return new Statement(key, value, Origin.of(kind), Authority.OPT_OUT_ONLY);
+  }
+
+  /**
+   * Whether the jar of any copy of the agent requires an opt-in. All copies share the classes of
+   * the first jar, but the JVM puts each jar on the system class path.
+   */
+  private static boolean anyJarRequiresOptIn() {
+    try {
+      var files = ClassLoader.getSystemResources("agent".concat(Brand.RESOURCE));
+      while (files.hasMoreElements()) {
+        try (var in = files.nextElement().openStream()) {
+          if (Brand.requiresOptIn(
+              SettingsFile.read(in.readAllBytes()).getOrDefault(Key.CONSENT, ""))) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (IOException | BadSetting damaged) {
+      return true;
+    }
   }
 }

@@ -65,7 +65,7 @@ public final class Statements {
       }
     }
     if (Presence.of(defaults) != Presence.NOT_THERE) {
-      addOnce(Brand.ofDistribution(defaults));
+      addOnce(DistributionDefaults.read(defaults));
     }
     for (Map.Entry<String, String> each : brand.entrySet()) {
       add(each.getKey(), each.getValue(), Origin.Kind.VENDORS_JAR, Authority.VALUE_ONLY);

@@ -9,6 +9,7 @@ import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.recognize.DeclinedStart;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.Tools;
@@ -80,6 +81,38 @@ final class SignalHandler implements SignalReceiver {
       return settings.countsUnknownServers() || context.unfollowed().mayMissTheStart();
     } catch (IOException unreadableJar) {
       return false;
+    }
+  }
+
+  @Override
+  public boolean countsWorkers() {
+    return Workers.mayCount(context.settings());
+  }
+
+  @Override
+  public boolean isWorker() {
+    var running = telemetry;
+    try {
+      return (running == null || running.status() == null)
+          && Workers.includeThisProcess(context.settings());
+    } catch (IOException unreadableJar) {
+      return false;
+    }
+  }
+
+  @Override
+  public void workerRuns(long begin) {
+    var isNamed = context.settings().product().isPresent();
+    server(isNamed ? NamedServer.ID : HookIndex.UNKNOWN_SERVER).startedAsWorker(begin);
+    wake();
+  }
+
+  @Override
+  public void declinedStart(Hook hook, Class<?> host, @Nullable Object captured) {
+    if (countsWorkers()
+        && hook.point() == Hook.Point.ENTRY
+        && hook.valueToCapture().fields().isEmpty()) {
+      server(hook).recordDeclinedStart(new DeclinedStart(hook, host, captured));
     }
   }
 
@@ -159,12 +192,16 @@ final class SignalHandler implements SignalReceiver {
   }
 
   private Server server(Hook hook) {
-    var known = context.servers().get(hook.profile());
+    return server(hook.profile());
+  }
+
+  private Server server(String profile) {
+    var known = context.servers().get(profile);
     if (known != null) {
       return known;
     }
-    var fresh = new Server(hook.profile());
-    var other = context.servers().putIfAbsent(hook.profile(), fresh);
+    var fresh = new Server(profile);
+    var other = context.servers().putIfAbsent(profile, fresh);
     return other == null ? fresh : other;
   }
 

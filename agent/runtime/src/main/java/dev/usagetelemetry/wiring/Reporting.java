@@ -2,24 +2,23 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.model.IdLifetime;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
+import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
-import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
-import dev.usagetelemetry.report.RunningVersion;
 import dev.usagetelemetry.schedule.MessageSender;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
-import dev.usagetelemetry.transmit.Transmission;
 import java.io.IOException;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,8 @@ public final class Reporting implements MessageSender {
 
   private volatile @Nullable Consent lastDecision;
   private volatile @Nullable String fields;
-  private @Nullable Transmission transmission;
-  private @Nullable NoticeBoard notices;
+  private @Nullable KeyReader key;
+  private @Nullable Delivery delivery;
 
   /** For a server and the header of its profile. */
   public Reporting(AgentContext context, Server server, ProfileHeader header) {
@@ -87,8 +86,36 @@ public final class Reporting implements MessageSender {
   }
 
   @Override
+  public Optional<IdLifetime> ids() throws IOException {
+    var ofProfiles = header.ids() == Ids.NONE && hasComponentWithIds() ? Ids.PERIOD : header.ids();
+    var allowed = ofProfiles.limitedTo(context.settings().ids());
+    if (allowed == Ids.NONE || lastDecision instanceof Consent.Over) {
+      return Optional.empty();
+    } else if (allowed == Ids.PROCESS) {
+      return Optional.of(IdLifetime.PROCESS);
+    }
+    key = key == null ? new KeyReader(context, server) : key;
+    return Optional.of(key.lifetime());
+  }
+
+  /** The ids of a component get their pseudonyms from the key of the server around it. */
+  private boolean hasComponentWithIds() throws IOException {
+    for (var other : context.servers().values()) {
+      if (other != server && other.isRunning()) {
+        var ofOther = context.profiles().header(other.profile());
+        if (ofOther.rank() == Profile.Rank.COMPONENT && ofOther.ids() != Ids.NONE) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  @Override
   public Report report() throws IOException {
-    return reporter().report(Reporter.Occasion.MESSAGE).alsoLeavingOut(server.missingCaptures());
+    return reporter()
+        .report(Reporter.Occasion.MESSAGE)
+        .alsoLeavingOut(new HookStates(server).missingCaptures());
   }
 
   @Override
@@ -124,58 +151,28 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Payload payload(Consent.Granted consent, Report report) {
-    var payload =
-        Payload.of(
-                context.settings(),
-                consent,
-                server.profile(),
-                Instant.now(),
-                MessageJson.compact(report.message()))
-            .labeled(context.settings(), consent);
-    return context.settings().asksForNotices() ? payload.askingForNotices() : payload;
+    return delivery().payload(consent, report);
   }
 
   @Override
   public Outcome send(Consent.Granted consent, Payload payload) {
-    var ready = transmission;
-    if (ready == null) {
-      ready = new Transmission(System::getenv, context.swallowed());
-      transmission = ready;
-    }
-    var outcome = ready.send(consent, payload);
-    if (payload.asksForNotices() && outcome instanceof Outcome.Delivered delivered) {
-      notices().answered(delivered.notices(), version(), components());
-    }
-    return outcome;
-  }
-
-  private List<RunningVersion> components() {
-    var ready = reporter;
-    return ready == null ? List.of() : ready.components();
-  }
-
-  private String version() {
-    var ready = reporter;
-    return ready == null ? "" : ready.version();
+    return delivery().send(consent, payload, reporter);
   }
 
   @Override
   public void logNotices(Predicate<LogText> log) {
-    if (context.settings().asksForNotices() || context.settings().supportEnds().isPresent()) {
-      notices().sayChanges(log);
-    }
+    delivery().logNotices(log);
   }
 
   /** What is known about the server's version. */
-  public synchronized NoticeBoard notices() {
-    if (notices == null) {
-      var settings = context.settings();
-      notices =
-          new NoticeBoard(
-              settings.product().orElse(header.product()),
-              settings.supportEnds().map(LocalDate::parse).orElse(null),
-              Clock.systemUTC());
+  public NoticeBoard notices() {
+    return delivery().notices();
+  }
+
+  private synchronized Delivery delivery() {
+    if (delivery == null) {
+      delivery = new Delivery(context, header);
     }
-    return notices;
+    return delivery;
   }
 }

@@ -76,9 +76,14 @@ class LogTableTest {
 
   private static String reasons() {
     return Stream.of(Failure.Kind.values())
-        .map(kind -> "`" + new Failure(kind, 999, "KIND") + "`" + remark(kind))
-        .collect(joining(", ", "\nREASON is one of: ", ".\n"))
-        .replace("999", "N");
+            .map(kind -> "`" + new Failure(kind, 999, "KIND") + "`" + remark(kind))
+            .collect(joining(", ", "\nREASON is one of: ", ".\n"))
+            .replace("999", "N")
+        + Stream.of(Failure.Lack.values())
+            .filter(lack -> lack != Failure.Lack.NOTHING)
+            .map(lack -> "`" + lack.words() + "`")
+            .collect(
+                joining(" or ", "\nIf [TLS lacks something](network.md#tls), ", " follows.\n"));
   }
 
   private static String remark(Failure.Kind kind) {
@@ -142,6 +147,9 @@ class LogTableTest {
                   + "the profile and the problem: the class of an exception, a wrong type, or a "
                   + "timeout. `capture NAME (this version does not have it)`: the server does not "
                   + "have the method that the profile hooks");
+      case KEY_NOT_USED ->
+          inLog(
+              "the id of the cluster is too easy to guess for a [key of pseudonyms](privacy.md#pseudonyms). PROBLEM says why, and that ids change at each start. Logged once");
       case ADVISORIES -> inLog("a [notice](notices.md), with the version to update to");
       case SUPPORT_ENDS -> inLog("a notice, from 90 days before");
       case SUPPORT_ENDED, NEWER_RELEASE -> inLog("a notice");

@@ -33,13 +33,13 @@ class HookIndexTest {
   @Test
   void a_hook_survives_being_written_and_parsed() {
     for (var hook : HOOKS) {
-      assertThat(HookLine.parse(HookLine.write(hook))).isEqualTo(hook);
+      assertThat(HookLine.parse(HookLineWriter.write(hook))).isEqualTo(hook);
     }
   }
 
   @Test
   void finds_all_hooks_of_a_class_by_its_internal_name() throws Exception {
-    var index = read(HookLine.write(HOOKS.get(0)) + "\n" + ofAnother + "\n");
+    var index = read(HookLineWriter.write(HOOKS.get(0)) + "\n" + ofAnother + "\n");
     var lines = Objects.requireNonNull(index.lines("a/Server"));
     assertThat(HookIndex.parse(lines)).containsExactly(HOOKS.get(0), HookLine.parse(ofAnother));
     assertThat(index.lines("a/Other")).isNull();
@@ -47,7 +47,7 @@ class HookIndexTest {
 
   @Test
   void dropping_a_profile_keeps_other_hooks_of_the_class() throws Exception {
-    var index = read(HookLine.write(HOOKS.get(0)) + "\n" + ofAnother + "\n");
+    var index = read(HookLineWriter.write(HOOKS.get(0)) + "\n" + ofAnother + "\n");
     index.dropProfile("x");
     var lines = Objects.requireNonNull(index.lines("a/Server"));
     assertThat(HookIndex.parse(lines)).containsExactly(HookLine.parse(ofAnother));
@@ -57,7 +57,7 @@ class HookIndexTest {
   void a_profile_that_replaces_a_framework_keeps_its_hook_for_the_configuration() throws Exception {
     var hooks = BuiltInProfiles.read("micronaut").hooks();
     var index = new HookIndex();
-    hooks.forEach(hook -> index.add(HookLine.write(hook)));
+    hooks.forEach(hook -> index.add(HookLineWriter.write(hook)));
     index.dropProfile("micronaut");
     assertThat(hooks)
         .filteredOn(hook -> index.lines(hook.className().replace('.', '/')) != null)
@@ -66,7 +66,7 @@ class HookIndexTest {
   }
 
   /** A hook of another profile. */
-  private final String ofAnother = HookLine.write(HOOKS.get(1)).replace("\tx\t", "\tother\t");
+  private final String ofAnother = HookLineWriter.write(HOOKS.get(1)).replace("\tx\t", "\tother\t");
 
   private static HookIndex read(String text) throws Exception {
     return new HookIndex().read(new ByteArrayInputStream(text.getBytes(UTF_8)));

@@ -16,6 +16,9 @@ import java.util.logging.SimpleFormatter;
 /** Records the lines of the JDK logger that the agent uses, which also go to a file. */
 final class JulProbe extends Handler implements AutoCloseable {
 
+  /** The probe has a file, and a handler of its own that keeps the texts. */
+  static final Reach REACH = Reach.LOG_AND_UNKNOWN;
+
   final Logger logger = Logger.getLogger(LogRoute.LOGGER);
   final List<String> texts = new ArrayList<>();
   Runnable onPublish = () -> {};

@@ -223,7 +223,7 @@ class LogInspectorTest {
     try (var probe = new JulProbe()) {
       var logger = Logger.getAnonymousLogger();
       logger.setParent(probe.logger);
-      assertThat(reach(logger)).isEqualTo(Reach.LOG);
+      assertThat(reach(logger)).isEqualTo(JulProbe.REACH);
 
       logger.setUseParentHandlers(false);
       assertThat(reach(logger)).isEqualTo(Reach.NOBODY);
@@ -241,7 +241,7 @@ class LogInspectorTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
   void the_level_of_the_logger_behind_a_servers_own_classes_counts() {
     try (var probe = new JulProbe()) {
-      assertThat(reach(new Inner(probe.logger))).isEqualTo(Reach.LOG);
+      assertThat(reach(new Inner(probe.logger))).isEqualTo(JulProbe.REACH);
       probe.logger.setLevel(Level.WARNING);
       assertThat(reach(new Inner(probe.logger))).isEqualTo(Reach.NOBODY);
     }

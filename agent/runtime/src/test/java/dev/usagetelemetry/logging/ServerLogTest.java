@@ -130,13 +130,13 @@ class ServerLogTest {
     assertThat(
             LoggingFramework.log(getClass().getClassLoader(), new Slf4jLogging(""), relocated)
                 .write(TEXT))
-        .isEqualTo(Reach.LOG);
+        .isEqualTo(JulProbe.REACH);
     assertThat(probe.texts).containsExactly("{}|" + TEXT);
   }
 
   @Test
   void logs_through_the_servers_own_logger() {
-    assertThat(logThrough(new Holding(probe.logger)).write(TEXT)).isEqualTo(Reach.LOG);
+    assertThat(logThrough(new Holding(probe.logger)).write(TEXT)).isEqualTo(JulProbe.REACH);
     assertThat(probe.texts).containsExactly(TEXT);
     assertThat(logThrough((Runnable) () -> {}).write(TEXT))
         .as("a logger that is not understood proves nothing")
@@ -190,14 +190,14 @@ class ServerLogTest {
           .isEqualTo(Reach.NOBODY);
 
       api.getMethod("getLogger", String.class).invoke(null, "server");
-      assertThat(jboss.log(new JBossLogging()).write(TEXT)).isEqualTo(Reach.LOG);
+      assertThat(jboss.log(new JBossLogging()).write(TEXT)).isEqualTo(JulProbe.REACH);
       assertThat(probe.texts).containsExactly(TEXT);
     }
   }
 
   @Test
   void jdk_logging_gets_the_text_unchanged() {
-    assertThat(jul().write(TEXT)).isEqualTo(Reach.LOG);
+    assertThat(jul().write(TEXT)).isEqualTo(JulProbe.REACH);
     assertThat(probe.texts).containsExactly(TEXT);
   }
 

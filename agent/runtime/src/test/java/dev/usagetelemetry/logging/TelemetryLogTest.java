@@ -19,8 +19,10 @@ class TelemetryLogTest {
   @ParameterizedTest
   @CsvSource({
     // the mode, whether the profile says that the log is on the console, how far the log gets
-    "AUTO, false, LOG, disclosure",
-    "AUTO, true, LOG, ''",
+    "AUTO, false, LOG, disclosure message",
+    "AUTO, true, LOG, disclosure message",
+    "AUTO, false, LOG_AND_UNKNOWN, disclosure message",
+    "AUTO, true, LOG_AND_UNKNOWN, ''",
     "AUTO, false, CONSOLE, ''",
     "AUTO, false, NOBODY, disclosure message",
     "AUTO, true, NOBODY, disclosure message",
@@ -38,6 +40,17 @@ class TelemetryLogTest {
     assertThat(log.info(line("message"))).isTrue();
     assertThat(server).containsExactly("disclosure", "message");
     assertThat(String.join(" ", standardError)).isEqualTo(printed);
+  }
+
+  /** As on Windows, where a terminal cannot be told from the null device. */
+  @Test
+  void a_log_with_a_file_and_a_console_that_may_be_the_null_device_needs_no_second_copy() {
+    var reach = Reach.LOG.beside(Reach.CONSOLE_OR_NULL_DEVICE);
+
+    assertThat(
+            new TelemetryLog(text -> reach, this::print, ConsoleMode.AUTO, false).info(line("a")))
+        .isTrue();
+    assertThat(standardError).isEmpty();
   }
 
   @Test

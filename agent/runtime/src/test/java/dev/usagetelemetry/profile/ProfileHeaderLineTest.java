@@ -11,7 +11,7 @@ class ProfileHeaderLineTest {
   void finds_each_header_in_the_index_unless_its_log_is_an_expression() throws Exception {
     var index = new StringBuilder();
     for (var id : BuiltInProfiles.ids()) {
-      index.append(ProfileHeaderLine.write(BuiltInProfiles.read(id).header())).append('\n');
+      index.append(ProfileHeaderWriter.write(BuiltInProfiles.read(id).header())).append('\n');
     }
     for (var id : BuiltInProfiles.ids()) {
       assertThat(ProfileHeaderLine.find(id, index.toString()))
@@ -21,7 +21,7 @@ class ProfileHeaderLineTest {
 
   @Test
   void finds_only_the_exact_id() throws Exception {
-    var index = ProfileHeaderLine.write(BuiltInProfiles.read("kafka-connect").header()) + "\n";
+    var index = ProfileHeaderWriter.write(BuiltInProfiles.read("kafka-connect").header()) + "\n";
     assertThat(ProfileHeaderLine.find("kafka", index)).isNull();
     assertThat(ProfileHeaderLine.find("connect", index)).isNull();
     assertThat(ProfileHeaderLine.find("kafka-connect", index)).isNotNull();

@@ -39,8 +39,13 @@ class ProfilesTest {
       var whole = profiles.get(id);
       var part = profiles.forSwitch(id);
       assertThat(part)
-          .extracting(Profile::header, Profile::hooks, Profile::lets, Profile::optOut)
-          .containsExactly(whole.header(), whole.hooks(), whole.lets(), whole.optOut());
+          .extracting(Profile::hooks, Profile::lets, Profile::optOut, Profile::pseudonymKey)
+          .containsExactly(whole.hooks(), whole.lets(), whole.optOut(), whole.pseudonymKey());
+      // Whether there are ids follows from the message.
+      assertThat(part.header())
+          .usingRecursiveComparison()
+          .ignoringFields("ids")
+          .isEqualTo(whole.header());
       assertThat(part.message().isEmpty()).as(id).isEqualTo(!whole.hasCounters());
     }
   }

@@ -20,14 +20,14 @@ class ServerTest {
             "server": { "on": "exit of a.B.start()", "means": "started" },
             "stopping": { "on": "entry of a.B.stop()", "means": "stopping" }
             """);
-    assertThat(server.stateOf(hooks.get(0))).isEqualTo("its class is not loaded");
+    assertThat(new HookStates(server).of(hooks.get(0))).isEqualTo("its class is not loaded");
     server.recordPlaced(hooks.get(0));
-    assertThat(server.stateOf(hooks.get(0)))
+    assertThat(new HookStates(server).of(hooks.get(0)))
         .isEqualTo("in place, but never called, or it never returned");
     server.acceptSignal(hooks.get(0));
-    assertThat(server.stateOf(hooks.get(0))).isEqualTo("has fired");
+    assertThat(new HookStates(server).of(hooks.get(0))).isEqualTo("has fired");
     server.recordUnavailable(hooks.get(1));
-    assertThat(server.stateOf(hooks.get(1))).isEqualTo("this version does not have it");
+    assertThat(new HookStates(server).of(hooks.get(1))).isEqualTo("this version does not have it");
     assertThat(server.cannotDetectStart()).isFalse();
   }
 
@@ -40,7 +40,7 @@ class ServerTest {
             """);
     hooks.forEach(server::recordPlaced);
     server.acceptSignal(hooks.get(0));
-    assertThat(hooks.stream().map(server::stateOf))
+    assertThat(hooks.stream().map(new HookStates(server)::of))
         .containsExactly("has fired", "in place, but never called");
   }
 
@@ -56,12 +56,12 @@ class ServerTest {
     for (var hook : hooks) {
       if (hook.method().equals("nope")) {
         server.recordUnavailable(hook);
-        assertThat(server.stateOf(hook)).isEqualTo("this version does not have it");
+        assertThat(new HookStates(server).of(hook)).isEqualTo("this version does not have it");
       } else {
         server.recordPlaced(hook);
       }
     }
-    assertThat(server.missingCaptures()).isEmpty();
+    assertThat(new HookStates(server).missingCaptures()).isEmpty();
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,47 @@ class ReporterTest {
         .contains("\"leaderId\": \"00000000-0000-0000-0000-000000000000\"")
         .doesNotContain("secret")
         .doesNotContain("gone");
+  }
+
+  @Test
+  void a_preview_names_every_absent_field_and_section_and_each_skipped_operand() throws Exception {
+    var message =
+        """
+        "nothing": { "gone": { "count": "server.gone" } },
+        "gossip": { "members": "server.members()", "id": "it", "state": { "it = server.leader": "Leader" } },
+        "some": {
+          "sum": { "count": "sum(server.queues(), server.topics)" },
+          "or": { "flag": "server.tls or server.queues() > 1" },
+          "case": { "token": { "server.large": "Large", "server.queues() > 1": "Small" } },
+          "each": { "count": "server.members()[where it = 0 or it.gone]" },
+          "unneeded": { "flag": "server.queues() > 1 or server.later" }
+        }
+        """;
+
+    var report = reporter(new Server("prod"), message).report(Occasion.PREVIEW);
+
+    assertThat(report.absent())
+        .containsOnlyKeys(
+            "nothing",
+            "nothing.gone",
+            "gossip",
+            "operand server.topics",
+            "operand server.tls",
+            "operand server.large",
+            "operand it = 0 or it.gone",
+            "pseudonymKey")
+        .containsEntry("operand server.topics", "was skipped, since server.topics has no value");
+    assertThat(report.absent().get("pseudonymKey"))
+        .contains("at each start")
+        .doesNotContain("prod");
+  }
+
+  @Test
+  void a_uuid_from_a_name_is_no_key() throws Exception {
+    var key = UUID.nameUUIDFromBytes(new byte[] {1}).toString();
+
+    assertThat(nodeId(reporter(new Server(key), MESSAGE)))
+        .isNotEqualTo(nodeId(reporter(new Server(key), MESSAGE)));
   }
 
   /** Endpoints accept 64 KiB. All nodes name the same members, so that they can be compared. */

@@ -13,6 +13,7 @@ import dev.usagetelemetry.logging.Reach;
 import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Deprecation;
+import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.MessageJson;
@@ -56,6 +57,7 @@ class TelemetryLoopTest {
           "",
           false,
           "",
+          "",
           false);
   private static final Outcome DELIVERED = new Outcome.Delivered();
   private static final Outcome STATUS_500 =
@@ -77,6 +79,7 @@ class TelemetryLoopTest {
   private List<DeprecatedUse> deprecated = List.of();
 
   private boolean hasMarks;
+  private Optional<IdLifetime> ids = Optional.of(IdLifetime.PERIOD);
 
   /** What the next looks between messages find, in order. */
   private final Deque<DeprecatedUse> uses = new ArrayDeque<>();
@@ -114,6 +117,11 @@ class TelemetryLoopTest {
           Optional.ofNullable(mishaps.poll()).ifPresent(Runnable::run);
           var message = new Message(Map.of("a", new Value.Count(1)));
           return new Report(message, new Message(Map.of()), leftOut, Map.of(), deprecated);
+        }
+
+        @Override
+        public Optional<IdLifetime> ids() {
+          return ids;
         }
 
         @Override
@@ -216,7 +224,7 @@ class TelemetryLoopTest {
     run(Duration.ofMinutes(59));
 
     assertThat(reported).isEmpty();
-    assertThat(log).containsExactly(Disclosure.text(IDENTITY, granted()));
+    assertThat(log).containsExactly(Disclosure.text(IDENTITY, ids, granted()));
   }
 
   @Test
@@ -237,8 +245,48 @@ class TelemetryLoopTest {
     var message = "Sending usage telemetry to https://example.org/t:\n{\n  \"a\": 1\n}";
     assertThat(log)
         .containsExactly(
-            Disclosure.text(IDENTITY, granted()), message, "<sent>", message, "<sent>");
+            Disclosure.text(IDENTITY, ids, granted()), message, "<sent>", message, "<sent>");
     assertThat(bodies).containsOnly("{\"a\":1}");
+  }
+
+  @Test
+  void says_once_that_a_key_is_not_used_and_what_follows() {
+    ids = Optional.of(IdLifetime.SHORT_KEY);
+
+    run(Duration.ofDays(3));
+
+    assertThat(log.get(0)).contains("its ids change at each start.");
+    assertThat(log)
+        .filteredOn(line -> line.contains("pseudonymKey"))
+        .singleElement()
+        .asString()
+        .contains("fewer than 16 bytes", "not used", "at each start");
+  }
+
+  @Test
+  void discloses_again_before_the_first_message_whose_ids_last_longer_than_it_has_said() {
+    ids = Optional.empty();
+    ticker.at(Duration.ofHours(2), () -> ids = Optional.of(IdLifetime.PERIOD));
+
+    run(Duration.ofDays(3));
+
+    assertThat(log).filteredOn(line -> line.contains("-----")).hasSize(2);
+    assertThat(log.get(0)).contains("no addresses and no ids.");
+    assertThat(log.get(3)).contains("its ids change every 90 days.");
+  }
+
+  @Test
+  void a_key_that_comes_after_the_start_needs_no_second_disclosure() {
+    ids = Optional.of(IdLifetime.KEY_ABSENT);
+    ticker.at(Duration.ofMinutes(2), () -> ids = Optional.of(IdLifetime.PERIOD));
+
+    run(Duration.ofDays(3));
+
+    assertThat(log)
+        .filteredOn(line -> line.contains("-----"))
+        .singleElement()
+        .asString()
+        .contains("its ids change at least every 90 days.");
   }
 
   @Test
@@ -387,7 +435,7 @@ class TelemetryLoopTest {
     run(Duration.ofDays(5));
 
     assertThat(reported).containsExactly(HOUR, HOUR.plusDays(3), HOUR.plusDays(4));
-    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, granted()));
+    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, ids, granted()));
   }
 
   @Test
@@ -467,7 +515,7 @@ class TelemetryLoopTest {
         .first()
         .asString()
         .startsWith("Usage telemetry, not sent, since it could not be disclosed:");
-    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, granted()));
+    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, ids, granted()));
   }
 
   @Test

@@ -56,6 +56,12 @@ class DisclosedWordsTest {
     assertThat(jvm.disclosure("jetty")).contains("usage data about Fuseki to improve");
   }
 
+  @Test
+  void the_words_about_ids_follow_the_profile() throws Exception {
+    assertThat(jvm.disclosure("tomcat")).contains("It holds no names, no addresses and no ids.");
+    assertThat(jvm.disclosure("zookeeper")).contains("its ids change at each start.");
+  }
+
   /** Names in capital letters are variables; the others are in the vendor's jar. */
   @ParameterizedTest
   @CsvSource(

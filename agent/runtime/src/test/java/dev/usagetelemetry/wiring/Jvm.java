@@ -4,6 +4,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.settings.BadSetting;
@@ -73,7 +74,9 @@ final class Jvm {
   /** The disclosure for a decision. */
   static String disclosure(AgentContext agent, Consent consent, String profile) throws IOException {
     var identity = Identity.of(agent.profiles().header(profile), agent.settings());
-    return Disclosure.text(identity, consent);
+    var ids =
+        IdLifetime.of(agent.profiles().header(profile).ids().limitedTo(agent.settings().ids()));
+    return Disclosure.text(identity, ids, consent);
   }
 
   private static Instrumentation unusedInstrumentation() {

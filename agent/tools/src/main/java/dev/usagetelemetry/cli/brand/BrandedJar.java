@@ -5,8 +5,9 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.instrument.HookLine;
+import dev.usagetelemetry.instrument.HookLineWriter;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.ProfileHeaderLine;
+import dev.usagetelemetry.profile.ProfileHeaderWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,7 +152,8 @@ final class BrandedJar {
   /** The headers of all profiles, without those of replaced ones. */
   private String headers(String ours) {
     var kept = ours.lines().filter(line -> !addedProfiles.containsKey(line.split("\t", -1)[0]));
-    var added = addedProfiles.values().stream().map(each -> ProfileHeaderLine.write(each.header()));
+    var added =
+        addedProfiles.values().stream().map(each -> ProfileHeaderWriter.write(each.header()));
     return Stream.concat(kept, added).map(line -> line + "\n").collect(Collectors.joining());
   }
 
@@ -165,7 +167,7 @@ final class BrandedJar {
         }
       }
       for (var profile : addedProfiles.values()) {
-        profile.hooks().forEach(hook -> index.add(HookLine.write(hook)));
+        profile.hooks().forEach(hook -> index.add(HookLineWriter.write(hook)));
       }
       return index;
     }

@@ -2,7 +2,7 @@ package dev.usagetelemetry.cli.brand;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.instrument.HookLine;
+import dev.usagetelemetry.instrument.HookLineWriter;
 import java.util.Collection;
 import java.util.List;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -36,8 +36,8 @@ final class HookedNames {
    *     is
    */
   static byte[] replaceIn(byte[] classFile, Collection<String> index) {
-    var all = HookLine.classNames(index);
-    var names = all.getBytes(UTF_8).length <= LONGEST ? all : HookLine.classNames(List.of());
+    var all = HookLineWriter.classNames(index);
+    var names = all.getBytes(UTF_8).length <= LONGEST ? all : HookLineWriter.classNames(List.of());
     var writer = new ClassWriter(0);
     var eachMethod =
         new ClassVisitor(Opcodes.ASM9, writer) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -27,6 +28,10 @@ import tools.jackson.databind.json.JsonMapper;
 public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> components) {
 
   private static final String SAMPLE_ID = "32c1096e-b162-84ee-a15f-275211e0446f";
+
+  /** What the keys that all products share mean, for a profile that does not say it. */
+  private static final JsonNode STANDARD_MEANINGS =
+      JsonMapper.shared().readTree(Documents.read("standard-fields.json"));
 
   /**
    * One field.
@@ -201,7 +206,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
               FieldType.of(field),
               field.unit(),
               field.kind().accept(new Sample(key)),
-              field.about(),
+              field.about().isEmpty() ? STANDARD_MEANINGS.path(key).asString("") : field.about(),
               profile.purposeOf(key),
               field.deprecations()));
     } else {

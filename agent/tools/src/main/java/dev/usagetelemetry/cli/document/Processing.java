@@ -5,7 +5,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.consent.OptIn;
-import dev.usagetelemetry.model.FieldType;
+import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
@@ -140,17 +140,15 @@ public record Processing(
 
   /** Whether messages have each kind of ids, so that a template can ask for it. */
   Map<String, Boolean> ids() {
-    // The setting is only a limit: a profile may have no id, or no key that outlasts a process.
-    var sent = Ids.NONE;
-    for (var field : fields.fields().values()) {
-      if (field.type() == FieldType.Plain.PSEUDONYM
-          || (field.type() instanceof FieldType.Listed listed
-              && listed.listing() == FieldType.Listing.MEMBERS)) {
-        sent = dictionary.profile().pseudonymKey().isEmpty() ? Ids.PROCESS : settings.ids();
-      }
-    }
+    var sent = sentIds();
     return Map.of(
         "NONE", sent == Ids.NONE, "PROCESS", sent == Ids.PROCESS, "PERIOD", sent == Ids.PERIOD);
+  }
+
+  /** For a server whose key, if its profile names one, is used. */
+  private Ids sentIds() {
+    var ofProfile = dictionary.profile().pseudonymKey().isEmpty() ? Ids.PROCESS : Ids.PERIOD;
+    return fields.hasIds() ? ofProfile.limitedTo(settings.ids()) : Ids.NONE;
   }
 
   boolean hasNodeId() {
@@ -209,6 +207,6 @@ public record Processing(
     var statements = settings.statements().all(Key.CONSENT);
     var undecided =
         Consent.decide(statements, settings, profile.id(), question, System.currentTimeMillis());
-    return Disclosure.text(identity, undecided).strip();
+    return Disclosure.text(identity, IdLifetime.of(sentIds()), undecided).strip();
   }
 }

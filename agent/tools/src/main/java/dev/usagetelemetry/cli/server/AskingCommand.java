@@ -81,7 +81,7 @@ abstract class AskingCommand extends Command {
       case DORMANT ->
           "The agent is running, but has seen no server that matches a profile. "
               + (answer.has(DormantAnswer.UNKNOWN_SERVERS)
-                  ? "This JVM counts without one once it has listened on a port for a minute."
+                  ? "This JVM counts without one once it has listened on a port for a minute, or has run that long with a service label."
                   : "Others count only with USAGE_TELEMETRY_UNKNOWN_SERVERS=true.");
       case NO_AGENT ->
           "That process does not have the agent. Attach it with preview --attach. To report, it has"

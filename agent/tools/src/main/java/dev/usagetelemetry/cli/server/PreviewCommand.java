@@ -104,7 +104,7 @@ public final class PreviewCommand extends Command {
       err().println(AskingCommand.describe(answer));
     }
     list("Left out, since they could not be read:", answer.at("/leftOut"));
-    list("Absent, since they have no value that can be sent:", answer.at("/absent"));
+    list("Absent, since they have no value that can be used:", answer.at("/absent"));
   }
 
   private void list(String title, JsonNode reasons) {

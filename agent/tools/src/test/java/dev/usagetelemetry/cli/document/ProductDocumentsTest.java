@@ -49,6 +49,17 @@ class ProductDocumentsTest {
         .contains("| `a.Job.end` | entry | removes one from `jobs` |");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"markdown", "notice", "review", "html"})
+  void the_fields_of_the_reference_have_their_meanings_without_an_about(String format) {
+    var example = "../../docs/examples/event-store/event-store.json";
+
+    assertThat(Dictionary.of(NamedProfile.read(example)).entries())
+        .noneMatch(entry -> entry.about().isBlank());
+    assertThat(CommandRun.of("dictionary", example, "--format", format).out())
+        .contains("The node that leads the cluster");
+  }
+
   @Test
   void every_document_shows_what_a_vendor_has_written_as_text() throws Exception {
     var facts = new HashMap<String, String>();

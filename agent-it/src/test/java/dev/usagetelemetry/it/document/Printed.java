@@ -1,0 +1,28 @@
+package dev.usagetelemetry.it.document;
+
+import java.util.ArrayList;
+import java.util.regex.Pattern;
+
+/** Makes what a command prints comparable with what a document shows. */
+public final class Printed {
+  private static final Pattern OF_THIS_MACHINE =
+      Pattern.compile(
+          "(\"(?:uptime|coreCount|is\\w+|processorArchitecture|total(?:DiskSpace|Memory))\": )[^,\\n]+");
+
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+  private Printed() {}
+
+  /** Removes figures of the machine, and numbers the ids in order of appearance. */
+  public static String normalize(String text) {
+    var ids = new ArrayList<String>();
+    return ID.matcher(OF_THIS_MACHINE.matcher(text).replaceAll("$1"))
+        .replaceAll(
+            id -> {
+              if (!ids.contains(id.group())) {
+                ids.add(id.group());
+              }
+              return "id " + ids.indexOf(id.group());
+            });
+  }
+}

@@ -1,0 +1,82 @@
+package dev.usagetelemetry.recognize;
+
+import dev.usagetelemetry.instrument.HookSite;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.JvmClasses;
+import java.net.URLClassLoader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The methods that would signal the start of one product, as the class files in this JVM have them.
+ */
+final class StartMethods {
+  private static final String APACHE = "org.apache.";
+
+  private final List<Hook> starts;
+  private final @Nullable Server server;
+  private final JvmClasses jvm;
+
+  /**
+   * @param server null if none of the product's hooked classes is loaded
+   */
+  StartMethods(List<Hook> starts, @Nullable Server server, JvmClasses jvm) {
+    this.starts = starts;
+    this.server = server;
+    this.jvm = jvm;
+  }
+
+  /**
+   * Whether this version has none of them.
+   *
+   * @param isAlone whether no known server reports, so that the product is not just a library
+   */
+  boolean areMissing(boolean isAlone, String mainClass) {
+    var isAtWork = server != null && server.isAtWork();
+    var lacksMethod = server != null && server.lacksStartMethod();
+    var loader = loader();
+    var lacksClass =
+        isAlone && seesAllOfAProduct(loader) && (isAtWork || isOfOneProject(mainClass));
+    return (lacksMethod || lacksClass) && !couldStart(loader);
+  }
+
+  /** A product may own code that also runs without it, as Pulsar does BookKeeper's. */
+  private boolean isOfOneProject(String mainClass) {
+    var names = mainClass.startsWith(APACHE) ? APACHE.length() : 0;
+    var project = mainClass.substring(0, mainClass.indexOf('.', names) + 1);
+    for (var hook : starts) {
+      if (hook.className().startsWith(project)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** In a system of modules, the class of the start may be where this loader cannot see it. */
+  private static boolean seesAllOfAProduct(@Nullable ClassLoader loader) {
+    return loader == ClassLoader.getSystemClassLoader() || loader instanceof URLClassLoader;
+  }
+
+  private boolean couldStart(@Nullable ClassLoader loader) {
+    for (var hook : starts) {
+      if ((server == null || server.couldBeDue(hook)) && HookSite.exists(hook, loader)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The loader of one of its hooked classes, or else that of the main class. */
+  private @Nullable ClassLoader loader() {
+    if (server != null) {
+      var loaded = jvm.loaded();
+      for (var hook : server.hooks()) {
+        var hooked = JvmClasses.ofName(hook.className(), loaded);
+        if (hooked != null && Server.isOfThisProduct(hook)) {
+          return hooked.getClassLoader();
+        }
+      }
+    }
+    return ClassLoader.getSystemClassLoader();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.usagetelemetry.settings;
+
+import dev.usagetelemetry.settings.Statement.Authority;
+import java.io.File;
+import java.util.List;
+
+/**
+ * The file of a distribution that packages a server for an operating system. It overrides the
+ * {@link Brand}.
+ */
+final class DistributionDefaults {
+  private DistributionDefaults() {}
+
+  /** Reads the file. If it is invalid, the agent stays off. */
+  static List<Statement> read(File defaults) throws BadSetting {
+    var origin = Origin.of(Origin.Kind.DISTRIBUTION);
+    var named = new Statement("defaults", defaults.getPath(), origin, Authority.VALUE_ONLY);
+    var statements = SettingsFile.read(named, origin.kind(), Key.ALL);
+    for (var each : statements) {
+      if (!Brand.mayHold(each.key(), each.value())) {
+        throw each.bad("can only be set by an operator; to ask first, set consent=opt-in");
+      }
+    }
+    return statements;
+  }
+}

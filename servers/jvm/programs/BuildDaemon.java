@@ -1,0 +1,12 @@
+package org.gradle;
+
+/** Has the package of a tool, and runs until it is ended. */
+public final class BuildDaemon {
+
+  private BuildDaemon() {}
+
+  public static void main(String[] arguments) throws InterruptedException {
+    System.out.println("It runs");
+    Thread.sleep(Long.MAX_VALUE);
+  }
+}
