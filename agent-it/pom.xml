@@ -64,6 +64,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- RenamedMembersIT runs check hundreds of times, and so reads the class files only once. -->
+      <groupId>dev.usagetelemetry</groupId>
+      <artifactId>usage-telemetry-tools</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

@@ -44,6 +44,8 @@ public final class Differences {
     return findings
         .valueStream()
         .filter(finding -> finding.at("/severity").asString().equals("DIFFERS"))
+        // A field that only skips an operand is there.
+        .filter(finding -> ABSENT.matcher(finding.at("/what").asString()).matches())
         .collect(
             groupingBy(
                 finding -> ABSENT.matcher(finding.at("/what").asString()).replaceFirst("$1"),

@@ -133,7 +133,7 @@ class CamundaExampleIT {
             "--camunda.bpm.metrics.db-reporter-activate=false");
   }
 
-  private static String classPath() throws IOException {
+  static String classPath() throws IOException {
     return Artifacts.classPath(
         "camunda-" + VERSION,
         "import:org.springframework.boot:spring-boot-dependencies:" + SPRING_BOOT,

@@ -204,7 +204,7 @@ class HazelcastExampleIT {
     }
   }
 
-  private static String classPath() throws IOException {
+  static String classPath() throws IOException {
     return ServerFiles.of("hazelcast", VERSION) + "/*";
   }
 }

@@ -201,7 +201,7 @@ class HiveMqExampleIT {
         Built.jdk(), classPath(), "vendors/" + name + ".java", directory.resolve(name));
   }
 
-  private static String classPath() throws IOException {
+  static String classPath() throws IOException {
     return Artifacts.classPath(
         "hivemq-" + VERSION, "com.hivemq:hivemq-community-edition-embedded:" + VERSION);
   }

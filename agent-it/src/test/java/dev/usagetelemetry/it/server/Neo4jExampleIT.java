@@ -96,7 +96,7 @@ class Neo4jExampleIT {
     }
   }
 
-  private static String classPath() throws IOException {
+  static String classPath() throws IOException {
     return ServerFiles.of("neo4j", VERSION) + "/*";
   }
 }

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs {@code check} on every built-in profile against the oldest and the newest listed version,
- * without starting a server. {@code -Dit.write-pages=true} records the differences for the pages.
+ * and with {@code -Pall-versions} against all, without starting a server. {@code
+ * -Dit.write-pages=true} records the differences for the pages.
  */
 class ProfileVersionsIT {
 
@@ -40,5 +41,12 @@ class ProfileVersionsIT {
       Differences.write(id, differences);
     }
     assertThat(differences).isEqualTo(Differences.of(id));
+    var selected = TestedVersions.selectedForThisRun(server);
+    if (!versions.keySet().containsAll(selected)) {
+      for (var version : selected) {
+        versions.put(version, ServerFiles.of(server, version));
+      }
+      ProfileResolves.assertResolves(id, versions);
+    }
   }
 }

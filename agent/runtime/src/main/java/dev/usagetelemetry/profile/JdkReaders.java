@@ -118,6 +118,11 @@ public final class JdkReaders {
     return readers != null && readers.contains(" " + method + "/" + arguments + " ");
   }
 
+  /** The same for an object of an unknown type. */
+  public static boolean isReaderOfAnyType(String method, int arguments) {
+    return READERS.keySet().stream().anyMatch(type -> isReader(type, method, arguments));
+  }
+
   /** Whether only a server's implementation of a type can be called, since the JDK's may act. */
   public static boolean isOnlyForServers(String type) {
     return type.startsWith(SUPPLIERS) || type.equals(ITERABLE);

@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Checks what a profile captures. A start that no hook sees is an error, anything else a note. */
+/**
+ * Checks what a profile captures. A hook that no version has is an error, unless another one does
+ * its job.
+ */
 final class CaptureCheck {
 
   private final Versions versions;
@@ -33,7 +36,7 @@ final class CaptureCheck {
     var bySlot = new LinkedHashMap<String, List<Hook>>();
     for (var hook : profile.hooks()) {
       if (hook.effect() == Hook.Effect.DROP) {
-        check.alternative(hook);
+        check.alternative(hook, profile.hooks());
         check.findings.addAll(check.misled("capture." + hook.slot(), List.of(hook)));
       } else if (hook.effect() == Hook.Effect.LOWER) {
         // A peak without its way down is absent, so that is checked like a capture of its own.
@@ -42,6 +45,9 @@ final class CaptureCheck {
         bySlot.computeIfAbsent(hook.slot(), slot -> new ArrayList<>()).add(hook);
       }
     }
+    profile.hooks().stream()
+        .filter(hook -> !isUntil(hook))
+        .forEach(hook -> check.excuseIfReplaced(hook, profile.hooks()));
     bySlot.forEach((slot, hooks) -> check.slot(slot, hooks, otherStarts(slot, profile)));
     return check.findings;
   }
@@ -74,7 +80,7 @@ final class CaptureCheck {
       causes.addCapture(slot, starts ? why + "; so no server is recognized" : why, starts);
       return;
     }
-    hooks.forEach(this::alternative);
+    hooks.forEach(hook -> alternative(hook, hooks));
     if (!without.isEmpty()) {
       var what = "is not captured in " + String.join(", ", without);
       findings.add(
@@ -100,11 +106,56 @@ final class CaptureCheck {
     return versions.matching(paths -> hooks.stream().allMatch(hook -> takesNothing(paths, hook)));
   }
 
-  /** Notes a hook that no version has, although other hooks do its job. */
-  private void alternative(Hook hook) {
+  /** A hook that no version has is a note if another place of its capture does its job. */
+  private void alternative(Hook hook, List<Hook> all) {
     if (isNowhere(hook) && versions.matching(paths -> isRefused(paths, hook)).isEmpty()) {
-      findings.add(Finding.note("capture." + hook.slot(), nowhere(hook)));
+      var isReplaced = all.stream().anyMatch(other -> hasSameJob(hook, other) && !isNowhere(other));
+      findings.add(Finding.of(!isReplaced, "capture." + hook.slot(), nowhere(hook)));
     }
+  }
+
+  /** The places of a counter that count as different tokens do not stand in for each other. */
+  private static boolean hasSameJob(Hook one, Hook other) {
+    return one.slot().equals(other.slot())
+        && isUntil(one) == isUntil(other)
+        && one.label().equals(other.label());
+  }
+
+  /**
+   * A capture is optional if another one with its meaning does its job, as a start of other
+   * versions does. So is one that a hook waits for, if a hook that does not wait for it does that
+   * hook's job.
+   */
+  private void excuseIfReplaced(Hook hook, List<Hook> all) {
+    var replacements =
+        all.stream()
+            .filter(
+                other ->
+                    hasSameJob(hook, other)
+                        || (hook.meaning() != Hook.Meaning.NOTHING
+                            && other.meaning() == hook.meaning()))
+            .filter(other -> !isNowhere(other))
+            .toList();
+    if (!replacements.isEmpty()) {
+      causes.excuse(hook.slot());
+    }
+    for (var slot : awaitedBy(hook)) {
+      if (replacements.stream().anyMatch(other -> !awaitedBy(other).contains(slot))) {
+        causes.excuse(slot);
+      }
+    }
+  }
+
+  /** The captures in its {@code after} and in its {@code if}; an empty name stands for none. */
+  private static List<String> awaitedBy(Hook hook) {
+    var condition = hook.condition();
+    return condition != null && condition.kind() == Hook.Condition.Kind.CAPTURED
+        ? List.of(hook.requiredSlot(), condition.operand())
+        : List.of(hook.requiredSlot());
+  }
+
+  private static boolean isUntil(Hook hook) {
+    return hook.effect() == Hook.Effect.DROP || hook.effect() == Hook.Effect.LOWER;
   }
 
   private static boolean isRefused(Paths paths, Hook hook) {

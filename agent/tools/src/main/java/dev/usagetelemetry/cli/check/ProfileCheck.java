@@ -1,11 +1,11 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
-import dev.usagetelemetry.cli.resolve.ComparisonCheck;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.MeaningfulText;
-import dev.usagetelemetry.cli.resolve.PathNotes;
 import dev.usagetelemetry.cli.resolve.Paths;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
@@ -14,29 +14,26 @@ import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.ExprText;
 import dev.usagetelemetry.profile.PerElementLets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a profile against several versions of its server.
  *
- * <p>These are errors: no hook sees the start, no version has a value, or a value has the wrong
- * type. The check also reports a value that only some versions have, since a renamed field looks
- * like that; only people know whether it was renamed. An alternative that no version has is a note.
- * If class files cannot tell, as for a member of an {@code Object}, the expression is accepted, and
- * a note says how far it could be followed.
+ * <p>A name that no version has is an error, unless the profile says that it may be missing: with
+ * another alternative of an array that has a value, or by testing it with {@code exists}. So is a
+ * value of the wrong type. The check also reports a name that only some versions have, since a
+ * renamed member looks like that; only people know whether it was renamed. If class files do not
+ * tell an object's type, any class may have the member, and a note says so.
  */
 public final class ProfileCheck {
 
@@ -50,10 +47,9 @@ public final class ProfileCheck {
   private final ResultTypeCheck endings;
 
   private final UncheckedNames unchecked = new UncheckedNames();
-  private final Set<String> reportedAtLets = new HashSet<>();
+  private final ExpressionCheck expressions;
 
   private int checked;
-  private int partlyFollowed;
 
   /**
    * Reads the classes of each version.
@@ -62,9 +58,19 @@ public final class ProfileCheck {
    * @throws IOException if a place cannot be read, or has no class in it
    */
   public ProfileCheck(Profile profile, Map<String, List<Path>> versions) throws IOException {
+    this(profile, Versions.of(profile, Versions.read(versions)));
+  }
+
+  private ProfileCheck(Profile profile, Versions versions) {
     this.profile = profile;
-    this.versions = Versions.of(profile, versions);
-    this.endings = new ResultTypeCheck(this.versions);
+    this.versions = versions;
+    this.endings = new ResultTypeCheck(versions);
+    this.expressions = new ExpressionCheck(profile, versions, causes);
+  }
+
+  /** A check against classes that are read already, by version. */
+  public static ProfileCheck against(Map<String, ClassFiles> versions, Profile profile) {
+    return new ProfileCheck(profile, Versions.of(profile, versions));
   }
 
   /** Everything that was found. */
@@ -82,6 +88,8 @@ public final class ProfileCheck {
                 // An expression with "it" is followed where it is used: there the element is known.
                 if (!ofEachElement.contains(name)) {
                   checkAlternatives(LET + name, let);
+                } else {
+                  let.forEach(expressions::excuseWhatIsTested);
                 }
               });
       checkText("pseudonymKey", "random id", profile.pseudonymKey(), MeaningfulText::mayBeKey);
@@ -103,7 +111,7 @@ public final class ProfileCheck {
     }
     var all = new ArrayList<>(causes.findings());
     all.addAll(findings);
-    return all;
+    return all.stream().distinct().toList();
   }
 
   /** Notes on the names that only a running server can confirm; call it after the findings. */
@@ -118,7 +126,7 @@ public final class ProfileCheck {
 
   /** How many of these could be followed only in part: a typo in the rest is not found. */
   public int partlyFollowed() {
-    return partlyFollowed;
+    return expressions.partlyFollowed();
   }
 
   private void checkText(
@@ -140,189 +148,153 @@ public final class ProfileCheck {
   }
 
   private void checkField(String where, Field field) {
+    var written = field.source().expressions();
     if (field.kind() instanceof FieldKind.Tally && field.span() == Field.Span.USES) {
-      checkAlternatives(where, field.source().expressions());
+      checkAlternatives(where, written);
       findings.addAll(CountedTokenCheck.findings(where, field, profile, versions));
-    } else if (field.source() instanceof Alternatives alternatives) {
-      checkAlternatives(where, alternatives.expressions());
-      for (var expression : alternatives.expressions()) {
-        findings.addAll(endings.value(where, field.kind(), expression));
-        checkTokens(where, field.kind(), expression, alternatives.expressions().size() > 1);
-      }
-      if (field.kind() instanceof FieldKind.OfElements kind) {
-        for (var each : kind.readFromEach()) {
-          checkEachElement(
-              where + "." + each.key(), alternatives.expressions(), each.expressions());
-        }
-      }
+    } else if (field.source() instanceof Alternatives) {
+      checkAlternatives(where, written);
+      written.forEach(each -> findings.addAll(endings.value(where, field.kind(), each)));
+      checkByKind(where, field.kind(), written);
     } else {
-      var conditions = field.source().expressions();
-      checkAlternatives(where, conditions);
-      for (var condition : conditions) {
-        findings.addAll(endings.value(where, new FieldKind.Flag(), condition));
+      checkConditions(where, written, paths -> null);
+      written.forEach(each -> findings.addAll(endings.value(where, new FieldKind.Flag(), each)));
+    }
+  }
+
+  /** Checks the table of tokens, and what is read from each element of a container. */
+  private void checkByKind(String where, FieldKind kind, List<Expr> written) {
+    Element element = paths -> paths.elementsOf(written);
+    if (kind instanceof FieldKind.Token token) {
+      checkTable(where, token.vocabulary(), written, Paths::follow);
+    } else if (kind instanceof FieldKind.Tally tally) {
+      checkTable(
+          where, tally.vocabulary(), written, (paths, each) -> paths.elementsOf(List.of(each)));
+    } else if (versions.matching(paths -> element.in(paths) instanceof Missing).size()
+        == versions.size()) {
+      return; // The container is reported, and nothing is known of its elements.
+    } else if (kind instanceof FieldKind.Versions listed) {
+      checkAlternatives(where + ".token", listed.name(), element);
+      checkAlternatives(where + ".version", listed.version(), element);
+      checkTable(where, listed.vocabulary(), listed.name(), element::follow);
+    } else if (kind instanceof FieldKind.Members members) {
+      var states = members.state().expressions();
+      checkAlternatives(where + ".id", members.id(), element);
+      if (members.state() instanceof Alternatives) {
+        checkAlternatives(where + ".state", states, element);
+        checkTable(where, members.vocabulary(), states, element::follow);
+      } else {
+        checkConditions(where + ".state", states, element);
       }
     }
+  }
+
+  private void checkTable(
+      String where,
+      Vocabulary table,
+      List<Expr> written,
+      BiFunction<Paths, Expr, ResolvedType> values) {
+    findings.addAll(TokenTableCheck.findings(where, table, written, values, versions));
+  }
+
+  /** What {@code it} stands for in each version. */
+  private interface Element {
+    /** Null outside a container. */
+    @Nullable ResolvedType in(Paths paths);
+
+    default ResolvedType follow(Paths paths, Expr expression) {
+      return in(paths) instanceof Missing missing ? missing : paths.follow(expression, in(paths));
+    }
+  }
+
+  private void checkAlternatives(String where, List<Expr> alternatives) {
+    checkAlternatives(where, alternatives, paths -> null);
   }
 
   /** In each version, one of several alternatives is enough. */
-  private void checkAlternatives(String where, List<Expr> alternatives) {
+  private void checkAlternatives(String where, List<Expr> alternatives, Element element) {
     for (var alternative : alternatives) {
-      checked++;
-      checkSteps(where, alternatives.size() > 1, notes(alternative));
-      unchecked.collect(where, alternative);
-      ForeignManifest.note(where, alternative, profile, versions.classes())
-          .ifPresent(findings::add);
-      if (alternative instanceof Expr.Unary unary
-          && unary.question() == Expr.Question.EXISTS
-          && !isLet(where)) {
-        checkExists(where, unary.of());
-      }
-      if (alternatives.size() > 1 && versions.without(alternative).size() == versions.size()) {
-        findings.add(Finding.note(where, "resolves in no version: " + versions.why(alternative)));
+      findings.addAll(expressions.findings(where, paths -> element.follow(paths, alternative)));
+      checkNames(where, alternative);
+      var found = versions.all().stream().map(paths -> element.follow(paths, alternative)).toList();
+      if (alternatives.size() > 1 && found.stream().allMatch(Missing.class::isInstance)) {
+        causes.excuse(alternative, profile.lets());
+        findings.add(
+            Finding.note(where, "resolves in no version: " + ((Missing) found.get(0)).why()));
       }
     }
-    if (alternatives.isEmpty()) {
-      return;
-    }
-    var without =
-        versions.matching(
-            paths -> alternatives.stream().allMatch(each -> Versions.isMissing(paths, each)));
-    var last = alternatives.get(alternatives.size() - 1);
-    if (without.size() == versions.size()) {
-      var missing = versions.missing(last);
-      if (isLet(where)) {
-        causes.add(where, missing);
-      } else if (!causes.explain(missing)) {
-        findings.add(Finding.error(where, "resolves in no version: " + missing.why()));
-      }
-    } else if (!isLet(where)) {
-      addAbsent(where, without, last);
+    if (!alternatives.isEmpty()) {
+      checkValue(where, element, paths -> paths.firstOf(alternatives, element.in(paths)));
     }
   }
 
-  /** Whoever asks a database opens connections and waits. The profile has said so. */
-  private boolean isSlow(String where) {
-    return profile.slow().stream()
-        .anyMatch(key -> (where + ".").startsWith("message." + key + "."));
+  /** Conditions that choose a token are no alternatives: without one, another token is sent. */
+  private void checkConditions(String where, List<Expr> conditions, Element element) {
+    Function<Paths, ResolvedType> all = paths -> paths.anyOf(conditions, element.in(paths));
+    findings.addAll(
+        expressions.findings(
+            where,
+            paths -> element.in(paths) instanceof Missing missing ? missing : all.apply(paths)));
+    conditions.forEach(condition -> checkNames(where, condition));
+    checkValue(where, element, all);
+  }
+
+  private void checkNames(String where, Expr expression) {
+    checked++;
+    expressions.excuseWhatIsTested(expression);
+    unchecked.collect(where, expression);
+    ForeignManifest.note(where, expression, profile, versions.classes()).ifPresent(findings::add);
+    if (!isLet(where)) {
+      checkExists(where, expression);
+    }
+  }
+
+  /** Reports the versions in which a place of the profile has no value at all. */
+  private void checkValue(String where, Element element, Function<Paths, ResolvedType> following) {
+    var without = new LinkedHashMap<String, Missing>();
+    var withElements = versions.matching(paths -> !(element.in(paths) instanceof Missing));
+    versions
+        .byName()
+        .forEach(
+            (version, paths) -> {
+              if (withElements.contains(version)
+                  && following.apply(paths) instanceof Missing missing) {
+                without.put(version, missing);
+              }
+            });
+    if (without.size() < withElements.size()) {
+      if (!isLet(where)) {
+        without.forEach((version, missing) -> addAbsent(where, version, missing.why()));
+      }
+      return;
+    }
+    var missing = without.values().iterator().next();
+    if (isLet(where)) {
+      causes.addLet(where.substring(LET.length()), missing);
+    } else if (!causes.explain(missing)) {
+      findings.add(Finding.error(where, "resolves in no version: " + missing.why()));
+    }
   }
 
   private static boolean isLet(String where) {
     return where.startsWith(LET);
   }
 
-  private void addAbsent(String where, List<String> without, Expr expression) {
-    for (var version : without) {
-      var what = "absent in " + version + ": " + versions.why(version, expression);
-      findings.add(Finding.differs(where, what, version));
-    }
-  }
-
-  /** A table from texts to tokens compares a value with each of the texts. */
-  private void checkTokens(String where, FieldKind kind, Expr expression, boolean isOneOfSeveral) {
-    if (kind instanceof FieldKind.Token token) {
-      addComparisons(where, isOneOfSeveral, notes(isListed(expression, token.vocabulary())));
-    } else if (kind instanceof FieldKind.Tally tally) {
-      var each = isListed(new Expr.It(), tally.vocabulary());
-      var any = new Expr.Quantified(Expr.Quantifier.ANY, expression, each);
-      addComparisons(where, isOneOfSeveral, notes(any));
-    }
-  }
-
-  private List<PathNotes> notes(Expr expression) {
-    return notes(paths -> paths.follow(expression));
-  }
-
-  /** What is noticed in each version while expressions are followed. */
-  private List<PathNotes> notes(Consumer<Paths> expressions) {
-    return versions.all().stream().map(paths -> paths.notes(expressions)).toList();
-  }
-
-  private static Expr isListed(Expr value, Vocabulary vocabulary) {
-    var texts = new Expr.Literal(List.copyOf(vocabulary.tokens().keySet()));
-    return new Expr.Binary(value, Expr.Operator.IN, texts);
-  }
-
-  /** Only once, at the let: a field that uses it has the same comparisons. */
-  private void addComparisons(String where, boolean isOneOfSeveral, List<PathNotes> notes) {
-    var compared = new ComparisonCheck();
-    notes.forEach(each -> compared.addAll(each.compared));
-    for (var finding : compared.findings(where, isOneOfSeveral)) {
-      if (!reportedAtLets.contains(finding.what())) {
-        findings.add(finding);
-      }
-      if (isLet(where)) {
-        reportedAtLets.add(finding.what());
-      }
-    }
-  }
-
-  /** Reports how far an expression could be followed, and which of its steps are refused. */
-  private void checkSteps(String where, boolean isOneOfSeveral, List<PathNotes> notes) {
-    addComparisons(where, isOneOfSeveral, notes);
-    noted(notes, each -> each.refused)
-        .distinct()
-        .forEach(what -> findings.add(Finding.error(where, "a profile can only read: " + what)));
-    noted(notes, each -> each.acting)
-        .distinct()
-        .forEach(
-            what ->
-                findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
-    // Each version names a missing member once, so one that all versions name never exists.
-    var never = noted(notes, each -> each.missing).toList();
-    never.stream()
-        .filter(each -> Collections.frequency(never, each) == versions.size())
-        .filter(each -> !causes.isKnown(each))
-        .findFirst()
-        .ifPresent(
-            each ->
-                findings.add(
-                    Finding.note(
-                        where, "exists in no version, so it is always false: " + each.why())));
-    var lost = noted(notes, each -> each.lost).distinct().toList();
-    if (!lost.isEmpty()) {
-      partlyFollowed++;
-      findings.add(
-          Finding.note(
-              where,
-              "could be followed only to "
-                  + String.join(", ", lost)
-                  + ": the class files do not give its type"));
-    }
-  }
-
-  private static <T> Stream<T> noted(List<PathNotes> notes, Function<PathNotes, Set<T>> which) {
-    return notes.stream().flatMap(each -> which.apply(each).stream());
+  private void addAbsent(String where, String version, String why) {
+    findings.add(Finding.differs(where, "absent in " + version + ": " + why, version));
   }
 
   /**
-   * Reports a member that an expression tests with "exists" and that only some versions have: a
-   * renamed member looks like that.
+   * Reports a member that an expression only tests with "exists" and that only some versions have:
+   * a renamed member looks like that.
    */
-  private void checkExists(String where, Expr tested) {
-    var without = versions.without(tested);
-    if (without.size() < versions.size()) {
-      addAbsent(where, without, tested);
-    }
-  }
-
-  /** Follows the expressions that are read from each element of a container. */
-  private void checkEachElement(String where, List<Expr> containers, List<Expr> readings) {
-    for (var reading : readings) {
-      checked++;
-      var notes =
-          notes(paths -> containers.forEach(container -> paths.followFromEach(container, reading)));
-      checkSteps(where, readings.size() > 1, notes);
-      if (versions.matching(paths -> isMissingOfEach(paths, containers, reading)).size()
-          == versions.size()) {
-        var nowhere = "resolves in no version: " + ExprText.of(reading);
-        findings.add(Finding.of(readings.size() == 1, where, nowhere));
+  private void checkExists(String where, Expr expression) {
+    if (expression instanceof Expr.Unary unary && unary.question() == Expr.Question.EXISTS) {
+      var without = versions.without(unary.of());
+      if (without.size() < versions.size()) {
+        without.forEach(version -> addAbsent(where, version, versions.why(version, unary.of())));
       }
     }
-  }
-
-  private static boolean isMissingOfEach(Paths paths, List<Expr> containers, Expr reading) {
-    return containers.stream()
-        .allMatch(container -> paths.followFromEach(container, reading) instanceof Missing);
   }
 
   /** Checks the logger that a profile names; the frameworks are known. */

@@ -9,7 +9,6 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ExprText;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,24 +28,28 @@ final class Versions {
     this.byName = byName;
   }
 
+  /** Follows a profile through the classes of each version. */
+  static Versions of(Profile profile, Map<String, ClassFiles> classes) {
+    var byName = new LinkedHashMap<String, Paths>();
+    classes.forEach((version, files) -> byName.put(version, new Paths(profile, files)));
+    return new Versions(byName, List.copyOf(classes.values()));
+  }
+
   /**
-   * Reads the classes of each.
+   * Reads the classes of each version.
    *
-   * @param places the places of the classes, by version
    * @throws IOException if a place cannot be read, or has no class in it
    */
-  static Versions of(Profile profile, Map<String, List<Path>> places) throws IOException {
-    var byName = new LinkedHashMap<String, Paths>();
-    var all = new ArrayList<ClassFiles>();
+  static Map<String, ClassFiles> read(Map<String, List<Path>> places) throws IOException {
+    var read = new LinkedHashMap<String, ClassFiles>();
     for (var version : places.entrySet()) {
       var classes = ClassFiles.in(version.getValue());
       if (classes.isEmpty()) {
         throw new Command.Failed("no class files in " + version.getKey());
       }
-      all.add(classes);
-      byName.put(version.getKey(), new Paths(profile, classes));
+      read.put(version.getKey(), classes);
     }
-    return new Versions(byName, List.copyOf(all));
+    return read;
   }
 
   List<ClassFiles> classes() {
@@ -80,11 +83,6 @@ final class Versions {
 
   static boolean isMissing(Paths paths, Expr expr) {
     return paths.follow(expr) instanceof Missing;
-  }
-
-  /** What the first of them lacks, for an expression that is missing in all. */
-  Missing missing(Expr expr) {
-    return (Missing) all().iterator().next().follow(expr);
   }
 
   /** Why an expression leads nowhere in the first of them. */

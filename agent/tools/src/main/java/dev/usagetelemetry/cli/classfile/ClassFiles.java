@@ -26,6 +26,8 @@ public final class ClassFiles {
   private final Map<String, byte[]> bytes;
   private final Map<String, Optional<ClassShape>> shapes = new HashMap<>();
   private final Map<String, Optional<ClassCode>> codes = new HashMap<>();
+  private final Map<String, Boolean> anyHasField = new HashMap<>();
+  private final Map<String, Boolean> anyHasMethod = new HashMap<>();
   private final Map<String, List<String>> subtypes = new HashMap<>();
   private final Map<String, List<ClassShape>> above = new HashMap<>();
 
@@ -54,6 +56,27 @@ public final class ClassFiles {
   /** The names of the server's own classes. */
   public Set<String> names() {
     return bytes.keySet();
+  }
+
+  /** The server's own classes. */
+  public Stream<ClassShape> shapes() {
+    return names().stream().flatMap(name -> find(name).stream());
+  }
+
+  /** Whether any of the server's own classes has a field of this name. */
+  public boolean hasField(String name) {
+    return anyHasField.computeIfAbsent(
+        name, any -> shapes().anyMatch(shape -> shape.fields().containsKey(name)));
+  }
+
+  /** Whether any of the server's own classes has a method of this name. */
+  public boolean hasMethod(String name) {
+    return anyHasMethod.computeIfAbsent(
+        name,
+        any ->
+            shapes()
+                .flatMap(shape -> shape.methods().stream())
+                .anyMatch(method -> method.name().equals(name)));
   }
 
   /** The class file of one of the server's own classes. */

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.capture.WrapperTypes;
+import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.MethodNames;
 import java.util.HashMap;
@@ -141,6 +142,20 @@ public final class DeclaredMembers {
     return of.isMany()
         ? ofEach(call(of.lastArgument(), name, arguments, isStatic))
         : anywhere(of, shape -> resultsOf(shape, of, name, arguments, isStatic));
+  }
+
+  /**
+   * Whether any class has the field or the method that a step names, or a profile can call the
+   * JDK's.
+   */
+  public boolean isDeclaredAnywhere(Expr step) {
+    if (step instanceof Expr.Call call) {
+      return JdkReaders.isReaderOfAnyType(call.method(), call.arguments().size())
+          || classes.hasMethod(call.method());
+    }
+    // A profile can read one field of the JDK, the source of an event.
+    var name = ((Expr.Field) step).name();
+    return name.equals("source") || classes.hasField(name);
   }
 
   /** All methods with this name, as a profile writes them. */

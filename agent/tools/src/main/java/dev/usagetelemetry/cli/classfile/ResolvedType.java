@@ -41,9 +41,9 @@ public sealed interface ResolvedType {
       return found;
     }
 
-    /** Whether a type is unknown, so that the check ends here. */
+    /** Whether a type is unknown, also as that of several values, so that the check ends here. */
     public boolean isOpen() {
-      return types.stream().anyMatch(JavaType::isUnknown);
+      return types.stream().anyMatch(type -> type.each().isUnknown());
     }
 
     Types and(Types others) {

@@ -12,7 +12,7 @@ import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Expr.Operator;
 import dev.usagetelemetry.profile.ExprText;
 import dev.usagetelemetry.profile.JdkReaders;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +31,6 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
   /** What was noticed since the notes were last taken. */
   PathNotes followed = new PathNotes();
 
-  /** Whether the current condition is one side of an {@code or}. */
-  private boolean isAlternative;
-
   ConditionCheck(ClassFiles classes, DeclaredMembers members) {
     this.classes = classes;
     this.values = new ValueTypes(classes, members);
@@ -43,6 +40,24 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
 
   /** Where an expression leads, from the current element if there is one. */
   abstract ResolvedType follow(Expr expr, @Nullable ResolvedType it);
+
+  /** The same for one of several. If it leads nowhere, the operands inside it do not matter. */
+  final ResolvedType alternative(Expr expr, @Nullable ResolvedType it) {
+    var before = new LinkedHashMap<>(followed.operands);
+    var found = follow(expr, it);
+    if (found instanceof Missing) {
+      followed.operands.clear();
+      followed.operands.putAll(before);
+    }
+    return found;
+  }
+
+  /** The same for an operand that the agent skips if it is absent. */
+  final ResolvedType operand(Expr expr, @Nullable ResolvedType it) {
+    var found = alternative(expr, it);
+    followed.operands.merge(ExprText.of(expr), found, ResolvedType::or);
+    return found;
+  }
 
   @Override
   public ResolvedType binary(Expr.Binary expr, @Nullable ResolvedType it) {
@@ -87,11 +102,7 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
    * @param whyNever why it never holds; null if it may
    */
   final void noteComparison(Expr whole, @Nullable String whyNever) {
-    noteComparison(whole, isAlternative, whyNever);
-  }
-
-  private void noteComparison(Expr whole, boolean alternative, @Nullable String whyNever) {
-    followed.compared.add(ExprText.of(whole), alternative, whyNever);
+    followed.compared.add(ExprText.of(whole), whyNever);
   }
 
   private ResolvedType in(Expr.Binary expr, @Nullable ResolvedType it) {
@@ -107,37 +118,30 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
     return flagUnlessMissing(each);
   }
 
-  /** One text that fits is enough: the others may be for other versions. */
   private void noteListed(Expr.Binary expr, ResolvedType found, List<?> texts) {
     if (found instanceof Types types) {
-      var why = new ArrayList<@Nullable String>();
-      texts.forEach(each -> why.add(listed.whyNever(types.types(), each)));
-      var fits = why.contains(null);
-      noteComparison(expr, fits ? null : why.get(0));
-      for (var i = 0; fits && i < why.size(); i++) {
-        var one = new Expr.Literal(List.of(texts.get(i)));
-        noteComparison(new Expr.Binary(expr.left(), Operator.IN, one), true, why.get(i));
+      for (var text : texts) {
+        var one = new Expr.Binary(expr.left(), Operator.IN, new Expr.Literal(List.of(text)));
+        noteComparison(one, listed.whyNever(types.types(), text));
       }
     }
   }
 
-  /**
-   * A missing class may belong to another version or to an extension. A dot before the name of a
-   * nested class is a mistake in every version.
-   */
+  /** With a missing class, the answer is "false". */
   @Override
   public ResolvedType is(Expr.Is expr, @Nullable ResolvedType it) {
-    var name = expr.className();
-    if (classes.find(name).isEmpty() && !JdkReaders.isJdk(name)) {
-      var nested = classes.nested(name);
-      if (nested == null) {
-        followed.missing.add(new Missing.NoTestedClass(name, classes.suggestName(name)));
-      } else {
-        noteComparison(
-            expr, new Missing.NoTestedClass(name, " (did you mean " + nested + "?)").why());
-      }
-    }
+    followed.operands.put(expr.className(), testedClass(expr.className()));
     return flagUnlessMissing(follow(expr.of(), it));
+  }
+
+  /** The class after {@code is}. A dot before the name of a nested class is a common mistake. */
+  final ResolvedType testedClass(String name) {
+    if (classes.find(name).isPresent() || JdkReaders.isJdk(name)) {
+      return Types.of(JavaType.of(name));
+    }
+    var nested = classes.nested(name);
+    return new Missing.NoTestedClass(
+        name, nested == null ? classes.suggestName(name) : " (did you mean " + nested + "?)");
   }
 
   @Override
@@ -151,8 +155,8 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
 
   /** A missing member gives the answer "false". A member that no version has is worth a note. */
   private ResolvedType exists(Expr expr, @Nullable ResolvedType it) {
-    if (follow(expr, it) instanceof Missing missing) {
-      followed.missing.add(missing);
+    if (alternative(expr, it) instanceof Missing missing) {
+      followed.tested.add(missing);
     }
     return Types.of(JavaType.BOOLEAN);
   }
@@ -164,23 +168,17 @@ abstract class ConditionCheck implements Expr.Visitor<ResolvedType, ResolvedType
 
   /** If one side leads nowhere, the other one decides. A side that is not a condition fails. */
   private ResolvedType or(Expr.Binary expr, @Nullable ResolvedType it) {
-    var before = isAlternative;
-    isAlternative = true;
-    try {
-      var left = follow(expr.left(), it);
-      var right = follow(expr.right(), it);
-      if (left instanceof Missing && right instanceof Missing) {
-        return right;
-      }
-      var one = left instanceof Missing ? left : values.condition(expr.left(), left);
-      var other = right instanceof Missing ? right : values.condition(expr.right(), right);
-      if (one != left) {
-        return one;
-      }
-      return other == right ? Types.of(JavaType.BOOLEAN) : other;
-    } finally {
-      isAlternative = before;
+    var left = operand(expr.left(), it);
+    var right = operand(expr.right(), it);
+    if (left instanceof Missing && right instanceof Missing) {
+      return right;
     }
+    var one = left instanceof Missing ? left : values.condition(expr.left(), left);
+    var other = right instanceof Missing ? right : values.condition(expr.right(), right);
+    if (one != left) {
+      return one;
+    }
+    return other == right ? Types.of(JavaType.BOOLEAN) : other;
   }
 
   /** The types of a container's elements; missing if it is no container. */

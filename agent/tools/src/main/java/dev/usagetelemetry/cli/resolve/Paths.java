@@ -21,9 +21,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,10 +81,9 @@ public final class Paths extends ConditionCheck {
     return !members.call(type, "info", List.of(new Argument(JavaType.STRING, "")), false).isEmpty();
   }
 
-  /** What is noticed while some expressions are followed. */
-  public PathNotes notes(Consumer<Paths> expressions) {
+  /** Receives what is noticed from now on, until the next call. */
+  public PathNotes beginNotes() {
     followed = new PathNotes();
-    expressions.accept(this);
     return followed;
   }
 
@@ -306,22 +306,72 @@ public final class Paths extends ConditionCheck {
     if (condition(expr.condition(), it) instanceof Missing missing) {
       return missing;
     }
-    var value = follow(expr.value(), it);
     var otherwise = expr.otherwise();
-    return otherwise == null ? value : value.or(follow(otherwise, it));
+    if (otherwise != null && testsForWhatIsMissing(expr.condition(), it)) {
+      // The first branch is for other versions.
+      return follow(otherwise, it);
+    } else if (otherwise != null) {
+      return operand(expr.value(), it).or(operand(otherwise, it));
+    }
+    // Without the class, the condition is false, and so the value is absent.
+    return expr.condition() instanceof Expr.Is is
+            && testedClass(is.className()) instanceof Missing missing
+        ? missing
+        : follow(expr.value(), it);
   }
 
-  /** Where an expression leads from each element of a container. */
-  public ResolvedType followFromEach(Expr container, Expr expr) {
-    var found = follow(container);
-    return found instanceof Types types ? follow(expr, elementsOrSelf(types)) : found;
+  private boolean testsForWhatIsMissing(Expr condition, @Nullable ResolvedType it) {
+    return condition instanceof Expr.Unary test
+        && test.question() == Expr.Question.EXISTS
+        && alternative(test.of(), it) instanceof Missing;
+  }
+
+  /** Where the first of several expressions that has a value may lead. */
+  public ResolvedType firstOf(List<Expr> alternatives, @Nullable ResolvedType it) {
+    ResolvedType all = new Missing.Nothing();
+    for (var alternative : alternatives) {
+      all = all.or(alternative(alternative, it));
+    }
+    return all;
+  }
+
+  /** The same for conditions that choose a token. The agent skips those that are unknown. */
+  public ResolvedType anyOf(List<Expr> conditions, @Nullable ResolvedType it) {
+    ResolvedType all = new Missing.Nothing();
+    for (var condition : conditions) {
+      all = all.or(operand(condition, it));
+    }
+    return all;
+  }
+
+  /** The elements of what several alternatives lead to. */
+  public ResolvedType elementsOf(List<Expr> containers) {
+    return apart(() -> firstOf(containers, null)) instanceof Types types
+        ? elementsOrSelf(types)
+        : new Missing.Nothing();
+  }
+
+  /** Why no value of these types has a text; empty if one may. */
+  public Optional<String> whyNever(Types types, String text) {
+    return Optional.ofNullable(listed.whyNever(types.types(), text));
+  }
+
+  /** Follows something that has its own place in the profile, where its operands are reported. */
+  private ResolvedType apart(Supplier<ResolvedType> following) {
+    var outer = followed;
+    followed = new PathNotes();
+    try {
+      return following.get();
+    } finally {
+      followed = outer;
+    }
   }
 
   @Override
   public ResolvedType aggregate(Expr.Aggregate aggregate, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
     for (var operand : aggregate.of()) {
-      var found = follow(operand, it);
+      var found = operand(operand, it);
       if (found instanceof Types types
           && takesNumbers(aggregate.function())
           && values.number(operand, elementsOrSelf(types)) instanceof Missing missing) {
@@ -375,17 +425,20 @@ public final class Paths extends ConditionCheck {
   private ResolvedType step(
       Expr of, @Nullable ResolvedType it, Expr whole, Function<JavaType, Set<JavaType>> step) {
     var from = follow(of, it);
-    if (!(from instanceof Types types) || types.isOpen()) {
-      if (from instanceof Types) {
-        followed.lost.add(ExprText.of(of));
-      }
+    if (!(from instanceof Types types)) {
       return from;
     }
-    var found = types.stepped(step);
-    return found.isEmpty()
-        ? new Missing.NoMember(
-            ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole))
-        : new Types(found);
+    var found = types.isOpen() ? types.types() : types.stepped(step);
+    if (found.isEmpty()) {
+      return new Missing.NoMember(
+          ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole));
+    } else if (new Types(found).isOpen() && !members.isDeclaredAnywhere(whole)) {
+      // Whatever class the object turns out to have, it cannot have this member.
+      return new Missing.NoMember(ExprText.of(whole), "any class");
+    } else if (types.isOpen()) {
+      followed.lost.add(ExprText.of(of));
+    }
+    return new Types(found);
   }
 
   private ResolvedType classNamed(String name) {
@@ -394,22 +447,14 @@ public final class Paths extends ConditionCheck {
 
   private ResolvedType named(String name, @Nullable ResolvedType it) {
     if (ofEachElement.contains(name)) {
-      return alternatives(Objects.requireNonNull(profile.lets().get(name)), it);
+      return firstOf(Objects.requireNonNull(profile.lets().get(name)), it);
     }
     var known = names.get(name);
     if (known == null) {
       var let = profile.lets().get(name);
-      known = let == null ? hooked.captured(profile, name) : alternatives(let, null);
+      known = let == null ? hooked.captured(profile, name) : apart(() -> firstOf(let, null));
       names.put(name, known);
     }
     return known;
-  }
-
-  private ResolvedType alternatives(List<Expr> let, @Nullable ResolvedType it) {
-    ResolvedType all = new Missing.Nothing();
-    for (var alternative : let) {
-      all = all.or(follow(alternative, it));
-    }
-    return all;
   }
 }

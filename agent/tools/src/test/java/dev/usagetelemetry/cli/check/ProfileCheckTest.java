@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.cli.resolve.Finding;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.tools.ToolProvider;
 import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,7 +71,20 @@ class ProfileCheckTest {
       textBlock =
           """
           'token': 'shop.mood', 'of': { 'CALM': 'Calm' }   | ""
-          'token': 'shop.mood', 'of': { 'CLAM': 'Calm' }   | ERROR compares with a value that never occurs: shop.mood in ('CLAM'): SHOP$Mood has no CLAM, did you mean "CALM"?
+          'token': 'shop.mood', 'of': { 'CLAM': 'Calm' }   | ERROR lists a value that never occurs: SHOP$Mood has no CLAM, did you mean "CALM"?
+          'token': 'shop.mood', 'of': { 'BUSY': 'Busy', 'CLAM': 'Calm' } | ERROR lists a value that never occurs: SHOP$Mood has no CLAM, did you mean "CALM"?
+          'token': 'shop.mood', 'of': { 'CALM': 'Calm', 'CLAM': 'Calm' } | NOTE lists a value that never occurs: SHOP$Mood has no CLAM, did you mean "CALM"?
+          'count': 'count(shop.shelves, shop.gone)'        | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          'count': 'union(shop.gone, shop.shelves)'        | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          'number': 'max(1, count(shop.gone))'             | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          'number': '1 if shop.isCrowded() else shop.gone' | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          'token': { 'shop.gone': 'A', 'true': 'B' }       | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          'count': ['count(shop.shelves, shop.gone)', '0'] | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          'count': ['count(shop.gone)', '0']               | NOTE resolves in no version: shop.gone: not in SHOP
+          'count': ['1 if shop.mood is a.Gone', '0']       | NOTE resolves in no version: there is no class a.Gone
+          'count': 'shop.gone if shop.gone exists else 0'  | NOTE exists in no version, so it is always false: shop.gone: not in SHOP
+          'count': 'shop.old if class(a.Old) exists else 0' | NOTE exists in no version, so it is always false: class a.Old does not exist
+          'count': 'shop.anything().mistpyed()'            | ERROR resolves in no version: shop.anything().mistpyed(): not in any class
           'state': { 'shop.name': 'Leader' }               | ERROR expected flag, but shop.name is java.lang.String in one
           'count': 'shop.till'                             | ERROR expected count, but shop.till is SHOP$Till in one
           'count': 'shop.shelfs'                           | ERROR resolves in no version: shop.shelfs: not in SHOP
@@ -100,14 +116,15 @@ class ProfileCheckTest {
           """
           shop.mood = `BUSY`                | ""
           shop.mood = `BUSSY`               | ERROR compares with a value that never occurs: shop.mood = 'BUSSY': SHOP$Mood has no BUSSY, did you mean "BUSY"?
-          shop.mood in (`CALM`, `Busy`)     | NOTE compares with a value that never occurs: shop.mood in ('Busy'): SHOP$Mood has no Busy, did you mean "BUSY"?
-          shop.mood in (`Calm`, `Busy`)     | ERROR compares with a value that never occurs: shop.mood in ('Calm', 'Busy'): SHOP$Mood has no Calm, did you mean "CALM"?
-          shop.mood = `CALM` or shop.mood = `OPEN_ALL_DAY` | NOTE compares with a value that never occurs: shop.mood = 'OPEN_ALL_DAY': SHOP$Mood has no OPEN_ALL_DAY, valid here: CALM, BUSY
+          shop.mood in (`CALM`, `Busy`)     | ERROR compares with a value that never occurs: shop.mood in ('Busy'): SHOP$Mood has no Busy, did you mean "BUSY"?
+          shop.isCrowded() or shop.gone     | ERROR resolves in no version: shop.gone: not in SHOP; HOW
+          any(shop.shelves, it.gone or true) | ERROR resolves in no version: it.gone: not in SHOP$Shelf; HOW
+          shop.mood = `CALM` or shop.mood = `OPEN_ALL_DAY` | ERROR compares with a value that never occurs: shop.mood = 'OPEN_ALL_DAY': SHOP$Mood has no OPEN_ALL_DAY, valid here: CALM, BUSY
           shop.isCrowded() = 1              | ERROR compares with a value that never occurs: shop.isCrowded() = 1: boolean has no 1, valid here: true, false
           shop.shelves[*].label() = `a`     | ERROR compares with a value that never occurs: shop.shelves[*].label() = 'a': these are several values; use 'a' in b to look at each
           shop.mood is SHOP$Mood            | ""
-          shop.mood is SHOP.Mood            | ERROR compares with a value that never occurs: shop.mood is SHOP.Mood: there is no class SHOP.Mood (did you mean SHOP$Mood?)
-          shop.mood is a.b.Extension        | NOTE exists in no version, so it is always false: there is no class a.b.Extension
+          shop.mood is SHOP.Mood            | ERROR resolves in no version: there is no class SHOP.Mood (did you mean SHOP$Mood?); HOW
+          shop.mood is a.b.Extension        | ERROR resolves in no version: there is no class a.b.Extension; HOW
           shop.name > 3                     | ERROR resolves in no version: shop.name: java.lang.String is not a number
           not shop.name                     | ERROR resolves in no version: shop.name: java.lang.String is neither true nor false
           shop.gone or shop.name            | ERROR resolves in no version: shop.name: java.lang.String is neither true nor false
@@ -281,9 +298,65 @@ class ProfileCheckTest {
                 + " does not exist");
   }
 
+  /** Only "new" has the first class, and only "old" has the second. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          count(shop.shelves, static(NEW).values())        | old
+          count(static(OLD).ALL, shop.shelves)             | new
+          count(static(OLD).ALL, static(NEW).values())     |
+          """)
+  void an_operand_that_one_version_lacks_differs_unless_another_takes_its_place(
+      String count, @Nullable String version, @TempDir Path old) throws Exception {
+    var source =
+        Files.writeString(old.resolve("Old.java"), "package a; class Old { static int[] ALL; }");
+    ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString());
+    Files.move(
+        old.resolve("Old.class"), Files.createDirectory(old.resolve("a")).resolve("Old.class"));
+    var versions =
+        Map.of(
+            "old",
+            List.of(old, CLASSES),
+            "new",
+            List.of(Path.of("../runtime/target/classes"), CLASSES));
+    var field =
+        "'count': '"
+            + count.replace("OLD", "a.Old").replace("NEW", "dev.usagetelemetry.model.Ids")
+            + "'";
+
+    assertThat(check(parts(STARTED, field), versions).findings())
+        .extracting(finding -> finding.severity() + " " + finding.version())
+        .isEqualTo(version == null ? List.of() : List.of("DIFFERS " + version));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'on': 'entry of SHOP.gone()', 'means': 'stopping'                   | true           | ERROR
+          'on': 'exit of SHOP.close()', 'keep': 'all', 'until': 'exit of SHOP.gone()' | true   | ERROR
+          'on': ['entry of SHOP.gone()', 'entry of SHOP.close()']             | true           | NOTE
+          'on': 'entry of SHOP.gone()'                                        | other exists   | NOTE
+          'on': 'entry of SHOP.gone()'                                        | other.a or true | ERROR
+          """)
+  void a_hook_that_no_version_has_is_an_error_unless_the_profile_can_do_without(
+      String hook, String flag, String severity) throws Exception {
+    var two = "'on': 'exit of SHOP.open(int)', 'means': 'started' }, 'other': { " + hook + " } }, ";
+    var parts = "'capture': { 'shop': { " + two + "'message': { 'x': { 'flag': '" + flag + "' } }";
+
+    assertThat(findings(check(parts, ONE_VERSION)))
+        .singleElement()
+        .asString()
+        .startsWith(severity + " capture.other");
+  }
+
   @Test
   void reports_where_the_known_types_end() throws Exception {
-    var check = check(parts(STARTED, "'count': 'shop.anything().mistpyed()'"), ONE_VERSION);
+    var check = check(parts(STARTED, "'count': 'shop.anything().shelves()'"), ONE_VERSION);
     assertThat(findings(check))
         .containsExactly(
             "NOTE message.things.x could be followed only to shop.anything(): the class files do"
@@ -321,7 +394,10 @@ class ProfileCheckTest {
   private static List<String> findings(ProfileCheck check) throws Exception {
     return check.findings().stream()
         .map(finding -> finding.severity() + " " + finding.where() + " " + finding.what())
-        .map(line -> line.replace(SHOP, "SHOP"))
+        .map(
+            line ->
+                line.replace(SHOP, "SHOP")
+                    .replaceFirst("; if only other.*array.*exists.*", "; HOW"))
         .toList();
   }
 

@@ -1,0 +1,114 @@
+package dev.usagetelemetry.cli.check;
+
+import dev.usagetelemetry.cli.classfile.ResolvedType;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.resolve.ComparisonCheck;
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.PathNotes;
+import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Profile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Follows an expression through all versions, and reports what is wrong on its way. */
+final class ExpressionCheck {
+  private final Profile profile;
+  private final Versions versions;
+  private final CommonCauses causes;
+  private final OperandCheck operands;
+  private int partlyFollowed;
+
+  ExpressionCheck(Profile profile, Versions versions, CommonCauses causes) {
+    this.profile = profile;
+    this.versions = versions;
+    this.causes = causes;
+    this.operands = new OperandCheck(causes);
+  }
+
+  /** How many expressions could be followed only in part. */
+  int partlyFollowed() {
+    return partlyFollowed;
+  }
+
+  /**
+   * The findings, except that the expression as a whole leads nowhere.
+   *
+   * @param following follows the expression in one version
+   */
+  List<Finding> findings(String where, Function<Paths, ResolvedType> following) {
+    var all = new ArrayList<PathNotes>();
+    Map<String, PathNotes> withValue = new LinkedHashMap<>();
+    versions
+        .byName()
+        .forEach(
+            (version, paths) -> {
+              var notes = paths.beginNotes();
+              all.add(notes);
+              if (!(following.apply(paths) instanceof Missing)) {
+                withValue.put(version, notes);
+              }
+              paths.beginNotes();
+            });
+    var findings = new ArrayList<>(operands.findings(where, withValue));
+    var compared = new ComparisonCheck();
+    all.forEach(each -> compared.addAll(each.compared));
+    compared
+        .mistakes()
+        .forEach(what -> findings.add(Finding.of(!withValue.isEmpty(), where, what)));
+    noted(all, each -> each.refused)
+        .distinct()
+        .forEach(what -> findings.add(Finding.error(where, "a profile can only read: " + what)));
+    noted(all, each -> each.acting)
+        .distinct()
+        .forEach(
+            what ->
+                findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
+    // Each version names a missing member once, so one that all versions name never exists.
+    var never = noted(all, each -> each.tested).toList();
+    never.stream()
+        .filter(each -> Collections.frequency(never, each) == versions.size())
+        .filter(each -> !causes.isKnown(each))
+        .findFirst()
+        .ifPresent(
+            each ->
+                findings.add(
+                    Finding.note(
+                        where, "exists in no version, so it is always false: " + each.why())));
+    var lost = noted(all, each -> each.lost).distinct().toList();
+    if (!lost.isEmpty()) {
+      partlyFollowed++;
+      findings.add(
+          Finding.note(
+              where,
+              "could be followed only to "
+                  + String.join(", ", lost)
+                  + ": the class files do not give its type"));
+    }
+    return findings;
+  }
+
+  /** Lets {@code exists} speak for the captures and lets that it tests. */
+  void excuseWhatIsTested(Expr expression) {
+    if (expression instanceof Expr.Unary unary && unary.question() == Expr.Question.EXISTS) {
+      causes.excuse(unary.of(), profile.lets());
+    }
+    expression.operands().forEach(this::excuseWhatIsTested);
+  }
+
+  /** Whoever asks a database opens connections and waits. The profile has said so. */
+  private boolean isSlow(String where) {
+    return profile.slow().stream()
+        .anyMatch(key -> (where + ".").startsWith("message." + key + "."));
+  }
+
+  private static <T> Stream<T> noted(List<PathNotes> notes, Function<PathNotes, Set<T>> which) {
+    return notes.stream().flatMap(each -> which.apply(each).stream());
+  }
+}

@@ -1,0 +1,63 @@
+package dev.usagetelemetry.cli.check;
+
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.cli.resolve.PathNotes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the operands that the agent would skip. A missing field is left out of the message, but a
+ * missing operand leaves a wrong value in it: {@code count(voters, observers)} counts the voters.
+ */
+final class OperandCheck {
+  /** How a profile says that only some versions of a server have a name. */
+  static final String ALTERNATIVES =
+      "; if only other versions have it, give the field or a let an array of alternatives, or test it with \"exists\"";
+
+  private final CommonCauses causes;
+
+  OperandCheck(CommonCauses causes) {
+    this.causes = causes;
+  }
+
+  /**
+   * The findings for one expression.
+   *
+   * @param byVersion what was noticed in each version in which the expression has a value
+   */
+  List<Finding> findings(String where, Map<String, PathNotes> byVersion) {
+    var findings = new ArrayList<Finding>();
+    var skipped = new LinkedHashMap<String, Map<String, Missing>>();
+    byVersion.forEach((version, notes) -> skipped.put(version, notes.skippedOperands()));
+    var nowhere = new LinkedHashMap<String, Missing>();
+    skipped.values().forEach(operands -> operands.forEach(nowhere::putIfAbsent));
+    nowhere
+        .keySet()
+        .removeIf(
+            operand -> byVersion.values().stream().anyMatch(notes -> notes.resolves(operand)));
+    for (var missing : nowhere.values()) {
+      if (!causes.explain(missing)) {
+        findings.add(
+            Finding.error(where, "resolves in no version: " + missing.why() + ALTERNATIVES));
+      }
+    }
+    skipped.values().forEach(operands -> operands.keySet().removeAll(nowhere.keySet()));
+    skipped.forEach(
+        (version, operands) -> {
+          if (skipped.values().stream().anyMatch(others -> skipsMore(operands, others))) {
+            var why = operands.values().iterator().next().why();
+            findings.add(
+                Finding.differs(where, "skips an operand in " + version + ": " + why, version));
+          }
+        });
+    return findings;
+  }
+
+  /** A version that has other operands in place of those that it lacks has only renamed them. */
+  private static boolean skipsMore(Map<String, Missing> ofOne, Map<String, Missing> ofOther) {
+    return ofOne.size() > ofOther.size() && ofOne.keySet().containsAll(ofOther.keySet());
+  }
+}
