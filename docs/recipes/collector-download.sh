@@ -27,7 +27,7 @@ if [ $# -eq 1 ]; then
   exit
 fi
 # As a container's first process, a shell would ignore the signal to stop.
-trap 'kill $!; exit 0' TERM
+trap 'exit 0' TERM
 while true; do
   sleep "$2" &
   wait $!

@@ -31,7 +31,9 @@ class NginxRecipeIT {
   @Test
   void each_sender_has_a_limit_of_its_own_and_an_own_fleet_stays_closed() throws Exception {
     Certificate.export(Certificate.createIn(directory));
-    try (var collector = CollectorJar.start(directory, "--per-address=3", "--own-fleet");
+    // The senders are on loopback too, all of which is trusted by default.
+    var proxy = "--trusted-proxies=127.0.0.1";
+    try (var collector = CollectorJar.start(directory, "--per-address=3", "--own-fleet", proxy);
         var nginx = Nginx.start(directory, recipe(collector))) {
       Wait.until("nginx", () -> !nginx.isAlive() || status(1, "health").equals("200"));
 
