@@ -73,16 +73,18 @@ var Charts = (function () {
 
   // What stands beside a bar: its share, and for a feature or a version how much there is of it.
   function amount(chart, row) {
-    if (row[2] === null) { return (row[1] === null ? 'fewer than ' + figures.minGroup : 'about ' + row[1]) + ' ' + chart.columns[1]; }
-    if (chart.kind !== 'SHARES' || row[3] === null) { return row[2] + '%'; }
+    if (row[2] === null) { return 'fewer than ' + figures.minGroup + ' installations'; }
+    var atMost = row[chart.columns.indexOf('percent at most')];
+    var percent = row[2] + (Number.isFinite(atMost) ? ' to ' + atMost : '') + '%';
+    if (chart.kind !== 'SHARES' || row[3] === null) { return percent; }
     var short = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 3 });
-    return row[2] + '%, ' + short.format(row[3]) + (row[4] === null ? '' : ' to ' + short.format(row[4])) +
+    return percent + ', ' + short.format(row[3]) + (row[4] === null ? '' : ' to ' + short.format(row[4])) +
       (chart.columns[3] === 'sum' ? ' in all' : ' a day');
   }
 
   function bars(chart, versions, width) {
     return {
-      grid: { left: 8, right: chart.kind === 'SHARES' ? 120 : 56, top: 4, bottom: 4, containLabel: true },
+      grid: { left: 8, right: chart.kind === 'SHARES' ? 150 : 56, top: 4, bottom: 4, containLabel: true },
       xAxis: Object.assign(axes(), { type: 'value', max: 100, show: false }),
       yAxis: Object.assign(axes(), {
         type: 'category', inverse: true, data: labels(chart),

@@ -84,12 +84,12 @@ ORDER BY product, any_value(regexp_extract_all(version, '[0-9]+')::DOUBLE[]), ve
 
 -- large: Which versions do installations of more than 20 nodes run?
 SELECT product, version, round(sum(installations), 1) AS installations, count(*) AS nodes
-FROM nodes WHERE cluster_size > 20 AND day = (SELECT max(day) FROM nodes)
+FROM nodes WHERE cluster_size > 20 AND active
 GROUP BY ALL ORDER BY product, nodes DESC
 
 -- java-by-version: Which Java does each version run on?
 SELECT product, version, java, round(sum(installations)) AS installations, count(*) AS nodes
-FROM nodes WHERE day = (SELECT max(day) FROM nodes) GROUP BY ALL
+FROM nodes WHERE active GROUP BY ALL
 ORDER BY product, any_value(regexp_extract_all(version, '[0-9]+')::DOUBLE[]), version, java
 
 -- tests: How many nodes with an id were seen on one day only, and never up for a day?
@@ -98,5 +98,5 @@ FROM nodes WHERE has_id GROUP BY ALL ORDER BY ALL
 
 -- unrestarted: How many nodes have not restarted for 90 days, by version?
 SELECT product, version, count(*) AS nodes, max(uptime_days)::BIGINT AS longest_days
-FROM nodes WHERE uptime_days >= 90 AND day = (SELECT max(day) FROM nodes)
+FROM nodes WHERE uptime_days >= 90 AND active
 GROUP BY ALL ORDER BY product, nodes DESC

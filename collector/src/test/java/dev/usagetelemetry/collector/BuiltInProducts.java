@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector;
 
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ public final class BuiltInProducts {
 
   private static Products read() {
     try {
-      return Products.with(List.of());
+      return Products.with(BundledSchemas.read(), List.of());
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

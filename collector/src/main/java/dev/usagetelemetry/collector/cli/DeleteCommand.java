@@ -209,7 +209,7 @@ final class DeleteCommand implements Callable<Integer> {
       DataFolder data, Selection.Fields selection, List<Finding> findings) throws IOException {
     if (findings.stream()
         .noneMatch(each -> each.kind() == Finding.Kind.DAY || each.kind() == Finding.Kind.SCHEMA)) {
-      var products = KeptSchemas.read(data, List.of());
+      var products = KeptSchemas.read(data, BundledSchemas.read(), List.of());
       var name = selection.fields().names().get(0);
       var isBuiltIn =
           products.find(selection.product()).stream()

@@ -25,7 +25,7 @@ final class FigureOptions {
       paramLabel = "N",
       converter = Bounds.Count.class,
       description =
-          "The smallest group of nodes that the page shows ("
+          "The fewest installations that a figure may stand for ("
               + MIN_GROUP
               + "). With 1, it shows single servers.")
   private @Nullable Integer minGroup;
@@ -42,7 +42,7 @@ final class FigureOptions {
   @Option(
       names = "--with-tests",
       description =
-          "Keeps short-lived nodes, which were up for less than a day, in the uses and the bar charts.")
+          "Counts short-lived nodes, which were up for less than a day, as installations and in the sums of uses.")
   private boolean withTests;
 
   @Option(
@@ -67,7 +67,7 @@ final class FigureOptions {
   /** The same without versions and advisories. */
   PublicationPolicy rules(Products products) {
     var threshold = new Threshold(requireNonNullElse(minGroup, isOwnFleet ? 1 : MIN_GROUP));
-    if (isOwnFleet && !threshold.isOwnFleet()) {
+    if (isOwnFleet && !threshold.hidesNothing()) {
       throw new IllegalArgumentException(
           "--own-fleet shows single services, so leave out --min-group");
     }

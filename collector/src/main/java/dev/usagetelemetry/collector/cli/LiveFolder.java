@@ -104,7 +104,7 @@ final class LiveFolder {
     var maker = new FiguresMaker(data, now.chosen(), rules.with(now.catalog()));
     try {
       return archive.read(
-          today, rules.threshold().isOwnFleet(), writer, files -> maker.make(files, today));
+          today, rules.threshold().hidesNothing(), writer, files -> maker.make(files, today));
     } catch (DiskFull full) {
       throw new CurrentPage.Explained("the disk is full", full);
     }

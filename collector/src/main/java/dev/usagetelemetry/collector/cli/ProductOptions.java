@@ -51,7 +51,7 @@ final class ProductOptions {
 
   /** The products that the agent knows, and those with a schema. */
   Products products() throws IOException {
-    return Products.withNamed(schemas());
+    return Products.withNamed(BundledSchemas.read(), schemas());
   }
 
   /** The products with a schema. */
@@ -73,6 +73,9 @@ final class ProductOptions {
     var files =
         Stream.concat(given.stream().map(Given::file), Stream.of(data.deletedFields())).toList();
     return new Reloaded<>(
-        "schema", files, metrics, (before, warnings) -> KeptSchemas.keep(data, schemas()));
+        "schema",
+        files,
+        metrics,
+        (before, warnings) -> KeptSchemas.keep(data, BundledSchemas.read(), schemas()));
   }
 }

@@ -103,7 +103,10 @@ final class PublishCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     var data = source.folder == null ? null : TypedPath.messages(source.folder);
-    var products = data == null ? known.products() : KeptSchemas.read(data, known.schemas());
+    var products =
+        data == null
+            ? known.products()
+            : KeptSchemas.read(data, BundledSchemas.read(), known.schemas());
     var policy = figureOptions.policy(products);
     var figures =
         data == null
@@ -124,7 +127,7 @@ final class PublishCommand implements Callable<Integer> {
   }
 
   private static String whyEmpty(PublicationPolicy policy) {
-    return policy.threshold().isOwnFleet()
+    return policy.threshold().hidesNothing()
         ? "no message was read. While a collector runs, only it can read those of today"
         : "no product has %s nodes (--min-group) on a day that is over in UTC"
             .formatted(policy.threshold().minGroup());
@@ -150,6 +153,6 @@ final class PublishCommand implements Callable<Integer> {
     var maker = new FiguresMaker(data, choice.of(products), policy);
     var today = LocalDate.now(Clock.systemUTC());
     return new Archive(data, products)
-        .read(today, policy.threshold().isOwnFleet(), null, files -> maker.make(files, today));
+        .read(today, policy.threshold().hidesNothing(), null, files -> maker.make(files, today));
   }
 }

@@ -74,7 +74,9 @@ final class QueryCommand implements Callable<Integer> {
     }
     var messages = folder == null ? null : TypedPath.messages(folder);
     var products =
-        messages == null ? known.products() : KeptSchemas.read(messages, known.schemas());
+        messages == null
+            ? known.products()
+            : KeptSchemas.read(messages, BundledSchemas.read(), known.schemas());
     if (tables) {
       System.out.print(
           product == null ? TableList.text() : TableList.text(products.named(product)));
@@ -110,8 +112,8 @@ final class QueryCommand implements Callable<Integer> {
     var answering =
         new Query(
             messages.scratch(), products, files -> maker.make(files, today), policy.threshold());
-    Archive.Reading<ResultTable> reading = files -> answering.answer(sql, files);
-    var hidesLabels = policy.threshold().isOwnFleet() && !policy.withServices();
+    Archive.Reading<ResultTable> reading = files -> answering.answer(sql, files, today);
+    var hidesLabels = policy.threshold().hidesNothing() && !policy.withServices();
     return new Archive(messages, products)
         .read(
             today,

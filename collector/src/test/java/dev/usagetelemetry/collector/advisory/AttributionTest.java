@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
-import dev.usagetelemetry.collector.schema.BuiltInProfile;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class AttributionTest {
 
   @BeforeAll
   static void readProducts() throws IOException {
-    products = Products.with(List.of(JobMq.SCHEMA));
+    products = Products.with(BundledSchemas.read(), List.of(JobMq.SCHEMA));
   }
 
   @ParameterizedTest
@@ -57,7 +57,7 @@ class AttributionTest {
     var advisories = Osv.export(records(name), products, warnings::add);
 
     assertThat(
-            BuiltInProfile.all().keySet().stream()
+            products.profiles().keySet().stream()
                 .filter(id -> advisories.of(id).isPresent())
                 .collect(joining(" ")))
         .isEqualTo(owners);
@@ -65,7 +65,7 @@ class AttributionTest {
 
   @Test
   void every_built_in_profile_of_a_known_server_names_its_packages() {
-    assertThat(BuiltInProfile.all().entrySet())
+    assertThat(products.profiles().entrySet())
         .filteredOn(each -> each.getValue().packages().isEmpty())
         .extracting(Map.Entry::getKey)
         .containsExactlyInAnyOrderElementsOf(Inventory.UNRECOGNIZED);

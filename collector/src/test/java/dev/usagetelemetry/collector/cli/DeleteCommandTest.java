@@ -63,7 +63,7 @@ class DeleteCommandTest {
     today = LocalDate.now(ZoneOffset.UTC);
     schemas = List.of(NamedSchema.of(Files.writeString(prepared.resolve("shop.json"), SCHEMA)));
     var data = DataFolder.in(prepared.resolve("data"));
-    products = KeptSchemas.keep(data, schemas);
+    products = KeptSchemas.keep(data, BundledSchemas.read(), schemas);
     try (var store = DayFiles.withoutExpiry(data, products)) {
       for (var ago = 0; ago < 3; ago++) {
         store.store(
@@ -151,7 +151,7 @@ class DeleteCommandTest {
         .contains("000001.json: a schema", "from 9 messages");
 
     var data = DataFolder.in(folder);
-    var now = KeptSchemas.keep(data, schemas);
+    var now = KeptSchemas.keep(data, BundledSchemas.read(), schemas);
     try (var store = DayFiles.withoutExpiry(data, now)) {
       store.store(today, List.of(message("04", "1.0.0", "Planted")));
     }

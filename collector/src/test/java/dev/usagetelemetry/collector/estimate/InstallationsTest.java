@@ -8,7 +8,7 @@ import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -85,14 +85,18 @@ class InstallationsTest {
     var fleet = Fleet.of(List.of(product), NODES, 7, DAYS.from(), DAYS.to());
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, DAYS.from(), DAYS.to());
-      var identity = NodeIdentity.of(product, messages);
-      var installations =
-          new Installations(DaysInMemory.of(messages, DAYS).source(), identity, DAYS, SPANS);
+      var installations = new Installations(DaysInMemory.of(product, messages, DAYS), SPANS);
       var truth = new Truth(fleet, product);
       var counted = new ArrayList<Counted>();
       for (var span : Stream.concat(DAYS.eachDay().stream(), SPANS.stream()).toList()) {
         var all = installations.in(span, Population.EVERYBODY);
-        counted.add(new Counted(span, all, truth.seen(span.from(), span.to()).installations()));
+        counted.add(
+            new Counted(
+                span,
+                all,
+                installations.areNamed()
+                    ? truth.withTestsOfOneDay(span)
+                    : truth.seen(span.from(), span.to()).installations()));
         if (span.days() == 1 && !installations.areNamed()) {
           assertThat(installations.in(span, Population.IN_USE).atLeast())
               .as("without tests on %s", span.from())

@@ -2,10 +2,10 @@ package dev.usagetelemetry.collector.figures;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Truth;
@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -61,15 +60,15 @@ class DeprecatedFeaturesTest {
             page.indexOf("</figure>", page.indexOf("Can we remove it?")));
     assertThat(part.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "))
         .containsSubsequence(
-            "Debian In use: 40 of 200 installations (20%) Last used on 2026-11-26.",
+            "Debian In use: 40 of 205 installations (14 to 24%) Last used on 2026-11-26.",
             "Note: No schema names the release",
-            "7 days: 40 of 200 14 days: 40 of 200 No trend yet.",
+            "7 days: 40 of 205 14 days: 40 of 205 No trend yet.",
             "TLS To be removed in 9.0. Use &lt;b&gt;TLS. In use: fewer than 20 of 140 installations"
                 + " Last used in the week until 2026-11-26. Not counted: 60 whose messages lack it."
-                + " 7 days: fewer than 20 of 140 14 days: 200 of 200 A week earlier: 200 of 200.",
-            "Logins: Stomp In use: fewer than 20 of 200 installations",
-            "Jobs No use seen: none of 200 installations",
-            "Backups Unknown: too few installations report it Not counted: 200",
+                + " 7 days: fewer than 20 of 140 14 days: 205 of 205 A week earlier: 205 of 205.",
+            "Logins: Stomp In use: fewer than 20 of 205 installations",
+            "Jobs No use seen: none of 205 installations",
+            "Backups Unknown: too few installations report it Not counted: 205",
             "Not counted: those who have opted out")
         .doesNotContainIgnoringCase("safe");
     var labels =
@@ -90,7 +89,8 @@ class DeprecatedFeaturesTest {
                 140L,
                 null,
                 60L,
-                "2026-11-26"));
+                "2026-11-26",
+                null));
   }
 
   @Test
@@ -115,12 +115,12 @@ class DeprecatedFeaturesTest {
   @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void the_users_in_a_fleet_with_old_versions_are_within_two_percent_of_the_truth(boolean hasIds)
+  void the_users_in_a_fleet_with_old_versions_are_within_two_points_of_the_truth(boolean hasIds)
       throws Exception {
     var product = product(hasIds);
     // The ids change in this week.
     var today = LocalDate.of(2026, 12, 6);
-    var truth = product.storeFleet(hasIds ? 6_000 : 3_000, today.minusDays(7), today);
+    var truth = Truth.ofStoredFleet(product, hasIds ? 6_000 : 3_000, today.minusDays(7), today);
 
     var figures = product.figures(new PublicationPolicy(new Threshold(20), null), today);
 
@@ -134,25 +134,14 @@ class DeprecatedFeaturesTest {
             feature -> {
               assertThat(feature.among()).isEqualTo("installations");
               var week = feature.lately();
-              // Of the days that no id links, the page has the busiest.
-              var days = new DaySpan(week.since(), week.until());
-              var known =
-                  (hasIds ? days.byIds() : days.eachDay())
-                      .stream()
-                          .map(part -> truth.deprecated(feature.feature(), part.from(), part.to()))
-                          .max(Comparator.comparingLong(Truth.Using::users))
-                          .orElseThrow();
-              // Without ids it counts starts, and some servers have restarted.
-              var starts = hasIds ? 1 : (double) number(week.reporting()) / known.reporting();
-              assertThat(starts).isBetween(1.0, 1.1);
-              System.out.printf("%s: %s; the truth is %s%n", feature.feature(), week, known);
-              assertThat(known.all() - known.reporting()).isGreaterThan(known.all() / 40);
-              assertThat(number(week.users()))
-                  .isCloseTo(Math.round(starts * known.users()), withinPercentage(2));
-              if (hasIds) {
-                assertThat(number(week.reporting()))
-                    .isCloseTo(known.reporting(), withinPercentage(2));
-              }
+              var truthOfWeek = truth.deprecated(feature.feature(), week.since(), week.until());
+              System.out.printf("%s: %s; the truth is %s%n", feature.feature(), week, truthOfWeek);
+              assertThat(truthOfWeek.all() - truthOfWeek.reporting())
+                  .isGreaterThan(truthOfWeek.all() / 40);
+              assertThat(100.0 * number(week.users()) / number(week.reporting()))
+                  .isCloseTo(100.0 * truthOfWeek.users() / truthOfWeek.reporting(), within(2.0));
+              assertThat(number(week.reporting()))
+                  .isCloseTo(truthOfWeek.reporting(), withinPercentage(hasIds ? 2 : 5));
             });
   }
 

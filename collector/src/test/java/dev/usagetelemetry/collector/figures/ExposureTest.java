@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
+import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
@@ -64,7 +66,7 @@ class ExposureTest {
   @Test
   void the_exposed_installations_of_a_fleet_are_within_two_percent_of_the_truth() throws Exception {
     var product = new JobMq(folder.resolve("data"), JobMq.SCHEMA);
-    var truth = product.storeFleet(6_000, JobMq.TODAY.minusDays(4), JobMq.TODAY);
+    var truth = Truth.ofStoredFleet(product, 6_000, JobMq.TODAY.minusDays(4), JobMq.TODAY);
 
     var exposure = requireNonNull(figures(product, RECORDS, 20).exposure());
 
@@ -79,7 +81,12 @@ class ExposureTest {
 
   private ProductFigures figures(JobMq product, String records, int minGroup) throws Exception {
     var file = Files.writeString(folder.resolve("osv.json"), records);
-    var advisories = Osv.read("job-mq", file, Products.with(List.of(JobMq.SCHEMA)), warning -> {});
+    var advisories =
+        Osv.read(
+            "job-mq",
+            file,
+            Products.with(BundledSchemas.read(), List.of(JobMq.SCHEMA)),
+            warning -> {});
     var policy = new PublicationPolicy(new Threshold(minGroup), null).with(advisories);
     return product.figures(policy, JobMq.TODAY).products().get(0);
   }

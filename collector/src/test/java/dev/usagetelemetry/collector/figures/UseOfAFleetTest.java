@@ -7,6 +7,7 @@ import static org.assertj.core.data.Percentage.withPercentage;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.use.Use;
+import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class UseOfAFleetTest {
         new JobMq(
             folder.resolve("data"),
             Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
-    var truth = product.storeFleet(3_000, TODAY.minusDays(10), TODAY);
+    var truth = Truth.ofStoredFleet(product, 3_000, TODAY.minusDays(10), TODAY);
 
     var uses =
         product
@@ -54,9 +55,13 @@ class UseOfAFleetTest {
         .containsExactly("deliveries", "backups", "logins.Mqtt", "logins.Amqp", "logins.Stomp");
     for (var use : uses) {
       var perDay = Math.round(truth.usesADay(use.field(), LAST));
-      var percent = truth.percentUsing(use.field(), LAST);
+      // Without ids, a user is one of a single day, and a rare use is not reported on each.
+      var percent =
+          hasIds
+              ? truth.percentUsing(use.field(), LAST)
+              : truth.percentReportingAUse(use.field(), LAST);
       System.out.printf("%s; the truth is %d a day and %.1f%%%n", use, perDay, percent);
-      assertThat(use.among()).isEqualTo(hasIds ? "installations" : "nodes");
+      assertThat(use.among()).isEqualTo("installations");
       assertThat(requireNonNull(use.perDay()).number().longValue())
           .as("%s", use)
           .isCloseTo(perDay, withPercentage(5));

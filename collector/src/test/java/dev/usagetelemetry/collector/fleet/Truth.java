@@ -1,7 +1,13 @@
 package dev.usagetelemetry.collector.fleet;
 
+import static java.util.stream.Collectors.toMap;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DayFiles;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +29,17 @@ public final class Truth {
     this.fleet = fleet;
     this.product = product;
     this.releases = fleet.releases(product);
+  }
+
+  /** Stores a synthetic fleet of JobMQ for the days before today. */
+  public static Truth ofStoredFleet(JobMq folder, int nodes, LocalDate first, LocalDate today)
+      throws Exception {
+    var product = folder.products().named("job-mq");
+    var fleet = Fleet.of(List.of(product), nodes, 7, first, today);
+    try (var store = DayFiles.withoutExpiry(folder.data(), folder.products())) {
+      new PastDays(folder.reader(), store).store(fleet, first, today);
+    }
+    return new Truth(fleet, product);
   }
 
   /** The releases of the product, newest first. */
@@ -50,6 +67,15 @@ public final class Truth {
   /** The same without tests, which run for some hours of one day. */
   public Seen inUse(LocalDate from, LocalDate to) {
     return count(from, to, false);
+  }
+
+  /** The installations in use, and the tests of the day that had most. */
+  public long withTestsOfOneDay(DaySpan days) {
+    return inUse(days.from(), days.to()).installations()
+        + days.dates().stream()
+            .mapToLong(day -> seen(day, day).installations() - inUse(day, day).installations())
+            .max()
+            .orElse(0);
   }
 
   private Seen count(LocalDate from, LocalDate to, boolean withTests) {
@@ -81,16 +107,27 @@ public final class Truth {
     return versions;
   }
 
-  /** How many installations reported on a day, and ran one of some versions on any node. */
-  public long installationsRunning(Predicate<String> versions, LocalDate day) {
-    return nodes(day)
-        .filter(
-            node ->
-                versions.test(
-                    releases.get(node.of().release(day.toEpochDay(), node.number())).version()))
-        .map(node -> node.of().seed())
-        .distinct()
-        .count();
+  /**
+   * The installations of the 7 days until a day, and the tests of that day, that ran one of some
+   * versions on any node of their latest day.
+   */
+  public long installationsRunning(Predicate<String> versions, LocalDate last) {
+    var latest = new HashMap<Long, Boolean>();
+    for (var day : DaySpan.until(last, 7).dates()) {
+      latest.putAll(
+          nodes(day)
+              .filter(node -> !node.of().isTest() || day.equals(last))
+              .collect(
+                  toMap(
+                      node -> node.of().seed(),
+                      node ->
+                          versions.test(
+                              releases
+                                  .get(node.of().release(day.toEpochDay(), node.number()))
+                                  .version()),
+                      Boolean::logicalOr)));
+    }
+    return latest.values().stream().filter(runs -> runs).count();
   }
 
   /**
@@ -101,7 +138,7 @@ public final class Truth {
    */
   public record Using(long all, long reporting, long users) {}
 
-  /** Of those that reported in some days. */
+  /** Of those that reported in some days, with the tests of the last one. */
   public Using deprecated(String feature, LocalDate from, LocalDate to) {
     var deprecation =
         product.deprecations().stream().filter(each -> each.feature().equals(feature)).findFirst();
@@ -110,6 +147,7 @@ public final class Truth {
             .flatMap(
                 day ->
                     nodes(day)
+                        .filter(node -> !node.of().isTest() || day.equals(to))
                         .map(
                             node ->
                                 new SyntheticDeprecation(
@@ -117,7 +155,7 @@ public final class Truth {
             .filter(SyntheticDeprecation::isReported)
             .toList();
     return new Using(
-        seen(from, to).installations(),
+        withTestsOfOneDay(new DaySpan(from, to)),
         installations(reporting.stream()),
         installations(reporting.stream().filter(SyntheticDeprecation::isUsed)));
   }
@@ -136,6 +174,15 @@ public final class Truth {
     return uses(feature, day)
         .filter(use -> use.node().number() == 0)
         .mapToInt(use -> use.isUsed() ? 100 : 0)
+        .average()
+        .orElse(0);
+  }
+
+  /** The percentage of a day's reports that have a use. */
+  public double percentReportingAUse(String feature, LocalDate day) {
+    return fleet
+        .reports(day)
+        .mapToInt(report -> new SyntheticUse(report.node(), feature).count(report) > 0 ? 100 : 0)
         .average()
         .orElse(0);
   }

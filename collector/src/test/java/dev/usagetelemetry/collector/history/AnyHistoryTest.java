@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.history.RandomHistory.Release;
 import dev.usagetelemetry.collector.history.RandomHistory.Sent;
 import dev.usagetelemetry.collector.history.RandomHistory.ValueType;
@@ -77,7 +78,7 @@ class AnyHistoryTest {
         var messages = history.messages();
         var texts = messages.stream().map(Sent::text).toList();
         if (hasIntake) {
-          depot.postThrough(Products.with(schemas), day, texts);
+          depot.postThrough(Products.with(BundledSchemas.read(), schemas), day, texts);
         } else {
           depot.post(day, texts.toArray(String[]::new));
         }
@@ -147,7 +148,7 @@ class AnyHistoryTest {
    */
   private static void requireNothingElse(Acknowledged each, JsonNode row) {
     var message = JsonMapper.shared().readTree(each.sent().text());
-    var common = Set.of("day", "node", "uptime", "countedFor", SchemaField.UNKNOWN);
+    var common = Set.of("day", "node", "uptime", "countedFor", SchemaField.UNKNOWN, "_coarse");
     row.forEachEntry(
         (column, value) -> {
           if (value.isNull() || common.contains(column)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.cli.document.MessageSchema;
 import dev.usagetelemetry.cli.document.SchemaHistory;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
@@ -87,7 +88,9 @@ final class Depot {
   }
 
   void start(Path... schemas) throws IOException {
-    products = KeptSchemas.keep(data, Stream.of(schemas).map(NamedSchema::of).toList());
+    products =
+        KeptSchemas.keep(
+            data, BundledSchemas.read(), Stream.of(schemas).map(NamedSchema::of).toList());
   }
 
   Product product() {

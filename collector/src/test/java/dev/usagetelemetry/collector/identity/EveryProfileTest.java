@@ -78,7 +78,7 @@ class EveryProfileTest {
     var query =
         new Query(data.scratch(), BUILT_IN, days -> maker.make(days, DAY), new Threshold(1));
     var rows =
-        new Archive(data, BUILT_IN).read(DAY, null, files -> query.answer(sql, files)).rows();
+        new Archive(data, BUILT_IN).read(DAY, null, files -> query.answer(sql, files, DAY)).rows();
 
     assertThat(rows)
         .hasSameSizeAs(builtIn)

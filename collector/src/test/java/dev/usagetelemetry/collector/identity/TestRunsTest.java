@@ -5,76 +5,89 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.fleet.Fleet;
-import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Adds 200 test runs of an hour to a fleet: the headlines stay as they are. */
+/** Adds 200 test runs of an hour to each of the last three days of a fleet. */
 @Tag("full")
 class TestRunsTest {
 
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 27);
+  private static final int SERVERS = 300;
+  private static final int RUNS = 200;
 
   @TempDir Path folder;
 
+  /** A hundred servers run each of the three latest versions. */
   @ParameterizedTest
-  @CsvSource({"tomcat, 11.0.27", "tomcat, 12.0.0-SNAPSHOT", "zookeeper, 12.0.0", "kafka, 12.0.0"})
-  void tests_are_in_no_headline_but_their_own(String id, String version) throws Exception {
+  @CsvSource({
+    "tomcat, 3.0.0, 100",
+    "tomcat, 0.9.0, 60",
+    "tomcat, 4.0.0-SNAPSHOT, 60",
+    "zookeeper, 0.9.0, 60",
+    "kafka, 0.9.0, 60"
+  })
+  void they_are_no_installations_and_count_in_shares_with_one_day(
+      String id, String version, long latest) throws Exception {
     var products = BUILT_IN.only(List.of(id));
-    var data = DataFolder.in(folder);
+    var data = DataFolder.in(folder.resolve("data"));
     var reader = new MessageReader(products, new UnknownFields(new SimpleMeterRegistry()));
-    var first = TODAY.minusDays(5);
     try (var store = DayFiles.withoutExpiry(data, products)) {
-      var fleet = Fleet.of(List.of(products.named(id)), 200, 7, first, TODAY);
-      new PastDays(reader, store).store(fleet, first, TODAY);
-      var before = headlines(data, products);
-
-      var runs = new ArrayList<StoredMessage>();
-      var run = "{\"version\":\"%s\",\"uptime\":\"01:00:00\"}".formatted(version);
-      while (runs.size() < 200) {
-        runs.add(reader.read(id, run.getBytes(UTF_8)));
+      for (var ago = 5; ago > 0; ago--) {
+        var messages = new ArrayList<StoredMessage>();
+        for (var node = 0; node < SERVERS + (ago <= 3 ? RUNS : 0); node++) {
+          var message =
+              node < SERVERS
+                  ? message(id, node, (1 + node % 3) + ".0.0", (20 - ago) + ".01:00:00")
+                  : message(id, ago * 1_000 + node, version, "01:00:00");
+          messages.add(reader.read(id, message.getBytes(UTF_8)));
+        }
+        store.store(TODAY.minusDays(ago), messages);
       }
-      store.store(TODAY.minusDays(1), runs);
-      store.begin(TODAY);
-
-      var after = headlines(data, products);
-      var isTests = (Predicate<Headline>) headline -> headline.id().equals("tests");
-      // All who run a release in its first week are in the chart, and the headline agrees with
-      // that.
-      var unchanged = version.equals("12.0.0") ? 1 : 2;
-      assertThat(after.stream().filter(isTests.negate()))
-          .hasSize(2)
-          .containsAll(before.stream().filter(isTests.negate()).limit(unchanged).toList());
-      assertThat(after)
-          .filteredOn(isTests)
-          .singleElement()
-          .matches(tests -> tests.number().number().longValue() >= 150);
     }
+    var list =
+        Files.write(
+            folder.resolve("versions.txt"),
+            Stream.of("0.9.0", "1.0.0", "2.0.0", "3.0.0").map(each -> id + " " + each).toList());
+    var maker =
+        new FiguresMaker(
+            data,
+            products,
+            PublicationPolicy.of(new Threshold(2), List.of(list), products, List.of(), false));
+    var figures = new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
+
+    assertThat(figures.products().get(0).headlines())
+        .map(headline -> headline.id() + " " + headline.number() + headline.suffix())
+        .containsExactly(
+            "installations " + SERVERS, "tests " + RUNS, "versions.latest " + latest + "%");
   }
 
-  private static List<Headline> headlines(DataFolder data, Products products) throws Exception {
-    // With 1, it would be a fleet of one's own, which has no headline of the latest versions.
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(2), null));
-    var figures = new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
-    return figures.products().get(0).headlines();
+  /** Of these products, only Kafka has ids that outlive a restart. */
+  private static String message(String product, int node, String version, String uptime) {
+    var cluster =
+        product.equals("tomcat")
+            ? ""
+            : ",'cluster':{'nodeId':'%s'}".formatted(new UUID(0x8000, Long.MIN_VALUE + node));
+    return "{'version':'%s','uptime':'%s.%07d'%s}"
+        .formatted(version, uptime, node, cluster)
+        .replace('\'', '"');
   }
 }

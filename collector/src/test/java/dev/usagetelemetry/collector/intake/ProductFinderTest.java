@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.intake;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
@@ -26,6 +27,7 @@ class ProductFinderTest {
   static void readProducts(@TempDir Path folder) throws IOException {
     withVendors =
         Products.with(
+            BundledSchemas.read(),
             List.of(
                 schema(folder, "new-mq", "artemis", "MQ", "profile=mq"),
                 schema(folder, "old-mq", "artemis", "MQ", ""),

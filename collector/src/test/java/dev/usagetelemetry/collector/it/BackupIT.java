@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
@@ -51,7 +52,8 @@ class BackupIT {
       Files.move(
           Files.writeString(folder.resolve("next"), "+0d"), clock, StandardCopyOption.ATOMIC_MOVE);
       // The collector's own timer for packing does not follow a clock that jumps.
-      var archive = new Archive(DataFolder.in(data), Products.with(List.of()));
+      var archive =
+          new Archive(DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()));
       var packing =
           CompletableFuture.runAsync(
               () ->

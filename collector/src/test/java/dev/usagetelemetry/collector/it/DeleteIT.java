@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.intake.BadInputs;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
@@ -84,7 +85,9 @@ class DeleteIT {
   private static Set<UUID> storePastDays(Path data) throws Exception {
     var nodes = new HashSet<UUID>();
     var today = LocalDate.now(ZoneOffset.UTC);
-    try (var store = DayFiles.withoutExpiry(DataFolder.in(data), Products.with(List.of()))) {
+    try (var store =
+        DayFiles.withoutExpiry(
+            DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()))) {
       for (var ago = 1; ago <= 4; ago++) {
         var node = UUID.randomUUID();
         nodes.add(node);

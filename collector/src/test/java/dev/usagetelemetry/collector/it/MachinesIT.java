@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
@@ -37,7 +38,9 @@ class MachinesIT {
     var usual = new Machine(folder, Machine.JAVA);
     usual.run(FLEET + "data");
     try (var store =
-        DayFiles.withoutExpiry(DataFolder.in(folder.resolve("data")), Products.with(List.of()))) {
+        DayFiles.withoutExpiry(
+            DataFolder.in(folder.resolve("data")),
+            Products.with(BundledSchemas.read(), List.of()))) {
       store.store(
           LocalDate.now(ZoneOffset.UTC).minusDays(2),
           List.of(new StoredMessage("jetty", UUID.randomUUID(), "{}")));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DataFolder;
@@ -74,7 +75,7 @@ class OwnFleetIT {
           .as("through a proxy, without a password")
           .isEqualTo(403);
     }
-    new Archive(DataFolder.in(data), Products.with(List.of()))
+    new Archive(DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()))
         .tidy(LocalDate.now(ZoneOffset.UTC).plusDays(1), Period.ofYears(1));
   }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -38,7 +40,7 @@ class PageControlsIT {
   static void storeAFleet() throws Exception {
     schema = Files.writeString(folder.resolve("job-mq.json"), JobMq.withDeprecations().toString());
     product = new JobMq(folder.resolve("data"), schema);
-    product.storeFleet(400, JobMq.TODAY.minusDays(10), JobMq.TODAY);
+    Truth.ofStoredFleet(product, 400, JobMq.TODAY.minusDays(10), JobMq.TODAY);
   }
 
   @ParameterizedTest
@@ -91,7 +93,12 @@ class PageControlsIT {
         Files.writeString(
             folder.resolve("osv.json"),
             Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=3.9.0"));
-    var advisories = Osv.read("job-mq", records, Products.with(List.of(schema)), warning -> {});
+    var advisories =
+        Osv.read(
+            "job-mq",
+            records,
+            Products.with(BundledSchemas.read(), List.of(schema)),
+            warning -> {});
     var figures =
         product.figures(
             new PublicationPolicy(new Threshold(minGroup), null).with(advisories), JobMq.TODAY);

@@ -237,6 +237,17 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   private static void requireNoSmallCell(JsonNode figures) {
     for (var product : figures.path("products")) {
       var nodes = product.path("nodes").longValue();
+      var active =
+          product
+              .path("charts")
+              .valueStream()
+              .filter(chart -> chart.path("id").stringValue().equals("version"))
+              .flatMap(chart -> chart.path("rows").valueStream())
+              .mapToLong(row -> row.get(1).longValue())
+              .sum();
+      assertThat(active)
+          .as("the active nodes include those of the last day")
+          .isGreaterThanOrEqualTo(nodes);
       var tests = product.path("tests").longValue();
       assertThat(tests).as("tests").matches(count -> count == 0 || count >= MIN_GROUP);
       for (var chart : product.path("charts")) {
@@ -262,7 +273,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
           assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(MIN_GROUP);
         }
         if (chart.path("kind").stringValue().equals("BARS")) {
-          assertThat(sum).as("all nodes are in %s", chart.path("id")).isEqualTo(nodes - tests);
+          assertThat(sum).as("all nodes are in %s", chart.path("id")).isEqualTo(active);
         }
       }
     }

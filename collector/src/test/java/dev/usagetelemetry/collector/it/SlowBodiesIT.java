@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.Networks;
 import dev.usagetelemetry.collector.intake.UnknownFields;
@@ -72,7 +73,9 @@ class SlowBodiesIT {
             return true;
           }
         };
-    var reader = new MessageReader(Products.with(List.of()), new UnknownFields(metrics));
+    var reader =
+        new MessageReader(
+            Products.with(BundledSchemas.read(), List.of()), new UnknownFields(metrics));
     var documents = new Documents(store::isUp, metrics);
     collector =
         Collector.start(

@@ -158,7 +158,8 @@ class QueryTest {
 
     assertThatThrownBy(
             () ->
-                new Archive(unpacked, BUILT_IN).read(TODAY, null, days -> query.answer(sql, days)))
+                new Archive(unpacked, BUILT_IN)
+                    .read(TODAY, null, days -> query.answer(sql, days, TODAY)))
         .hasMessageFindingMatch("No files found|disabled by configuration");
   }
 
@@ -183,6 +184,6 @@ class QueryTest {
   private static ResultTable ask(String sql, int minGroup) throws Exception {
     var shown = requireNonNull(figures.get(minGroup));
     var query = new Query(data.scratch(), BUILT_IN, files -> shown, shown.threshold());
-    return new Archive(data, BUILT_IN).read(TODAY, null, files -> query.answer(sql, files));
+    return new Archive(data, BUILT_IN).read(TODAY, null, files -> query.answer(sql, files, TODAY));
   }
 }

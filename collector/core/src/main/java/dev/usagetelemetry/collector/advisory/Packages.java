@@ -2,7 +2,6 @@ package dev.usagetelemetry.collector.advisory;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usagetelemetry.collector.schema.BuiltInProfile;
 import dev.usagetelemetry.collector.schema.Products;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ final class Packages {
   private final List<String> lacking = new ArrayList<>();
 
   Packages(Products products) {
-    var builtIn = BuiltInProfile.all();
+    var builtIn = products.profiles();
     for (var id : products.components().keySet()) {
       add(id, requireNonNull(builtIn.get(id)).packages());
       named.add(id);

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -67,10 +68,12 @@ public record Rule(Kind kind, int percent) {
       if (kind == Kind.DIP && isSilent(product, figures)) {
         lines.add("%s: no node has reported since %s".formatted(product.name(), product.day()));
       }
-      for (var chart : product.charts()) {
-        if (chart.id().equals(kind.chart)) {
-          fallen(product, chart, figures.threshold(), lines);
-        }
+      if (product.nodes() != null) {
+        product
+            .chart(kind.chart)
+            .ifPresent(chart -> fallen(product, chart, figures.threshold(), lines));
+      } else if (kind == Kind.DIP) {
+        collapsed(product, figures.threshold()).ifPresent(lines::add);
       }
     }
     return lines;
@@ -82,6 +85,22 @@ public record Rule(Kind kind, int percent) {
     return product.today() == null
         && product.day().isBefore(yesterday)
         && product.day().isAfter(yesterday.minusDays(WEEK));
+  }
+
+  /**
+   * The last day has too few installations to show its nodes, which may still be many. So the
+   * installations of a week before are compared with the most that can be left.
+   */
+  private Optional<String> collapsed(ProductFigures product, Threshold threshold) {
+    return product.chart("installations").map(Point::of).orElse(List.of()).stream()
+        .filter(point -> point.since().equals(product.day().minusDays(WEEK)))
+        .findFirst()
+        .filter(then -> hasFallen(then.figure().number().doubleValue(), threshold.minGroup() - 1))
+        .map(
+            then ->
+                "%s: %s installations on %s, after %s a week before"
+                    .formatted(
+                        product.name(), threshold.fewerThan(), product.day(), then.figure()));
   }
 
   private void fallen(ProductFigures product, Chart chart, Threshold threshold, List<String> to) {

@@ -7,7 +7,7 @@ package dev.usagetelemetry.collector.estimate;
 public record Estimate(long atLeast, long atMost) {
 
   /** A range within a hundredth is one number, since no estimate is better than that. */
-  static Estimate of(double atLeast, double atMost) {
+  public static Estimate of(double atLeast, double atMost) {
     var upper = whole(Math.max(atLeast, atMost));
     var lower = Math.max(whole(atLeast), Math.min(1, upper));
     return new Estimate(lower, (upper - lower) * 100 < lower ? lower : upper);

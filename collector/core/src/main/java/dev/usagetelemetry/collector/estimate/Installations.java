@@ -2,7 +2,8 @@ package dev.usagetelemetry.collector.estimate;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -25,13 +26,11 @@ public final class Installations {
   /**
    * Reads the messages.
    *
-   * @param data the days that count
    * @param spans to count, besides each day
    */
-  public Installations(Days days, NodeIdentity identity, DaySpan data, List<DaySpan> spans)
-      throws SQLException {
-    this.data = data;
-    var nameless = NamelessNodes.read(days, identity, data);
+  public Installations(Messages messages, List<DaySpan> spans) throws SQLException {
+    this.data = messages.span();
+    var nameless = NamelessNodes.read(messages);
     this.fewest = nameless.fewest();
     this.most = nameless.most();
     for (var population : Population.values()) {
@@ -42,7 +41,7 @@ public final class Installations {
       for (var span : spans) {
         span.and(ids).ifPresent(parts::add);
       }
-      var presence = new Presence(days, identity, ids, parts);
+      var presence = new Presence(messages, ids, parts);
       for (var joined : named.entrySet()) {
         var population = joined.getKey();
         joined.getValue().add(presence.seen(population), presence.starts(population));
@@ -62,7 +61,8 @@ public final class Installations {
    * How many there were.
    *
    * @param span one of those given, or a day
-   * @param population whom to count; the upper end of a range over several days has everybody
+   * @param population whom to count. Short-lived ones count with the span's busiest day, except in
+   *     the upper end of a range, which takes each for a new installation
    */
   public Estimate in(DaySpan span, Population population) {
     if (areNamed) {
@@ -83,13 +83,18 @@ public final class Installations {
     return named(day, population) + nameless.on(day.from(), population);
   }
 
-  /** The few without an id come and go as the others do. Each of their tests is there for a day. */
+  /** The few without an id are taken to come and go as the others do. */
   private double byIds(DaySpan span, Population population, NamelessNodes nameless) {
     var withIds = sum(span, day -> named(day, Population.IN_USE));
     var inUse = sum(span, day -> nameless.on(day.from(), Population.IN_USE));
-    var tests = sum(span, day -> nameless.on(day.from(), population)) - inUse;
+    var shortLived =
+        span.eachDay().stream()
+            .mapToDouble(
+                day -> on(day, population, nameless) - on(day, Population.IN_USE, nameless))
+            .max()
+            .orElse(0);
     var growth = withIds == 0 ? 1.0 / span.days() : named(span, Population.IN_USE) / withIds;
-    return named(span, population) + inUse * growth + tests;
+    return named(span, Population.IN_USE) + inUse * growth + shortLived;
   }
 
   private static double sum(DaySpan span, ToDoubleFunction<DaySpan> ofDay) {

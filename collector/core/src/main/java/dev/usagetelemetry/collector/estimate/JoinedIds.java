@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.estimate;
 
 import dev.usagetelemetry.collector.estimate.Presence.Seen;
 import dev.usagetelemetry.collector.estimate.Presence.Starts;
+import dev.usagetelemetry.collector.population.DaySpan;
 import java.util.HashMap;
 import java.util.Map;
 

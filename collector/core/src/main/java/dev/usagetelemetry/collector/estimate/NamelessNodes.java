@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.estimate;
 
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.Messages;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -9,8 +11,26 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Counts the nodes that no id tells apart after a restart, as parts of installations. Only how long
- * they have been up tells something about them.
+ * Estimates how many installations reported on a day without lasting ids, from the ages of their
+ * processes. An agent reports an hour after its start and then every 24 hours, so a process sends
+ * one message in its first day, one in its second, and so on. For a day d, let F, S and T count
+ * these first, second and third reports, and A all of them.
+ *
+ * <p>A server that restarts sends two messages on that day if its old process has reported before
+ * the restart, and its new one reports before midnight. Both have to fall into the day's first 23
+ * hours, which has the probability q = (23/24)^2, and they come in that order half of the time. Two
+ * kinds of servers do so:
+ *
+ * <ul>
+ *   <li>Those that restart about daily. Each of their processes that reaches a second report has a
+ *       successor on that day and no third report, so these are D = S(d) - T(d + 1).
+ *   <li>Those whose new process lasts. They reach a third report, so they are L = T(d + 2).
+ * </ul>
+ *
+ * <p>So q(D + L/2) servers are in A twice. A test run is in neither D nor L, however many there
+ * are. The servers in use are the A - F that had been up for a day, and the restarted ones without
+ * an older message on that day. The latter are the part 1 - q/2 of all that restart, who are L and
+ * about D / (q/2).
  */
 final class NamelessNodes {
 
@@ -20,15 +40,11 @@ final class NamelessNodes {
     SELECT day,
       sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
       sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0))
-    FROM (SELECT day, %s AS low, %s AS high, uptime // 86400 AS age
-      FROM messages WHERE NOT %s)
+    FROM (SELECT day, _weight AS low, _max_weight AS high, uptime // 86400 AS age FROM messages)
     GROUP BY 1
     """;
 
-  /**
-   * The first report takes an hour. So a restart after a report gives a second one on that day only
-   * if both fall into its first 23 hours.
-   */
+  /** The probability q. */
   private static final double IN_TIME = Math.pow(23.0 / 24, 2);
 
   /** Parts of installations do not add up exactly. */
@@ -54,9 +70,8 @@ final class NamelessNodes {
   record Bounds(NamelessNodes fewest, NamelessNodes most) {}
 
   /** Reads the messages once for both. */
-  static Bounds read(Days days, NodeIdentity identity, DaySpan data) throws SQLException {
-    var sql = DAYS.formatted(identity.share().least(), identity.share().most(), identity.isNamed());
-    var rows = days.daily(AgesOfDay.class, data, sql);
+  static Bounds read(Messages messages) throws SQLException {
+    var rows = messages.dailyUnlinked(AgesOfDay.class, messages.span(), DAYS);
     return new Bounds(
         new NamelessNodes(rows, AgesOfDay::least), new NamelessNodes(rows, AgesOfDay::most));
   }
@@ -78,12 +93,7 @@ final class NamelessNodes {
     return Math.min(on(day), inUse(day, ages));
   }
 
-  /**
-   * Those that have been up for a day, and those that only look like tests: nodes that restart
-   * daily, and the half of the lasting starts that came before the day's report. Both are measured
-   * by processes that got older, so no number of tests changes them. Where the following days are
-   * missing, those before stand in for them.
-   */
+  /** The servers in use. Where the following days are missing, those before stand in for them. */
   private double inUse(LocalDate day, Ages ages) {
     var next = days.get(day.plusDays(1));
     var before = days.getOrDefault(day.minusDays(1), Ages.NOBODY);
@@ -103,10 +113,8 @@ final class NamelessNodes {
   }
 
   /**
-   * Those that reported before and after a restart. A process that ends in its second day belongs
-   * to a node that restarts daily, so it had a successor on that day. Of the starts that last, half
-   * came after the day's report. Tests are in neither group. Where the following days are missing,
-   * the average of all days stands in for them.
+   * The servers that reported twice. Where the following days are missing, the mean of all days
+   * stands in for them.
    */
   private double twice(LocalDate day, Ages ages) {
     var daily = ages.second() - third(day.plusDays(1), ages.second(), total.second());

@@ -3,6 +3,6 @@ package dev.usagetelemetry.collector.estimate;
 /** Which installations are counted. */
 public enum Population {
   EVERYBODY,
-  /** All but tests. */
+  /** All but the short-lived ones. */
   IN_USE
 }

@@ -1,8 +1,7 @@
 package dev.usagetelemetry.collector.estimate;
 
-import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.identity.TestRuns;
-import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,38 +10,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The days on which each installation was seen while its ids stayed the same: one row each, with a
- * bit for each day. So any number of spans can be counted after reading the messages once.
+ * Counts the linked installations of one period of ids in any number of spans. Each installation
+ * has a bit for each day on which it was seen, so a span is a mask.
  */
 final class Presence {
 
   /**
    * {@code young} has a bit for each day on which all nodes that reported had been up for less than
-   * a day. {@code older} is true if a node was up before the ids changed. {@code test} is the rule
-   * of {@link TestRuns} for a whole installation. If the ids changed during an outage, the first
-   * two days after it count as {@code at_once}, and nobody who was seen in the three days before it
-   * is {@code gone}.
+   * a day, and {@code late} those after the period's first day. {@code older} is true if a node was
+   * up before the ids changed. If the ids changed during an outage, the first two days after it
+   * count as {@code at_once}, and nobody who was seen in the three days before it is {@code gone}.
    */
   private static final String SQL =
       """
-      WITH installations AS (
-        SELECT bit_or(1::HUGEINT << nth) AS days,
-          bit_or(CASE WHEN %2$s THEN 0::HUGEINT ELSE 1::HUGEINT << nth END) AS old,
-          coalesce(bool_or(uptime // 86400 > nth), false) AS older
-        FROM (SELECT *, (day - DATE %1$s)::INTEGER AS nth FROM messages WHERE %3$s)
-        GROUP BY %4$s HAVING %5$s),
+      WITH seen AS (
+        SELECT days & %1$s::HUGEINT AS days, old_days AS old, older, weight
+        FROM installations WHERE weight > 0),
       alike AS (
-        SELECT days, older, count(*) AS n, days & ~old AS young, young & ~1::HUGEINT AS late,
-          young = days AND bit_count(days) = 1 AS test, min(days & -days) OVER () AS first_day,
+        SELECT days, older, sum(weight) AS n,
+          days & ~old AS young,
+          young & ~1::HUGEINT AS late,
+          young = days AND bit_count(days) = 1 AS test,
+          min(days & -days) OVER () AS first_day,
           (days & if(first_day = 1, 1, 3 * first_day)) <> 0 AS at_once,
-          ((late & days & -days) <> 0)::INTEGER AS first_starts, bit_count(late) AS starts,
+          ((late & days & -days) <> 0)::INTEGER AS first_starts,
+          bit_count(late) AS starts,
           bit_or(days) OVER () AS all_days,
-          test OR if((all_days & %6$s::HUGEINT) = %6$s::HUGEINT, (days & %6$s::HUGEINT) = 0, days <= all_days >> 3) AS gone
-        FROM installations GROUP BY days, old, older)
+          test OR if((all_days & %2$s::HUGEINT) = %2$s::HUGEINT, (days & %2$s::HUGEINT) = 0, days <= all_days >> 3) AS gone
+        FROM seen WHERE days <> 0 GROUP BY days, old, older)
       SELECT span, test, sum(n), sum(n) FILTER (is_first AND NOT older AND NOT at_once),
         sum(n) FILTER (is_first AND NOT older AND at_once), sum(n) FILTER (is_last AND gone),
         sum(n * first_starts), sum(n * (starts - first_starts))
-      FROM alike, (VALUES %7$s) spans(span, bits, is_first, is_last)
+      FROM alike, (VALUES %3$s) spans(span, bits, is_first, is_last)
       WHERE (days & bits) <> 0 GROUP BY 1, 2
       """;
 
@@ -92,8 +91,9 @@ final class Presence {
   private final List<SeenInSpan> rows;
 
   /** Counts in a period in which ids stay the same, and in some parts of it. */
-  Presence(Days days, NodeIdentity identity, DaySpan ids, List<DaySpan> parts) throws SQLException {
+  Presence(Messages messages, DaySpan ids, List<DaySpan> parts) throws SQLException {
     this.spans = Stream.concat(Stream.of(ids), parts.stream()).distinct().toList();
+
     var values = new ArrayList<String>();
     for (var span : spans) {
       values.add(
@@ -106,14 +106,8 @@ final class Presence {
     }
     var sql =
         SQL.formatted(
-            DuckDb.quoteLiteral(ids.from()),
-            TestRuns.IS_YOUNG,
-            identity.isNamed(),
-            identity.installation(),
-            identity.isInstallation(),
-            ids.last(PATIENCE).bits(ids.from()),
-            String.join(", ", values));
-    this.rows = days.summary(SeenInSpan.class, ids, sql);
+            ids.bits(ids.from()), ids.last(PATIENCE).bits(ids.from()), String.join(", ", values));
+    this.rows = messages.ofInstallations(SeenInSpan.class, ids, sql);
   }
 
   /** A span in which nobody was seen is missing. */

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * All figures that are shown, for people and for programs. Each number is a {@link Figure}.
  *
  * @param made the day they were made
- * @param threshold how many nodes a group needs to be shown
+ * @param threshold how many installations a group needs to be shown
  * @param fleet all products side by side, if everything may be shown
- * @param products those with enough nodes
+ * @param products those that have, or once had, enough installations
  * @param inventory of these products together; null if there is none
  * @param notes on what is missing from these figures
  * @param services null unless the fleet is one's own
@@ -53,10 +53,11 @@ public record Figures(
   /**
    * The figures of a product.
    *
-   * @param day of the shares: the last one that is over; for the owner of the fleet, today if there
+   * @param day the last one with messages that is over; for the owner of the fleet, today if there
    *     is no other
-   * @param nodes that reported on that day
-   * @param tests of these, the ones left out of the shares, since they were seen for some hours
+   * @param nodes that reported on that day; null if they are of too few installations
+   * @param tests the short-lived nodes that are set apart from the installations, rounded; 0 if
+   *     they are too few for that
    * @param headlines what matters most
    * @param changes since a month before, in words
    * @param crosses of the fields that the vendor has named
@@ -68,14 +69,14 @@ public record Figures(
    * @param deprecations the most used first
    * @param exposure null without advisories for the product
    * @param counted whether its nodes are servers or starts
-   * @param today the unfinished day, if exposure, support and use include it
+   * @param today the unfinished day, if the active installations include it
    * @param trends of Java, flags and tokens
    */
   public record ProductFigures(
       String id,
       String name,
       LocalDate day,
-      Figure nodes,
+      @Nullable Figure nodes,
       @Nullable Figure tests,
       List<Headline> headlines,
       List<String> changes,

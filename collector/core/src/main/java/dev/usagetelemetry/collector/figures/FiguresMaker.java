@@ -2,13 +2,14 @@ package dev.usagetelemetry.collector.figures;
 
 import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
 import dev.usagetelemetry.collector.figures.losses.FieldNotes;
 import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.figures.services.ServicesMaker;
+import dev.usagetelemetry.collector.population.Messages;
+import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DataFolder;
@@ -53,8 +54,8 @@ public final class FiguresMaker {
 
       for (var entry : files.entrySet()) {
         var product = products.find(entry.getKey());
-        var all = ArchivedDays.byDay(entry.getValue());
-        var days = policy.threshold().isOwnFleet() ? all : all.headMap(today, false);
+        var all = PackedMessages.byDay(entry.getValue());
+        var days = policy.threshold().hidesNothing() ? all : all.headMap(today, false);
         if (product.isPresent() && !days.isEmpty()) {
           // A product's temporary tables end with its connection.
           try (var connection = database.duplicate();
@@ -74,7 +75,7 @@ public final class FiguresMaker {
     var fleet = made.stream().flatMap(each -> each.row().stream()).toList();
     var inventory =
         new InventoryMaker(products, policy)
-            .make(made.stream().map(ProductMaker.Made::census).toList(), today);
+            .make(made.stream().flatMap(each -> each.census().stream()).toList(), today);
     return new Figures(
         today,
         policy.threshold(),
@@ -86,7 +87,7 @@ public final class FiguresMaker {
   }
 
   private static List<Note> notes(
-      Product product, StoredDays days, Map<String, List<Path>> files, LocalDate today)
+      Product product, Messages days, Map<String, List<Path>> files, LocalDate today)
       throws SQLException {
     var last = days.shown().to();
     var refused =

@@ -4,6 +4,7 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Precision;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,15 +14,22 @@ import java.util.stream.Stream;
  * What a message says about its cluster, as SQL. Each is NULL if the product or the message lacks
  * it.
  *
- * @param id of the whole cluster
- * @param firstMember the least of the ids that the message lists
- * @param members how many it lists
- * @param size how many nodes it says there are
+ * @param ids the pseudonyms of the whole cluster
+ * @param leader the pseudonym of its leader
+ * @param members the list of the pseudonyms in the message's gossip
+ * @param memberCount the length of that list, unless it is empty
+ * @param size how many nodes the message says there are
  * @param state of the node
  * @param isCoarse whether its numbers may be rounded down; never NULL
  */
 record ClusterFields(
-    String id, String firstMember, String members, String size, String state, String isCoarse) {
+    List<String> ids,
+    String leader,
+    String members,
+    String memberCount,
+    String size,
+    String state,
+    String isCoarse) {
 
   /**
    * Finds the fields.
@@ -31,17 +39,28 @@ record ClusterFields(
   static ClusterFields of(Product product, Set<String> columns) {
     var stored =
         product.fields().stream().filter(field -> columns.contains(field.column())).toList();
-    var id = first(stored, Kind.ID, "cluster.clusterId", "database.firstEpochId");
-    var gossip = stored.stream().anyMatch(field -> is(field, Kind.MAP, "gossip"));
-    return new ClusterFields(
-        "nullif(%s, '%s')".formatted(id, NodeKey.NOBODY),
-        gossip ? "list_min(map_keys(gossip))" : "NULL",
-        gossip ? "nullif(cardinality(gossip), 0)::BIGINT" : "NULL::BIGINT",
-        first(stored, Kind.SIZE, "configuration.clusterSize", "cluster.memberCount"),
-        first(stored, Kind.WORD, "cluster.nodeState"),
-        // A coarse message has whole hours, and leaves out the version of Java.
-        "(%s IS NULL AND coalesce(uptime %% 3600, 0) = 0)"
-            .formatted(first(stored, Kind.SIZE, "environment.javaVersion")));
+    var fields =
+        new ClusterFields(
+            List.of(
+                pseudonym(stored, "cluster.clusterId"), pseudonym(stored, "database.firstEpochId")),
+            pseudonym(stored, "cluster.leaderId"),
+            "map_keys(gossip)",
+            "nullif(cardinality(gossip), 0)::BIGINT",
+            first(stored, Kind.SIZE, "configuration.clusterSize", "cluster.memberCount"),
+            first(stored, Kind.WORD, "cluster.nodeState"),
+            Precision.ofRow(columns));
+    return stored.stream().anyMatch(field -> is(field, Kind.MAP, "gossip"))
+        ? fields
+        : fields.withoutGossip();
+  }
+
+  /** The fields of a message that lists no members. */
+  ClusterFields withoutGossip() {
+    return new ClusterFields(ids, leader, "NULL::UUID[]", "NULL::BIGINT", size, state, isCoarse);
+  }
+
+  private static String pseudonym(List<SchemaField> stored, String name) {
+    return "nullif(%s, '%s')".formatted(first(stored, Kind.ID, name), NodeKey.NOBODY);
   }
 
   private static String first(List<SchemaField> stored, Kind kind, String... names) {
@@ -53,6 +72,11 @@ record ClusterFields(
 
   private static boolean is(SchemaField field, Kind kind, String name) {
     return field.kind() == kind && field.column().equals(name);
+  }
+
+  /** Whether the message has a pseudonym of the whole cluster. */
+  String hasClusterId() {
+    return "(coalesce(%s) IS NOT NULL)".formatted(String.join(", ", ids));
   }
 
   /** Whether the node is in one of these states; never NULL. */
@@ -69,11 +93,14 @@ record ClusterFields(
 
   /** Whether the message says nothing about the size of its cluster. */
   String hasNoSize() {
-    return "(%s IS NULL AND %s IS NULL)".formatted(members, size);
+    return "(%s IS NULL AND %s IS NULL)".formatted(memberCount, size);
   }
 
-  /** How many nodes the message knows of, at least 1. */
+  /**
+   * How many nodes the message knows of, at least 1. Gossip may list only some members, and a
+   * stated size may count only those with a vote, so the larger number is the better one.
+   */
   String knownSize() {
-    return "greatest(1, coalesce(%s, %s, 1))".formatted(members, size);
+    return "greatest(1, %s, %s)".formatted(memberCount, size);
   }
 }

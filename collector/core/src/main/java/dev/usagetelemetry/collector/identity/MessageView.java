@@ -5,6 +5,7 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.PackedDays;
 import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,10 +16,7 @@ import java.util.Map;
 /** Makes the view of stored messages that the rules of this package expect. */
 public final class MessageView {
 
-  /**
-   * A schema from elsewhere may lack the first two, a day without counters the third, and most days
-   * the last.
-   */
+  /** A schema from elsewhere may lack a field, and most days lack the columns of the collector. */
   private static final Map<String, String> NEEDED =
       Map.of(
           "version",
@@ -28,7 +26,9 @@ public final class MessageView {
           SchemaField.COUNTED_FOR,
           "BIGINT",
           SchemaField.UNKNOWN,
-          "VARCHAR[]");
+          "VARCHAR[]",
+          ServiceColumns.SERVICE,
+          "VARCHAR");
 
   private MessageView() {}
 

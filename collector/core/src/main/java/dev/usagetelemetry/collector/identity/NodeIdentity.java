@@ -5,18 +5,15 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which installation a node belongs to, as SQL. An installation is a cluster, or a server alone.
- * Nodes with a lasting id of their installation are counted by that id, all others by their share.
- * The page, the figures and {@code query} all ask here (docs/decisions/0022).
- *
- * @param isNamed whether the message has an id of its installation that outlives a restart
- * @param installation that id
- * @param size how many nodes the installation has; NULL if the node does not know
+ * What a single message tells about its installation, as SQL (docs/decisions/0022). Only the
+ * package {@code population} asks here; all figures read its views.
  */
-public record NodeIdentity(
-    String isNamed, String installation, String size, Share share, Rounding rounding) {
+public final class NodeIdentity {
 
   /** {@link NodeKey} names a message without an id with a UUID of version 3. */
   public static final String HAS_ID = "uuid_extract_version(node) <> 3";
@@ -25,10 +22,22 @@ public record NodeIdentity(
   private static final String IS_OF_PROCESS =
       "((node::UHUGEINT >> 48) & 4294967295) = " + 0x8efebefeL;
 
+  private final ClusterFields fields;
+  private final boolean hasLastingIds;
+
+  /** Null if the nodes of a cluster are peers. */
+  private final @Nullable Leaders leaders;
+
+  private NodeIdentity(ClusterFields fields, boolean hasLastingIds, @Nullable Leaders leaders) {
+    this.fields = fields;
+    this.hasLastingIds = hasLastingIds;
+    this.leaders = leaders;
+  }
+
   /**
    * Finds the rule for a product.
    *
-   * @param messages all its messages, with the columns {@code node} and {@code uptime}
+   * @param messages some recent ones, with the columns {@code node} and {@code uptime}
    */
   public static NodeIdentity of(Product product, Relation messages) throws SQLException {
     var fields = ClusterFields.of(product, messages.columns());
@@ -36,23 +45,7 @@ public record NodeIdentity(
     if (leaders == null && hasWorkers(product, fields, messages)) {
       leaders = Leaders.ONE;
     }
-    var share = leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);
-    // A worker lists only itself and its leader, so it needs the id of the cluster.
-    var standsForIt = leaders == null ? share.most() : share.least();
-    var isNamed =
-        "((%s OR %s IS NOT NULL) AND NOT %s AND (%s IS NOT NULL OR %s > 0))"
-            .formatted(HAS_ID, fields.members(), IS_OF_PROCESS, fields.id(), standsForIt);
-    var knowsSize =
-        leaders == null
-            ? "NOT (%s AND %s)".formatted(fields.follows(), fields.hasNoSize())
-            : share.most() + " > 0";
-    return new NodeIdentity(
-        product.hasNodes() && product.idsOutliveProcess() ? isNamed : "false",
-        // All members list each other, so the least of their ids is an id of the cluster.
-        "coalesce(%s, %s, node)".formatted(fields.id(), fields.firstMember()),
-        "(CASE WHEN %s THEN %s END)".formatted(knowsSize, fields.knownSize()),
-        share,
-        new Rounding(fields.isCoarse()));
+    return new NodeIdentity(fields, product.hasNodes() && product.idsOutliveProcess(), leaders);
   }
 
   /** For a schema that does not say so: whether most followers do not know their cluster's size. */
@@ -61,34 +54,80 @@ public record NodeIdentity(
     if (product.field("cluster", "nodeState").isEmpty()) {
       return false;
     }
-    // Some of them are enough, and a million nodes have many days.
+    // A sample is enough, and a million nodes have many days.
     var sql =
         "SELECT avg(unaware::INTEGER) FROM (SELECT %s AS unaware FROM %s WHERE %s LIMIT 10000)"
             .formatted(fields.hasNoSize(), messages, fields.follows());
     return Rows.real(Rows.of(messages.connection(), sql).get(0).get(0)) > 0.5;
   }
 
-  /**
-   * Whether the named messages of one id are an installation, as an aggregate. A worker alone is
-   * none: older agents gave it an id of its own if that of its cluster was too short.
-   */
-  public String isInstallation() {
-    return isInstallation(share.most());
+  /** The rule for messages that list no members. Gossip is by far the slowest column to read. */
+  public NodeIdentity withoutGossip() {
+    return new NodeIdentity(fields.withoutGossip(), hasLastingIds, leaders);
   }
 
-  /** The same, with the largest {@link Share} of each node in a column. */
-  public static String isInstallation(String share) {
-    return "(max(%s) > 0 OR min(node) <> max(node))".formatted(share);
+  /** Whether a schema of the product has ids that outlive a restart. */
+  public boolean hasLastingIds() {
+    return hasLastingIds;
+  }
+
+  /** Whether each node of a cluster knows its size, and so stands for an equal part of it. */
+  public boolean hasPeers() {
+    return leaders == null;
   }
 
   /**
-   * The part of an installation that a node is in the charts, as SQL.
-   *
-   * @param installations that all nodes of {@code everybody} are together; some of their nodes may
-   *     be silent
+   * Whether lasting ids tell the message's installation. They do not for a node that may or may not
+   * be part of an installation that is counted already, such as one of several leaders. It reads no
+   * gossip.
    */
-  public String weight(Relation everybody, long installations) throws SQLException {
-    var sum = Rows.real(everybody.aggregate("sum(" + share.most() + ")").get(0));
-    return "(%s::DOUBLE * %s)".formatted(sum == 0 ? 0 : (double) installations / sum, share.most());
+  public String isLinked() {
+    if (!hasLastingIds) {
+      return "false";
+    }
+    var hasLastingId = "(%s AND NOT %s)".formatted(HAS_ID, IS_OF_PROCESS);
+    if (leaders == null) {
+      return hasLastingId;
+    }
+    var share = share();
+    var isPlaced = share.least() + (leaders == Leaders.ONE ? " = " + share.most() : " > 0");
+    return "(%s AND (%s OR %s))".formatted(hasLastingId, fields.hasClusterId(), isPlaced);
+  }
+
+  /**
+   * Whether a node that names its cluster shows that it exists. A client or a worker alone does
+   * not.
+   */
+  public String standsForCluster() {
+    return leaders == null ? "NOT " + fields.isIn("Client") : share().most() + " > 0";
+  }
+
+  /** The list of the members in the message's gossip. */
+  String members() {
+    return fields.members();
+  }
+
+  /** The pseudonyms of the message's cluster and of its leader; each may be NULL. */
+  List<String> otherIds() {
+    return Stream.concat(fields.ids().stream(), Stream.of(fields.leader())).toList();
+  }
+
+  /** The part of an installation that a node is if nothing links it. */
+  public Share share() {
+    return leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);
+  }
+
+  /** How many nodes the installation has; NULL if the node does not know. */
+  public String size() {
+    var knowsSize =
+        leaders == null
+            ? "NOT (%s AND %s)".formatted(fields.follows(), fields.hasNoSize())
+            : share().most() + " > 0";
+    return "(CASE WHEN %s THEN %s END)".formatted(knowsSize, fields.knownSize());
+  }
+
+  /** Whether the numbers of the message may be rounded down; never NULL. */
+  public String isCoarse() {
+    return fields.isCoarse();
   }
 }

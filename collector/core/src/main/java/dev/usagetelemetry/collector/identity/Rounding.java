@@ -1,11 +1,7 @@
 package dev.usagetelemetry.collector.identity;
 
-/**
- * What a coarse message has rounded away, as SQL.
- *
- * @param isCoarse whether the numbers of a message may be rounded down; never NULL
- */
-public record Rounding(String isCoarse) {
+/** What a coarse message has rounded away, as SQL. */
+public final class Rounding {
 
   private static final String STEP_END =
       """
@@ -13,8 +9,10 @@ public record Rounding(String isCoarse) {
         WHEN '2' THEN 2.5::DOUBLE * %1$s - 1 WHEN '5' THEN 2.0::DOUBLE * %1$s - 1 ELSE %1$s END
       """;
 
-  /** The highest count that a message may have meant. */
-  public String highest(String count) {
+  private Rounding() {}
+
+  /** The highest count that a message may have meant, if a condition says that it is coarse. */
+  public static String highest(String count, String isCoarse) {
     return "(CASE WHEN %s THEN %s ELSE %s END)".formatted(isCoarse, stepEnd(count), count);
   }
 

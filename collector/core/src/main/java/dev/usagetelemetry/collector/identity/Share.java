@@ -15,11 +15,11 @@ public record Share(String least, String most) {
             .formatted(
                 fields.isIn("Client"),
                 fields.isIn("ReadOnlyReplica"),
-                fields.members(),
+                fields.memberCount(),
                 fields.follows(),
                 fields.hasNoSize());
     var size = fields.knownSize();
-    var isRounded = "%s AND %s IS NULL".formatted(fields.isCoarse(), fields.members());
+    var isRounded = "%s AND %s IS NULL".formatted(fields.isCoarse(), fields.memberCount());
     return new Share(
         "(CASE WHEN %s THEN 0 WHEN %s THEN 1.0 / (%s) ELSE 1.0 / %s END)"
             .formatted(isOutside, isRounded, Rounding.stepEnd(size), size),
@@ -31,7 +31,7 @@ public record Share(String least, String most) {
    * role, may belong to a cluster that is counted already. So may one of several leaders.
    */
   static Share ofLeaders(ClusterFields fields, Leaders leaders) {
-    var isOnly = leaders == Leaders.ONE ? "true" : fields.id() + " IS NOT NULL";
+    var isOnly = leaders == Leaders.ONE ? "true" : fields.hasClusterId();
     return new Share(
         "(%s OR (%s AND %s))::INTEGER"
             .formatted(fields.isIn("Single"), fields.isIn("Leader"), isOnly),

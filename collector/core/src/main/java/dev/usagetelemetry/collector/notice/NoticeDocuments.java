@@ -54,7 +54,7 @@ public final class NoticeDocuments {
       documents.add(product.id(), product.profile().orElse(product.id()), catalog, today, warnings);
     }
     if (!documents.byId.isEmpty()) {
-      var builtIn = BuiltInProfile.all();
+      var builtIn = products.profiles();
       for (var product : products.all()) {
         documents
             .about(product.id(), usualComponents(product, builtIn))

@@ -79,13 +79,14 @@ record AllProducts(Figures figures, Inventory inventory) {
   /** Null for a vendor with one product, whose own section says it all. */
   static @Nullable AllProducts of(Figures figures) {
     var inventory = figures.inventory();
-    return inventory == null || (!figures.threshold().isOwnFleet() && figures.products().size() < 2)
+    return inventory == null
+            || (!figures.threshold().hidesNothing() && figures.products().size() < 2)
         ? null
         : new AllProducts(figures, inventory);
   }
 
-  boolean isOwnFleet() {
-    return figures.threshold().isOwnFleet();
+  boolean hidesNothing() {
+    return figures.threshold().hidesNothing();
   }
 
   Figure unrecognizedPercent() {
@@ -104,7 +105,7 @@ record AllProducts(Figures figures, Inventory inventory) {
   List<Top> tops() {
     return inventory.answers().stream()
         .filter(answer -> answer.question() != Inventory.Question.EXPOSED)
-        .filter(answer -> isOwnFleet() || answer.yes() != null || answer.fewerThan() != null)
+        .filter(answer -> hidesNothing() || answer.yes() != null || answer.fewerThan() != null)
         .map(Top::new)
         .toList();
   }

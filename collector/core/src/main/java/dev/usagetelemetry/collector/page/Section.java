@@ -3,12 +3,10 @@ package dev.usagetelemetry.collector.page;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.exposure.ComponentSupport;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
+import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
-import dev.usagetelemetry.collector.figures.versions.SupportHeadline;
-import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -40,14 +38,10 @@ record Section(Figures.ProductFigures product, PageNotes pageNotes) {
     return !product.crosses().isEmpty();
   }
 
-  String nodes() {
-    return Words.nodes(product.nodes());
-  }
-
-  /** The nodes that the charts of the day leave out; null if there is none. */
-  @Nullable Figure leftOut() {
-    var tests = product.tests();
-    return tests == null || tests.isZero() ? null : tests;
+  /** Null if they are of too few installations. */
+  @Nullable String nodes() {
+    var nodes = product.nodes();
+    return nodes == null ? null : Words.nodes(nodes);
   }
 
   List<String> notes() {
@@ -63,7 +57,7 @@ record Section(Figures.ProductFigures product, PageNotes pageNotes) {
     return product.headlines().stream()
         .filter(
             each ->
-                Set.of(Exposure.HEADLINE, SupportHeadline.ID, ComponentSupport.HEADLINE)
+                Set.of(Exposure.HEADLINE, SupportHeadlines.OWN, SupportHeadlines.WITH_COMPONENTS)
                     .contains(each.id()))
         .filter(each -> each.number() == null || !each.number().isZero())
         .sorted(Comparator.comparing(Headline::id))

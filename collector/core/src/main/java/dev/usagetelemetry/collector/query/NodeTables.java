@@ -2,22 +2,22 @@ package dev.usagetelemetry.collector.query;
 
 import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
-import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.identity.TestRuns;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
+import dev.usagetelemetry.collector.population.Messages;
+import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.PackedDays;
-import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** Shows the messages as tables: one for each product, and one for all. */
 final class NodeTables {
@@ -59,7 +59,18 @@ final class NodeTables {
                   "DOUBLE",
                   "the same, or more if the message cannot tell"),
               new Column("has_id", "BOOLEAN", "whether node is an id from its message"),
-              new Column("test", "BOOLEAN", "seen on one day only, and never up for a day")));
+              new Column(
+                  "test",
+                  "BOOLEAN",
+                  "its installation was seen on one day only, and never up for a day"),
+              new Column(
+                  "installation",
+                  "BIGINT",
+                  "equal for the nodes that lasting ids link, for at most 90 days"),
+              new Column(
+                  "active",
+                  "BOOLEAN",
+                  "whether the page counts this message among the active installations")));
 
   private NodeTables() {}
 
@@ -67,8 +78,14 @@ final class NodeTables {
    * Creates them.
    *
    * @param files Parquet files of each product
+   * @param withNodes whether the table of all nodes is needed, for which all days are read
    */
-  static void create(Connection connection, Products products, Map<String, List<Path>> files)
+  static void create(
+      Connection connection,
+      Products products,
+      Map<String, List<Path>> files,
+      LocalDate today,
+      boolean withNodes)
       throws SQLException {
     var selects = new ArrayList<String>();
     try (var statement = connection.createStatement()) {
@@ -79,8 +96,12 @@ final class NodeTables {
           statement.execute(
               "CREATE VIEW %s AS FROM %s"
                   .formatted(view, PackedDays.of(connection, product.get(), entry.getValue())));
-          selects.add(
-              select(product.get(), MessageView.of(connection, product.get(), entry.getValue())));
+          if (withNodes) {
+            var days =
+                new PackedMessages(
+                    connection, product.get(), PackedMessages.byDay(entry.getValue()));
+            selects.add(select(product.get(), days.until(today, days)));
+          }
         }
       }
       if (selects.isEmpty()) {
@@ -92,16 +113,11 @@ final class NodeTables {
   }
 
   /** Nodes with the id of their installation share it equally, however many of them are silent. */
-  private static String select(Product product, Relation messages) throws SQLException {
-    var present = messages.columns();
-    var identity = NodeIdentity.of(product, messages);
+  private static String select(Product product, Messages messages) throws SQLException {
+    var rows = messages.during(messages.shown());
+    var present = rows.columns();
     var size =
-        "if(%s, greatest(max(%s) OVER same, count(*) OVER same), %2$s)"
-            .formatted(identity.isNamed(), identity.size());
-    UnaryOperator<String> share =
-        ofNode ->
-            "if(%s AND count(*) OVER same > 1, 1.0 / count(*) OVER same, if(%1$s, ceil(%2$s), %2$s))"
-                .formatted(identity.isNamed(), ofNode);
+        "if(_linked, greatest(max(_stated_size) OVER same, count(*) OVER same), _stated_size)";
     var columns = new ArrayList<String>();
     for (var column : NODES.columns()) {
       var value =
@@ -110,17 +126,22 @@ final class NodeTables {
             case "day", "node" -> column.name();
             case "uptime_days" -> "uptime / 86400.0";
             case "cluster_size" -> size;
-            case "installations" -> share.apply(identity.share().least());
-            case "installations_at_most" -> share.apply(identity.share().most());
+            case "installations" -> "_weight / count(*) OVER same";
+            case "installations_at_most" -> "_max_weight / count(*) OVER same";
             case "has_id" -> NodeIdentity.HAS_ID;
-            case "test" -> TestRuns.IS_TEST;
+            case "test" -> "_short_lived AND count(*) OVER (PARTITION BY node) = 1";
+            case "installation" -> "CASE WHEN _linked THEN _installation END";
+            case "active" -> "_node IS NOT NULL";
             default -> field(FIELDS.getOrDefault(column.name(), ""), present);
           };
       columns.add("CAST(%s AS %s) AS %s".formatted(value, column.type(), column.name()));
     }
-    return "(SELECT %s FROM %s WINDOW same AS (PARTITION BY day, %s, %s))"
+    return "(SELECT %s FROM %s LEFT JOIN %s ON day = _day AND _node = %s WINDOW same AS (PARTITION BY _installation, day))"
         .formatted(
-            String.join(", ", columns), messages, identity.isNamed(), identity.installation());
+            String.join(", ", columns),
+            rows,
+            new ActiveInstallations(messages).keys(),
+            Messages.NODE);
   }
 
   private static String field(String name, Set<String> present) {

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -29,12 +30,14 @@ public final class Query {
               + Exports.TABLES.stream().map(Table::name).collect(Collectors.joining("|"))
               + ")\\b");
 
+  private static final Pattern READS_NODES =
+      Pattern.compile("(?i)\\b" + NodeTables.NODES.name() + "\\b");
   private static final Pattern NO_TABLE = Pattern.compile("Table with name (\\S+) does not exist");
 
   private final Path spill;
   private final Products products;
   private final Archive.Reading<Figures> figures;
-  private final boolean isOwnFleet;
+  private final boolean hidesNothing;
 
   /**
    * Reads nothing yet.
@@ -48,7 +51,7 @@ public final class Query {
     this.spill = scratch.resolve("query");
     this.products = products;
     this.figures = figures;
-    this.isOwnFleet = threshold.isOwnFleet();
+    this.hidesNothing = threshold.hidesNothing();
   }
 
   /**
@@ -57,15 +60,16 @@ public final class Query {
    * @param files Parquet files of each product
    * @throws IllegalArgumentException if it is not a query, or reads what is hidden
    */
-  public ResultTable answer(String sql, Map<String, List<Path>> files) throws SQLException {
+  public ResultTable answer(String sql, Map<String, List<Path>> files, LocalDate today)
+      throws SQLException {
     try (var connection = DuckDb.inMemory(spill);
         var statement = connection.createStatement()) {
       requireSelect(connection, sql);
       if (READS_FIGURES.matcher(sql).find()) {
         FigureTables.create(connection, figures.of(files));
       }
-      if (isOwnFleet) {
-        NodeTables.create(connection, products, files);
+      if (hidesNothing) {
+        NodeTables.create(connection, products, files, today, READS_NODES.matcher(sql).find());
         var all = files.values().stream().flatMap(List::stream).map(DuckDb::quoteLiteral);
         statement.execute(
             "SET allowed_paths = [%s]".formatted(all.collect(Collectors.joining(", "))));
@@ -103,7 +107,7 @@ public final class Query {
 
   private boolean isHidden(SQLException failure, Map<String, List<Path>> files) {
     var missing = NO_TABLE.matcher(String.valueOf(failure.getMessage()));
-    return !isOwnFleet
+    return !hidesNothing
         && missing.find()
         && (missing.group(1).equals(NodeTables.NODES.name())
             || files.containsKey(missing.group(1)));

@@ -1,17 +1,15 @@
 package dev.usagetelemetry.collector.schema;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,23 +22,23 @@ public final class Products {
 
   private final Map<String, Product> byId;
   private final Map<String, Product> known;
-  private final Map<String, String> components;
+  private final BuiltIns builtIns;
   private final Map<String, DeletedFields> deleted;
 
   private Products(
       Map<String, Product> byId,
       Map<String, Product> known,
-      Map<String, String> components,
+      BuiltIns builtIns,
       Map<String, DeletedFields> deleted) {
     this.byId = byId;
     this.known = known;
-    this.components = components;
+    this.builtIns = builtIns;
     this.deleted = deleted;
   }
 
   /** The built-in products, and those in these files, which are named {@code ID.json}. */
-  public static Products with(List<Path> files) throws IOException {
-    return withNamed(files.stream().map(NamedSchema::of).toList());
+  public static Products with(BuiltIns builtIns, List<Path> files) throws IOException {
+    return withNamed(builtIns, files.stream().map(NamedSchema::of).toList());
   }
 
   /**
@@ -49,8 +47,9 @@ public final class Products {
    *
    * @throws IllegalArgumentException if a file is not a schema; names the file
    */
-  public static Products withNamed(List<NamedSchema> schemas) throws IOException {
-    return withNamed(schemas, List.of(), Map.of());
+  public static Products withNamed(BuiltIns builtIns, List<NamedSchema> schemas)
+      throws IOException {
+    return withNamed(builtIns, schemas, List.of(), Map.of());
   }
 
   /**
@@ -60,12 +59,15 @@ public final class Products {
    * @param deleted by the id of their product
    */
   public static Products withNamed(
-      List<NamedSchema> schemas, List<NamedSchema> kept, Map<String, DeletedFields> deleted)
+      BuiltIns builtIns,
+      List<NamedSchema> schemas,
+      List<NamedSchema> kept,
+      Map<String, DeletedFields> deleted)
       throws IOException {
     var given = schemas.stream().collect(groupingBy(NamedSchema::id));
     var earlier = kept.stream().collect(groupingBy(NamedSchema::id));
     var ids = new TreeSet<>(given.keySet());
-    resource("/schemas/index").lines().forEach(ids::add);
+    ids.addAll(builtIns.schemas().keySet());
     var products = new TreeMap<String, Product>();
     for (var id : ids) {
       var reader = new ProductReader(id, deleted.getOrDefault(id, DeletedFields.NONE));
@@ -74,27 +76,16 @@ public final class Products {
         reader.add(schema.file());
       }
       if (!given.containsKey(id)) {
-        reader.add(resource("/schemas/" + id + ".json"));
+        reader.add(requireNonNull(builtIns.schemas().get(id)));
       }
       products.put(id, reader.product());
     }
-    var components = new TreeMap<String, String>();
-    for (var line : resource("/schemas/components").lines().toList()) {
-      var idAndName = line.split(" ", 2);
-      components.put(idAndName[0], idAndName[1]);
-    }
-    return new Products(new LinkedHashMap<>(products), products, Map.copyOf(components), deleted);
+    return new Products(new LinkedHashMap<>(products), products, builtIns, deleted);
   }
 
   /** A product that is not among these, from the text of its schema. */
   public static Product read(String id, String schema) {
     return new ProductReader(id, DeletedFields.NONE).add(schema).product();
-  }
-
-  static String resource(String name) throws IOException {
-    try (InputStream in = Objects.requireNonNull(Products.class.getResourceAsStream(name), name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   /** The one with this id. */
@@ -127,17 +118,22 @@ public final class Products {
   public Products only(List<String> typed) {
     var chosen = new TreeMap<String, Product>();
     typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
-    return new Products(chosen, known, components, deleted);
+    return new Products(chosen, known, builtIns, deleted);
   }
 
   /** These, and those that {@link #only} has left out. */
   public Products withUnchosen() {
-    return new Products(known, known, components, deleted);
+    return new Products(known, known, builtIns, deleted);
   }
 
   /** The names, by id, of the built-in profiles that report only inside another product. */
   public Map<String, String> components() {
-    return components;
+    return builtIns.components();
+  }
+
+  /** The built-in profiles, by id. */
+  public Map<String, BuiltInProfile> profiles() {
+    return builtIns.profiles();
   }
 
   /** The id for a key below {@code components}: {@code springBoot} is {@code spring-boot}. */
@@ -145,11 +141,16 @@ public final class Products {
     return key.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
   }
 
+  /** Whether a built-in profile or a schema has this id. */
+  public boolean knows(String id) {
+    return known.containsKey(id) || components().containsKey(id);
+  }
+
   /** The name of a product or a component; its id if it is not known. */
   public String nameOf(String id) {
     return Optional.ofNullable(known.get(id))
         .map(Product::name)
-        .orElse(components.getOrDefault(id, id));
+        .orElse(components().getOrDefault(id, id));
   }
 
   /** The fields that servers of a product may still send, but that its schemas have lost. */

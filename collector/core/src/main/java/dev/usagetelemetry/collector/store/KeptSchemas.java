@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usagetelemetry.collector.schema.BuiltIns;
 import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.TextFile;
@@ -21,19 +22,21 @@ public final class KeptSchemas {
   private KeptSchemas() {}
 
   /** The products of some schemas, with the releases that the folder has seen. */
-  public static Products read(DataFolder data, List<NamedSchema> given) throws IOException {
+  public static Products read(DataFolder data, BuiltIns builtIns, List<NamedSchema> given)
+      throws IOException {
     var kept = new ArrayList<NamedSchema>();
     for (var id : data.products()) {
       files(data, id).forEach(file -> kept.add(new NamedSchema(id, file)));
     }
-    return Products.withNamed(given, kept, DeletedFieldsFile.read(data));
+    return Products.withNamed(builtIns, given, kept, DeletedFieldsFile.read(data));
   }
 
   /** The same for a process that stores messages: it first keeps the schemas that are new. */
-  public static Products keep(DataFolder data, List<NamedSchema> given) throws IOException {
+  public static Products keep(DataFolder data, BuiltIns builtIns, List<NamedSchema> given)
+      throws IOException {
     var lock = data.filesLock().share();
     try (lock) {
-      var products = read(data, given);
+      var products = read(data, builtIns, given);
       for (var schema : given) {
         var text =
             products.deletedFields(schema.id()).removeFromSchema(TextFile.read(schema.file()));

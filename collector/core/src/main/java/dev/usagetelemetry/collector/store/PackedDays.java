@@ -98,7 +98,7 @@ public final class PackedDays {
         (column, value) -> {
           var fields = byColumn.getOrDefault(column, List.of());
           fields.forEach(field -> columns.put(field.column(), value(field, value)));
-          if (fields.isEmpty()) {
+          if (fields.isEmpty() && !column.sentAs().equals(MergedMessages.FINGERPRINTS)) {
             columns.put(column.takeName(taken), value);
           } else if (fields.size() > 1 && fields.get(0).kind() != Kind.WORD) {
             columns.put(

@@ -1,10 +1,14 @@
 package dev.usagetelemetry.collector.store;
 
+import static java.util.stream.Collectors.joining;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +30,36 @@ public final class Relation {
     return new Relation(connection, "(" + query + ")");
   }
 
+  /** A table of whole numbers, which is kept until the connection is closed. */
+  public static Relation ofNumbers(Connection connection, List<String> columns, Stream<long[]> rows)
+      throws SQLException {
+    var table = UUID.randomUUID().toString();
+    var types = columns.stream().map(column -> column + " BIGINT").collect(joining(", "));
+    try (var statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE TEMP TABLE %s (%s)".formatted(DuckDb.quoteIdentifier(table), types));
+    }
+    try (var appender =
+        connection.unwrap(DuckDBConnection.class).createAppender("temp", "main", table)) {
+      for (var each = rows.iterator(); each.hasNext(); ) {
+        appender.beginRow();
+        for (var number : each.next()) {
+          appender.append(number);
+        }
+        appender.endRow();
+      }
+    }
+    return new Relation(connection, DuckDb.quoteIdentifier(table));
+  }
+
   /** The result of another query on the same connection. */
   public Relation derive(String query) {
     return of(connection, query);
+  }
+
+  /** Some columns and aggregates, grouped by those columns. */
+  public Relation grouped(String columns) {
+    return derive("SELECT " + columns + " FROM " + sql + " GROUP BY ALL");
   }
 
   /** The rows that meet a condition. */
@@ -43,6 +74,13 @@ public final class Relation {
       statement.execute("CREATE TEMP TABLE " + table + " AS FROM " + sql);
     }
     return new Relation(connection, table);
+  }
+
+  /** Frees the memory of {@link #materialized} rows that no query reads any more. */
+  public void drop() throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute("DROP TABLE " + sql);
+    }
   }
 
   /** The one row of some aggregates. */

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.collector.suppression;
 
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +18,9 @@ public final class Breakdown {
     this.cells = cells;
   }
 
-  static Breakdown of(int minGroup, Map<String, Long> nodes) {
+  static Breakdown of(int minGroup, Map<String, Headcount> nodes) {
     var cells = nodes.entrySet().stream().map(each -> new Cell(each.getKey(), each.getValue()));
     return new Breakdown(minGroup, Grouping.of(minGroup, cells.toList()));
-  }
-
-  /**
-   * Some of the same nodes, with the groups in the same order.
-   *
-   * @param nodes by the labels of this breakdown
-   */
-  public Breakdown subset(Map<String, Long> nodes) {
-    var order = labels();
-    Comparator<Cell> asBefore =
-        Comparator.comparing((Cell cell) -> cell.label().equals(Grouping.OTHER))
-            .thenComparing(cell -> order.indexOf(cell.label()));
-    return new Breakdown(minGroup, of(minGroup, nodes).cells.stream().sorted(asBefore).toList());
   }
 
   /** The groups that are shown, the largest first, "other" last; none if all nodes are too few. */
@@ -67,45 +52,44 @@ public final class Breakdown {
    * Some of these nodes, in whole percent. Whole groups count exactly, since they are shown anyway,
    * so the result agrees with the chart. What is left is rounded.
    *
-   * @param nodes by their labels before small groups were merged
-   * @return null if all nodes are too few
+   * @param with the nodes, by their labels before small groups were merged
+   * @param without all others
+   * @return null if they are too few, or if the percentage would be a range
    */
-  public @Nullable Proportion share(Map<String, Long> nodes) {
-    if (cells.isEmpty()) {
-      return null;
-    }
-    var labels = labels();
-    var byGroup = new HashMap<String, Long>();
-    nodes.forEach(
-        (label, count) ->
-            byGroup.merge(labels.contains(label) ? label : Grouping.OTHER, count, Long::sum));
+  public @Nullable Figure percent(Map<String, Headcount> with, Map<String, Headcount> without) {
     var whole = 0L;
-    var rest = 0L;
-    var others = 0L;
+    var some = Headcount.NONE;
+    var others = Headcount.NONE;
     for (var cell : cells) {
-      long some = byGroup.getOrDefault(cell.label(), 0L);
-      if (some == cell.nodes()) {
-        whole += some;
-      } else if (some > 0) {
-        rest += some;
-        others += cell.nodes();
+      var inside = in(cell, with);
+      if (inside.count() == cell.nodes()) {
+        whole += cell.nodes();
+      } else if (inside.count() > 0) {
+        some = some.plus(inside);
+        others = others.plus(in(cell, without));
       }
     }
-    var rounder = new Rounder(minGroup);
-    if (rounder.isSmall(whole + rest)) {
-      return rounder.hidden();
+    if (cells.isEmpty() || (whole == 0 && some.isSmall(minGroup))) {
+      return null;
     }
-    var count = new Figure(whole + rounder.part(rest, others));
-    return new Proportion(count, count.wholePercentOf(total()), null);
+    var rounder = new Rounder(minGroup);
+    var part = rounder.part(some, others, Rounded.exact(some.count() + others.count()));
+    var share =
+        rounder
+            .proportion(part.plus(whole), Rounded.exact(total().number().longValue()))
+            .inWholePercent();
+    return share.percentAtMost() == null ? share.percent() : null;
   }
 
-  /**
-   * A group as a multiple of the smallest one, so that one day cannot be subtracted from the next.
-   */
-  public @Nullable Figure rounded(String label) {
-    var count = count(label);
-    return count == null
-        ? null
-        : new Figure(new Rounder(minGroup).nearestMultiple(count.number().longValue()));
+  private Headcount in(Cell cell, Map<String, Headcount> nodes) {
+    var labels = labels();
+    return Headcount.sum(
+        nodes.entrySet().stream()
+            .filter(
+                each ->
+                    cell.label()
+                        .equals(labels.contains(each.getKey()) ? each.getKey() : Grouping.OTHER))
+            .map(Map.Entry::getValue)
+            .toList());
   }
 }

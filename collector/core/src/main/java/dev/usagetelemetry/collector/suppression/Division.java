@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How a field divides the nodes of a day.
+ * How a field divides the nodes of the active installations.
  *
  * @param groups the ones to show, including "other"
  */
@@ -64,6 +64,13 @@ public record Division(String id, String title, String about, List<Group> groups
       }
     }
     return sql + " ELSE 0 END::BIGINT";
+  }
+
+  /** The place of the group that has a {@link #groupNumber}. */
+  public int placeOf(int groupNumber) {
+    return groupNumber > 0
+        ? groupNumber - 1
+        : groups.stream().map(Group::condition).toList().indexOf("");
   }
 
   /** Whether each node is in one group. If not, no group has a condition. */

@@ -1,29 +1,36 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.Unit;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Divides the nodes of a day by one field at a time, and shows no small group. */
+/** Divides some nodes by one field at a time, and shows no small group. */
 public final class Divisions {
 
   private static final int MOST_WORDS = 12;
+  private static final int MOST_COMPONENTS = 30;
+
+  /** In place of no value. It is the lower end of no step, and no word begins with a minus. */
+  private static final int MISSING = -2;
 
   /**
    * One chart for both: a node in Kubernetes is also in a container, so a reader could subtract one
@@ -34,6 +41,30 @@ public final class Divisions {
           + " WHEN \"environment.isContainer\" THEN 'in another container'"
           + " WHEN NOT \"environment.isContainer\" THEN 'not in a container' END";
 
+  /** How to divide by one field. {@link #of} counts many of them while it reads the nodes once. */
+  public sealed interface Plan {
+
+    /** What is counted, as SQL. */
+    String value();
+  }
+
+  private record Words(Division empty, String value, UnaryOperator<String> naming)
+      implements Plan {}
+
+  private record Sizes(SchemaField field, String number, Unit unit) implements Plan {
+    @Override
+    public String value() {
+      return Steps.lowerEnd(number);
+    }
+  }
+
+  private record Components(SchemaField field, Predicate<String> isNamed) implements Plan {
+    @Override
+    public String value() {
+      return "0";
+    }
+  }
+
   private final Relation nodes;
   private final int minGroup;
   private final Headings headings;
@@ -41,6 +72,7 @@ public final class Divisions {
   /** The fields and sections in which a node has lost a value. */
   private final Set<String> dropped = new HashSet<>();
 
+  /** Divides nodes that have the columns for a {@link Headcount}. */
   public Divisions(Relation nodes, Threshold threshold, Headings headings) throws SQLException {
     if (nodes.columns().contains(SchemaField.UNKNOWN)) {
       nodes
@@ -52,16 +84,15 @@ public final class Divisions {
     this.minGroup = threshold.minGroup();
   }
 
-  public Division surroundings() throws SQLException {
-    return new Division(
-        Division.SURROUNDINGS,
-        "Container",
-        "Where the server runs.",
-        words(SURROUNDINGS, UnaryOperator.identity()));
+  public Plan surroundings() {
+    return new Words(
+        new Division(Division.SURROUNDINGS, "Container", "Where the server runs.", List.of()),
+        SURROUNDINGS,
+        UnaryOperator.identity());
   }
 
   /** Divides by a flag or a word, which may be shown as another. */
-  public Division words(SchemaField field, UnaryOperator<String> naming) throws SQLException {
+  public Plan words(SchemaField field, UnaryOperator<String> naming) {
     var value = "CAST(" + DuckDb.quoteIdentifier(field.column()) + " AS VARCHAR)";
     var shown =
         isDropped(field)
@@ -70,11 +101,58 @@ public final class Divisions {
                     "coalesce(%s, CASE WHEN %s THEN '%s' END)"
                         .formatted(value, sql, Division.UNKNOWN))
             .orElse(value);
-    return new Division(
-        field.column(),
-        headings.of(field),
-        field.about(),
-        words(shown, word -> word.equals(Division.UNKNOWN) ? word : naming.apply(word)));
+    return new Words(
+        division(field, List.of()),
+        shown,
+        word -> word.equals(Division.UNKNOWN) ? word : naming.apply(word));
+  }
+
+  /** Divides by a release, which means something only with the name in another column. */
+  public Plan releases(SchemaField field, String name) {
+    var value =
+        "(%s || ' ' || %s)"
+            .formatted(DuckDb.quoteIdentifier(name), DuckDb.quoteIdentifier(field.column()));
+    return new Words(division(field, List.of()), value, UnaryOperator.identity());
+  }
+
+  /** Divides by a number of each node, which is given as SQL, in steps. */
+  public Plan sizes(SchemaField field, String number, Unit unit) {
+    return new Sizes(field, number, unit);
+  }
+
+  /** Compares each component that may be named with all nodes that lack it. */
+  public Plan components(SchemaField field, Predicate<String> isNamed) {
+    return new Components(field, isNamed);
+  }
+
+  /** The divisions, in the order of their plans. */
+  public List<Division> of(List<Plan> plans) throws SQLException {
+    var divisions = new HashMap<Plan, Division>();
+    // Numbers are counted apart from words, since they are much faster.
+    for (var alike : plans.stream().collect(groupingBy(Plan::getClass)).values()) {
+      var histograms =
+          Histograms.of(
+              nodes,
+              alike.stream()
+                  .map(plan -> "coalesce(%s, '%s')".formatted(plan.value(), MISSING))
+                  .toList());
+      for (var at = 0; at < alike.size(); at++) {
+        var absent =
+            requireNonNullElse(histograms.get(at).remove(String.valueOf(MISSING)), Headcount.NONE);
+        divisions.put(alike.get(at), divide(alike.get(at), histograms.get(at), absent));
+      }
+    }
+    return plans.stream().map(plan -> requireNonNull(divisions.get(plan))).toList();
+  }
+
+  private Division divide(Plan plan, Map<String, Headcount> values, Headcount absent)
+      throws SQLException {
+    if (plan instanceof Words words) {
+      return byWords(words, values, absent);
+    }
+    return plan instanceof Sizes sizes
+        ? bySteps(sizes, values, absent)
+        : byComponents((Components) plan);
   }
 
   /** A condition for the nodes that have lost the value of a field; empty if none has. */
@@ -88,120 +166,96 @@ public final class Divisions {
             keys -> "coalesce(list_has_any(%s, [%s]), false)".formatted(SchemaField.UNKNOWN, keys));
   }
 
-  /** Divides by a release, which means something only with the name in another column. */
-  public Division releases(SchemaField field, String name) throws SQLException {
-    var value =
-        "(%s || ' ' || %s)"
-            .formatted(DuckDb.quoteIdentifier(name), DuckDb.quoteIdentifier(field.column()));
-    return new Division(
-        field.column(), headings.of(field), field.about(), words(value, UnaryOperator.identity()));
+  private Division byWords(Words plan, Map<String, Headcount> values, Headcount absent) {
+    var conditions = new HashMap<>(Map.of(Division.ABSENT, plan.value() + " IS NULL"));
+    var cells = new ArrayList<>(List.of(new Cell(Division.ABSENT, absent)));
+    values.forEach(
+        (text, members) -> {
+          var label = plan.naming().apply(word(text));
+          conditions.put(label, plan.value() + " = " + DuckDb.quoteLiteral(text));
+          cells.add(new Cell(label, members));
+        });
+    conditions.remove(Grouping.OTHER);
+    var groups =
+        Grouping.of(minGroup, MOST_WORDS, cells).stream()
+            .map(cell -> group(cell, conditions.getOrDefault(cell.label(), "")))
+            .toList();
+    return new Division(plan.empty().id(), plan.empty().title(), plan.empty().about(), groups);
   }
 
-  private List<Group> words(String value, UnaryOperator<String> naming) throws SQLException {
-    Map<String, String> conditions = new LinkedHashMap<>();
-    var cells = new ArrayList<Cell>();
-    for (var row : nodes.select(value + ", count(*)", "GROUP BY 1")) {
-      var text = row.get(0);
-      var label = text == null ? Division.ABSENT : naming.apply(word(text));
-      conditions.put(
-          label, text == null ? value + " IS NULL" : value + " = " + DuckDb.quoteLiteral(text));
-      cells.add(new Cell(label, Rows.number(row.get(1))));
-    }
-    return Grouping.of(minGroup, MOST_WORDS, cells).stream()
-        .map(cell -> group(cell, isOther(cell) ? "" : conditions.getOrDefault(cell.label(), "")))
-        .toList();
-  }
-
-  private static Group group(Cell cell, String condition) {
-    return new Group(cell.label(), new Figure(cell.nodes()), condition);
-  }
-
-  private static boolean isOther(Cell cell) {
-    return cell.label().equals(Grouping.OTHER);
-  }
-
-  private static String word(Object value) {
-    return switch (String.valueOf(value)) {
+  private static String word(String value) {
+    return switch (value) {
       case "true" -> Division.YES;
       case "false" -> Division.NO;
-      default -> String.valueOf(value);
+      default -> value;
     };
   }
 
-  /**
-   * A number of each node.
-   *
-   * @param value as SQL
-   */
-  public record Size(SchemaField field, String value, Unit unit) {}
-
-  /** Divides by each of some numbers, in steps. Reads the nodes once, since there are many. */
-  public Map<SchemaField, Division> sizes(List<Size> sizes) throws SQLException {
-    var histograms =
-        sizes.stream()
-            .map(size -> ", " + Steps.histogram(size.value()))
-            .collect(Collectors.joining());
-    var row = nodes.aggregate("count(*)" + histograms);
-    var divisions = new HashMap<SchemaField, Division>();
-    for (var at = 0; at < sizes.size(); at++) {
-      var size = sizes.get(at);
-      divisions.put(
-          size.field(), steps(size, Steps.counts(row.get(at + 1)), Rows.number(row.get(0))));
-    }
-    return divisions;
-  }
-
-  private Division steps(Size size, Map<Long, Long> counts, long total) throws SQLException {
-    var field = size.field();
-    var value = size.value();
+  private Division bySteps(Sizes plan, Map<String, Headcount> values, Headcount absent)
+      throws SQLException {
+    var field = plan.field();
+    var steps = new HashMap<Long, Headcount>();
+    values.forEach((step, members) -> steps.put(Long.valueOf(step), members));
     var suffix =
         field.kind() == SchemaField.Kind.TIME_SPAN ? " days" : field.isNamedAsBytes() ? "B" : "";
     var shown = new ArrayList<Group>();
-    for (var range : Steps.of(minGroup, counts, suffix)) {
+    for (var range : Steps.of(minGroup, steps, suffix)) {
       shown.add(
           new Group(
               range.cell().label(),
               new Figure(range.cell().nodes()),
-              range.condition(value),
-              Quantity.range(range.from(), range.to(), size.unit())));
+              range.condition(plan.number()),
+              Quantity.range(range.from(), range.to(), plan.unit())));
     }
-    var inSteps = counts.values().stream().mapToLong(Long::longValue).sum();
-    var absent = total - inSteps;
-    if ((absent > 0 && absent < minGroup) || (inSteps > 0 && shown.isEmpty())) {
-      shown.clear();
-      shown.add(group(new Cell(Grouping.OTHER, absent + inSteps), ""));
-    } else if (absent > 0) {
-      shown.addAll(withoutValue(field, "(" + value + ") IS NULL", absent));
+    if (absent.isSmall(minGroup) || shown.isEmpty()) {
+      return division(field, List.of());
+    } else if (absent.count() > 0) {
+      shown.addAll(withoutValue(field, "(" + plan.number() + ") IS NULL", absent));
     }
-    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(shown));
+    return division(field, shown);
   }
 
   /** Tells unknown from absent, unless one of the two is a small group. */
-  private List<Group> withoutValue(SchemaField field, String condition, long all)
+  private List<Group> withoutValue(SchemaField field, String condition, Headcount all)
       throws SQLException {
     var isDropped = isDropped(field).orElse(null);
-    var unknown = isDropped == null ? 0 : nodes.where(condition + " AND " + isDropped).count();
-    if (unknown < minGroup || all - unknown < minGroup) {
+    var unknown =
+        isDropped == null
+            ? Headcount.NONE
+            : Headcount.of(nodes.where(condition + " AND " + isDropped));
+    if (!unknown.isEnough(minGroup) || !all.minus(unknown).isEnough(minGroup)) {
       return List.of(
-          group(new Cell(unknown == 0 ? Division.ABSENT : Division.UNKNOWN, all), condition));
+          group(
+              new Cell(unknown.count() == 0 ? Division.ABSENT : Division.UNKNOWN, all), condition));
     }
     return List.of(
         group(new Cell(Division.UNKNOWN, unknown), condition + " AND " + isDropped),
-        group(new Cell(Division.ABSENT, all - unknown), condition + " AND NOT " + isDropped));
+        group(new Cell(Division.ABSENT, all.minus(unknown)), condition + " AND NOT " + isDropped));
   }
 
-  /** Compares each component with all nodes that lack it, since a node may have several. */
-  public Division components(SchemaField field) throws SQLException {
-    var total = nodes.count();
-    var ids = nodes.derive("SELECT unnest(map_keys(components)) AS id FROM " + nodes);
-    var shown = new ArrayList<Group>();
-    for (var row : ids.select("id, count(*)", "GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT 30")) {
-      var with = Rows.number(row.get(1));
-      var without = total - with;
-      if (with >= minGroup && (without == 0 || without >= minGroup)) {
-        shown.add(group(new Cell(String.valueOf(row.get(0)), with), ""));
-      }
-    }
-    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(shown));
+  private Division byComponents(Components plan) throws SQLException {
+    var all = Headcount.of(nodes);
+    var ids =
+        nodes.derive("SELECT _slot, _share, unnest(map_keys(components)) AS id FROM " + nodes);
+    return division(
+        plan.field(),
+        Records.of(Cell.class, ids, "id, " + Headcount.sql("1"), "GROUP BY 1 ORDER BY 2 DESC, 1")
+            .stream()
+            .filter(cell -> plan.isNamed().test(cell.label()))
+            .filter(
+                cell ->
+                    cell.members().isEnough(minGroup)
+                        && !all.minus(cell.members()).isSmall(minGroup))
+            .limit(MOST_COMPONENTS)
+            .map(cell -> group(cell, ""))
+            .toList());
+  }
+
+  private Division division(SchemaField field, List<Group> groups) {
+    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(groups));
+  }
+
+  private static Group group(Cell cell, String condition) {
+    return new Group(cell.label(), new Figure(cell.nodes()), condition);
   }
 }

@@ -20,8 +20,8 @@ public final class Grouping {
   private Grouping() {}
 
   /**
-   * Groups of at least {@code minGroup} nodes, the largest first, "other" last; empty if all nodes
-   * together are too few.
+   * Groups of at least {@code minGroup} installations, the largest first, "other" last; empty if
+   * all nodes together are too few.
    */
   static List<Cell> of(int minGroup, List<Cell> cells) {
     return of(minGroup, Integer.MAX_VALUE, cells);
@@ -29,22 +29,20 @@ public final class Grouping {
 
   /** The same, with at most {@code maxGroups} groups and "other". */
   static List<Cell> of(int minGroup, int maxGroups, List<Cell> cells) {
-    var shown = new ArrayList<>(cells.stream().filter(cell -> cell.nodes() > 0).toList());
-    shown.sort(LARGEST_FIRST);
-    var other = 0L;
-    for (var cell : List.copyOf(shown)) {
-      if (cell.label().equals(OTHER)) {
-        other += cell.nodes();
-        shown.remove(cell);
+    var shown = new ArrayList<Cell>();
+    var other = Headcount.NONE;
+    for (var cell : cells) {
+      if (cell.members().isEnough(minGroup) && !cell.label().equals(OTHER)) {
+        shown.add(cell);
+      } else {
+        other = other.plus(cell.members());
       }
     }
-    while (!shown.isEmpty()
-        && (shown.size() > maxGroups
-            || shown.get(shown.size() - 1).nodes() < minGroup
-            || (other > 0 && other < minGroup))) {
-      other += shown.remove(shown.size() - 1).nodes();
+    shown.sort(LARGEST_FIRST);
+    while (!shown.isEmpty() && (shown.size() > maxGroups || other.isSmall(minGroup))) {
+      other = other.plus(shown.remove(shown.size() - 1).members());
     }
-    if (other >= Math.max(minGroup, 1)) {
+    if (other.isEnough(minGroup)) {
       shown.add(new Cell(OTHER, other));
     }
     return List.copyOf(shown);

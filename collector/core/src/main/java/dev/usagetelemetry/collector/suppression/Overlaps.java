@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.suppression;
 
 import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.suppression.Division.Group;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * How many nodes are in a group of one division and at the same time in a group of another. All
@@ -21,69 +21,52 @@ public final class Overlaps {
    */
   private static final int AT_A_TIME = 2048;
 
-  /** What is counted: nodes, or installations of which each node is a part. */
-  public enum Measure {
-    NODES,
-    INSTALLATIONS
-  }
-
+  private final Relation all;
   private final List<Division> divisions;
 
   /** For each pair, by the groups of both; group 0 has the nodes that are in no other. */
   private final long[][][] nodes;
 
-  private final double[][][] installations;
+  /** For each group: the installations with a node in it, and the last of them that was read. */
+  private final double[][] installations;
 
+  private final long[][] lastSeen;
   private final int[][] groups;
-  private final double[] weights = new double[AT_A_TIME];
+  private double allInstallations;
+  private long lastOfAll = -1;
 
-  private Overlaps(List<Division> divisions) {
+  private Overlaps(Relation all, List<Division> divisions) {
     var size = divisions.size();
+    this.all = all;
     this.divisions = divisions;
     this.nodes = new long[size][size][];
-    this.installations = new double[size][size][];
+    this.installations = new double[size][];
+    this.lastSeen = new long[size][];
     this.groups = new int[size][AT_A_TIME];
     for (var first = 0; first < size; first++) {
+      installations[first] = new double[width(first)];
+      lastSeen[first] = LongStream.generate(() -> -1).limit(width(first)).toArray();
       for (var second = first; second < size; second++) {
-        var cells = width(first) * width(second);
-        nodes[first][second] = new long[cells];
-        installations[first][second] = new double[cells];
+        nodes[first][second] = new long[width(first) * width(second)];
       }
     }
   }
 
-  /**
-   * Counts some nodes.
-   *
-   * @param weight the fraction of an installation that a node is, as SQL
-   */
-  public static Overlaps of(Relation nodes, List<Division> divisions, String weight)
-      throws SQLException {
-    return of(nodes, divisions, weight, divisions.size());
-  }
-
-  /** Counts only single groups, and no pairs. */
-  public static Overlaps ofSingles(Relation nodes, List<Division> divisions, String weight)
-      throws SQLException {
-    return of(nodes, divisions, weight, 1);
-  }
-
-  private static Overlaps of(Relation nodes, List<Division> divisions, String weight, int others)
-      throws SQLException {
-    var overlaps = new Overlaps(divisions);
+  /** Counts the nodes of the active installations. */
+  public static Overlaps of(Relation nodes, List<Division> divisions) throws SQLException {
+    var overlaps = new Overlaps(nodes, divisions);
     try (var statement = nodes.connection().createStatement();
-        var rows = statement.executeQuery(sql(divisions, weight) + nodes)) {
+        var rows = statement.executeQuery(sql(divisions) + nodes + " ORDER BY 1")) {
       for (var read = overlaps.read(rows); read > 0; read = overlaps.read(rows)) {
-        overlaps.count(read, others);
+        overlaps.count(read);
       }
     }
     return overlaps;
   }
 
   /** Seven groups fit into a number, which is much faster to read than seven columns. */
-  private static String sql(List<Division> divisions, String weight) {
-    var columns = new ArrayList<String>();
-    columns.add("CAST(" + weight + " AS DOUBLE)");
+  private static String sql(List<Division> divisions) {
+    var columns = new ArrayList<>(List.of("_installation::BIGINT", "_max_weight::DOUBLE"));
     for (var from = 0; from < divisions.size(); from += IN_A_COLUMN) {
       var packed = new ArrayList<String>();
       for (var at = from; at < Math.min(from + IN_A_COLUMN, divisions.size()); at++) {
@@ -94,14 +77,23 @@ public final class Overlaps {
     return "SELECT " + String.join(", ", columns) + " FROM ";
   }
 
+  /**
+   * The nodes of an installation come in a row, so it is new to a group if another one was last.
+   */
   private int read(ResultSet rows) throws SQLException {
     var read = 0;
     while (read < AT_A_TIME && rows.next()) {
-      weights[read] = rows.getDouble(1);
+      var installation = rows.getLong(1);
+      var weight = rows.getDouble(2);
+      allInstallations += installation == lastOfAll ? 0 : weight;
+      lastOfAll = installation;
       for (var from = 0; from < groups.length; from += IN_A_COLUMN) {
-        var packed = rows.getLong(2 + from / IN_A_COLUMN);
+        var packed = rows.getLong(3 + from / IN_A_COLUMN);
         for (var at = from; at < Math.min(from + IN_A_COLUMN, groups.length); at++) {
-          groups[at][read] = (int) (packed & 0xff);
+          var group = (int) (packed & 0xff);
+          groups[at][read] = group;
+          installations[at][group] += installation == lastSeen[at][group] ? 0 : weight;
+          lastSeen[at][group] = installation;
           packed >>>= BITS;
         }
       }
@@ -110,16 +102,13 @@ public final class Overlaps {
     return read;
   }
 
-  private void count(int read, int others) {
+  private void count(int read) {
     for (var first = 0; first < groups.length; first++) {
-      for (var second = first; second < Math.min(first + others, groups.length); second++) {
+      for (var second = first; second < groups.length; second++) {
         var width = width(second);
-        var ofNodes = nodes[first][second];
-        var ofInstallations = installations[first][second];
+        var cells = nodes[first][second];
         for (var node = 0; node < read; node++) {
-          var cell = groups[first][node] * width + groups[second][node];
-          ofNodes[cell]++;
-          ofInstallations[cell] += weights[node];
+          cells[groups[first][node] * width + groups[second][node]]++;
         }
       }
     }
@@ -129,45 +118,34 @@ public final class Overlaps {
     return divisions.get(division).groups().size() + 1;
   }
 
-  /** How many are in a group of one division and in a group of another, both by their places. */
-  public double both(Measure measure, int first, int group, int second, int other) {
-    if (first > second) {
-      return both(measure, second, other, first, group);
-    }
-    var cell = place(first, group) * width(second) + place(second, other);
-    return measure == Measure.NODES
-        ? nodes[first][second][cell]
-        : installations[first][second][cell];
+  /** The nodes in a group of one division and in a group of another, both by their places. */
+  long both(int first, int group, int second, int other) {
+    return first > second
+        ? both(second, other, first, group)
+        : nodes[first][second][place(first, group) * width(second) + place(second, other)];
   }
 
-  /** How many are in a group. */
-  public double in(Measure measure, int division, int group) {
-    return both(measure, division, group, division, group);
+  /** The nodes in a group. */
+  long nodes(int division, int group) {
+    return both(division, group, division, group);
   }
 
-  /** How many are in a group of one of the divisions. */
-  public double in(Measure measure, Division division, Group group) {
-    return both(measure, division, group, division, group);
+  long nodes() {
+    return divisions.isEmpty() ? 0 : LongStream.of(nodes[0][0]).sum();
   }
 
-  /** How many are in a group of one of the divisions, and in a group of another. */
-  public double both(Measure measure, Division division, Group group, Division by, Group other) {
-    return both(
-        measure,
-        divisions.indexOf(division),
-        division.groups().indexOf(group),
-        divisions.indexOf(by),
-        by.groups().indexOf(other));
+  /** The installations that have a node in a group. */
+  public long installations(int division, int group) {
+    return Math.round(installations[division][place(division, group)]);
   }
 
-  /** All of them. */
-  public double all(Measure measure) {
-    var all = 0.0;
-    for (var group = 0; !divisions.isEmpty() && group < width(0); group++) {
-      var cell = group * width(0) + group;
-      all += measure == Measure.NODES ? nodes[0][0][cell] : installations[0][0][cell];
-    }
-    return all;
+  public long installations() {
+    return Math.round(allInstallations);
+  }
+
+  /** Reads the nodes again, for those that meet a condition. */
+  Headcount where(String condition) throws SQLException {
+    return Headcount.of(all.where(condition));
   }
 
   /** The group without a condition, such as "other", has the nodes that are in no other. */

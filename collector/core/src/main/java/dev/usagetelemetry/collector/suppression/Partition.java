@@ -1,30 +1,88 @@
 package dev.usagetelemetry.collector.suppression;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Rounded counts of groups that have each node once, with percentages that add up. A hidden group
- * has the rest. The percentages are computed from what is shown, so they tell nothing more.
+ * Rounded counts of groups that have each node or installation once, with percentages that add up.
+ * A hidden group has the rest. The percentages are computed from what is shown, so they tell
+ * nothing more.
  */
 public final class Partition {
 
-  private final Rounder rounder;
-  private final List<Long> counts;
-  private final long total;
-  private final List<Long> rounded;
+  /**
+   * A group.
+   *
+   * @param bars of a chart that are wholly inside the group. If they are all of it, a reader can
+   *     add them up, so the group needs no rounding
+   */
+  public record Group(Headcount members, List<Figure> bars) {
 
-  /** In tenths, if the counts are exact. */
+    boolean isShownAnyway() {
+      return members.count() == bars.stream().mapToLong(bar -> bar.number().longValue()).sum();
+    }
+  }
+
+  private final Rounder rounder;
+  private final List<Group> groups;
+  private final Headcount all;
+  private final List<Rounded> rounded;
+
+  /** In tenths, if nothing is rounded. */
   private final long[] percents;
 
-  Partition(Rounder rounder, List<Long> counts, long total, long percent) {
+  private Partition(
+      Rounder rounder, List<Group> groups, Headcount all, List<Rounded> rounded, long percent) {
     this.rounder = rounder;
-    this.counts = counts;
-    this.total = total;
-    this.rounded = counts.stream().map(count -> rounder.part(count, total)).toList();
-    this.percents = apportion(rounded, percent);
+    this.groups = groups;
+    this.all = all;
+    this.rounded = rounded;
+    this.percents = apportion(rounded.stream().map(Rounded::shown).toList(), percent);
+  }
+
+  static Partition of(Rounder rounder, List<Group> groups) {
+    var minGroup = rounder.minGroup();
+    var all = sum(groups.stream());
+    var total = Rounded.exact(all.count());
+    var hidden = sum(groups.stream().filter(group -> group.members.isSmall(minGroup)));
+    var largest =
+        groups.stream()
+            .filter(group -> group.members.isEnough(minGroup))
+            .max(Comparator.comparingLong(group -> group.members.count()));
+    var unshown = groups.stream().filter(group -> !group.isShownAnyway()).count();
+    var rounded = new ArrayList<Rounded>();
+    for (var at = 0; at < groups.size(); at++) {
+      var group = groups.get(at);
+      var place = at;
+      var others =
+          IntStream.range(0, groups.size())
+              .filter(other -> other != place)
+              .mapToObj(groups::get)
+              .toList();
+      if (hidden.count() == 0 && (unshown <= 1 || group.isShownAnyway())) {
+        rounded.add(Rounded.exact(group.members.count()));
+      } else if (hidden.isSmall(minGroup)
+          && hidden.count() >= minGroup
+          && largest.filter(group::equals).isPresent()) {
+        // Rounding would not hide these many nodes of a few installations, so this group absorbs
+        // them.
+        var rest = sum(others.stream().filter(other -> other.members.isEnough(minGroup)));
+        rounded.add(
+            rounder.part(
+                group.members, hidden, rounder.part(group.members.plus(hidden), rest, total)));
+      } else {
+        rounded.add(rounder.part(group.members, sum(others.stream()), total));
+      }
+    }
+    return new Partition(rounder, groups, all, rounded, minGroup <= 1 ? 1000 : 100);
+  }
+
+  private static Headcount sum(Stream<Group> groups) {
+    return Headcount.sum(groups.map(Group::members).toList());
   }
 
   /** By the largest remainders, after a first point for each group that is not empty. */
@@ -45,27 +103,43 @@ public final class Partition {
 
   /** The group at a place. */
   public Proportion get(int group) {
-    return shown(counts.get(group), percents[group]);
+    return shown(groups.get(group).members, rounded.get(group), percents[group]);
+  }
+
+  /** A number that the group at a place stays below if it is hidden, in the unit of the counts. */
+  public Figure limit(int group) {
+    return new Figure(rounder.limit(groups.get(group).members, all));
   }
 
   /** Divides a group further. The percentages of the parts add up to the group's. */
-  public Partition divide(int group, List<Long> parts) {
-    return new Partition(rounder, parts, total, percents[group]);
+  public Partition divide(int group, List<Group> parts) {
+    var inside = parts.stream().map(part -> inside(group, part)).toList();
+    return new Partition(rounder, parts, all, inside, percents[group]);
   }
 
   /** Some of a group, on the scale of its percentage. */
-  public Proportion within(int group, long count) {
+  public Proportion within(int group, Group part) {
+    var inside = inside(group, part);
     return shown(
-        count, Figure.parts(rounder.part(count, total), rounded.get(group), percents[group]));
+        part.members,
+        inside,
+        Figure.parts(inside.shown(), rounded.get(group).shown(), percents[group]));
   }
 
-  private Proportion shown(long count, long percent) {
-    if (rounder.isSmall(count)) {
-      return rounder.hidden();
+  private Rounded inside(int group, Group part) {
+    var whole = rounded.get(group);
+    var rest = groups.get(group).members.minus(part.members);
+    if (whole.isExact() && part.isShownAnyway() && !rest.isSmall(rounder.minGroup())) {
+      return Rounded.exact(part.members.count());
     }
-    return new Proportion(
-        new Figure(rounder.part(count, total)),
-        rounder.minGroup() <= 1 ? Figure.ofTenths(percent) : new Figure(percent),
-        null);
+    return rounder.part(part.members, rest, whole).within(whole);
+  }
+
+  private Proportion shown(Headcount members, Rounded count, long percent) {
+    var total = Rounded.exact(all.count());
+    return members.isSmall(rounder.minGroup())
+        ? rounder.hidden(total)
+        : rounder.proportion(
+            count, total, rounder.minGroup() <= 1 ? Figure.ofTenths(percent) : new Figure(percent));
   }
 }

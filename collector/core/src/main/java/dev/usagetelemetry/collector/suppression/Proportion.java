@@ -6,13 +6,28 @@ import org.jspecify.annotations.Nullable;
  * How many of some nodes or installations have a property. It is 0 only for nobody, and 100% only
  * for everybody.
  *
- * @param count null if they are too few, and then so is {@code percent}
- * @param fewerThan in place of such a count
+ * @param count null if too few installations are known to be behind it, and then so is {@code
+ *     percent}
+ * @param percent the lower end, if it is a range
+ * @param percentAtMost the upper end, if one percentage could be more than 5 points off
+ * @param fewerThan in place of a hidden count: a number of installations
+ * @param total of which it is a part
  */
 public record Proportion(
-    @Nullable Figure count, @Nullable Figure percent, @Nullable Figure fewerThan) {
+    @Nullable Figure count,
+    @Nullable Figure percent,
+    @Nullable Figure percentAtMost,
+    @Nullable Figure fewerThan,
+    Figure total) {
 
   public boolean isNobody() {
     return count != null && count.isZero();
+  }
+
+  /** Without the decimal that an exact percentage has, for a sentence. */
+  public Proportion inWholePercent() {
+    return count != null && percent != null && percent.number() instanceof Double
+        ? new Proportion(count, count.wholePercentOf(total), null, null, total)
+        : this;
   }
 }

@@ -5,15 +5,19 @@ import dev.usagetelemetry.collector.store.Records;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A sum of counts of which coarse messages have rounded some down. */
+/** A {@link Sum} of counts of which coarse messages have rounded some down. */
 public final class RoundedSum implements Records.Aggregate {
+
+  /** The aggregates of the second step. */
+  public static final String SQL =
+      Sum.sql("counts") + ", sum(highest), " + Headcount.atLeastSql("rounded");
 
   private final Sum sum;
 
   /** The total if each count was at the end of its step. */
   private final double highest;
 
-  /** How many nodes may have rounded a count above zero. */
+  /** How many installations may have rounded a count, at least. */
   private final long rounded;
 
   private RoundedSum(Sum sum, double highest, long rounded) {
@@ -23,22 +27,26 @@ public final class RoundedSum implements Records.Aggregate {
   }
 
   /**
-   * The aggregates.
+   * The aggregates of the first step, over rows with the column {@code _is_coarse}.
    *
    * @param scaled what is added for a count
    */
-  public static String sql(String count, UnaryOperator<String> scaled, Rounding rounding) {
-    return "%s, sum(%s), count(CASE WHEN %s AND %s > 1 THEN 1 END)"
+  public static String partial(String count, UnaryOperator<String> scaled) {
+    return "%s, sum((%s)::DOUBLE) AS highest, count(CASE WHEN _is_coarse AND %s > 1 THEN 1 END) AS rounded"
         .formatted(
-            Sum.sql(scaled.apply(count)),
-            scaled.apply(rounding.highest(count)),
-            rounding.isCoarse(),
+            Sum.partial("counts", scaled.apply(count)),
+            scaled.apply(Rounding.highest(count, "_is_coarse")),
             count);
   }
 
-  /** The same for a fleet that is larger by this factor. */
+  /** The sum of a fleet that is larger by this factor. */
   public RoundedSum times(double factor) {
     return new RoundedSum(sum.times(factor), highest * factor, rounded);
+  }
+
+  /** Whether any node has the count. */
+  public boolean isReported() {
+    return sum.isReported();
   }
 
   public @Nullable Figure atLeast(Threshold threshold) {
@@ -49,6 +57,6 @@ public final class RoundedSum implements Records.Aggregate {
   public @Nullable Figure atMost(Threshold threshold) {
     var lower = atLeast(threshold);
     var upper = sum.withTotal(highest, rounded).figure(threshold);
-    return lower == null || rounded == 0 || lower.equals(upper) ? null : upper;
+    return lower == null || lower.equals(upper) ? null : upper;
   }
 }

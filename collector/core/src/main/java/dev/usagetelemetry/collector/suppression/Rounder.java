@@ -3,38 +3,85 @@ package dev.usagetelemetry.collector.suppression;
 /** Rounds a part of a total that a reader knows, so that it tells of no small group. */
 record Rounder(int minGroup) {
 
-  boolean isSmall(long count) {
-    return count > 0 && count < minGroup;
-  }
+  /** A percentage that may be off by more points becomes a range. */
+  private static final int MOST_POINTS_OFF = 5;
 
   long nearestMultiple(long count) {
     return minGroup <= 1 ? count : Math.round((double) count / minGroup) * minGroup;
   }
 
+  /** About the size of the smallest group of average installations; a multiple of that group. */
+  long step(Headcount all) {
+    return minGroup <= 1
+        ? 1
+        : minGroup * Math.max(1, Math.round((double) all.count() / Math.max(1, all.atLeast())));
+  }
+
   /**
-   * Nobody and everybody are exact. Any small group stands as half of the smallest one that is
-   * shown, also if it is the rest. So the result is off by that half at most.
+   * A number that a small group stays below. A few installations may have any number of nodes, so
+   * this is the first of three limits that holds, of which none depends on the group.
    */
-  long part(long count, long total) {
-    if (count >= total) {
-      return total;
-    } else if (isSmall(count)) {
-      return minGroup / 2;
+  long limit(Headcount small, Headcount all) {
+    return small.count() < minGroup
+        ? minGroup
+        : small.count() < step(all) ? step(all) : all.count();
+  }
+
+  /**
+   * Nobody and everybody are exact. Any small group stands as half of its {@link #limit}, also if
+   * it is the rest. Any other part is the nearest multiple of the smallest group.
+   *
+   * @param whole both groups together, as they are shown
+   */
+  Rounded part(Headcount part, Headcount rest, Rounded whole) {
+    if (part.count() == 0 || minGroup <= 1) {
+      return Rounded.exact(part.count());
+    } else if (rest.count() == 0) {
+      return whole;
+    } else if (part.isSmall(minGroup)) {
+      var limit = limit(part, part.plus(rest));
+      return new Rounded(limit / 2, 1, limit - 1);
+    } else if (rest.isSmall(minGroup)) {
+      var limit = limit(rest, part.plus(rest));
+      var least = Math.max(minGroup, whole.least() - limit + 1);
+      // Below a wide limit, the middle could be far too high.
+      var shown = limit == minGroup ? Math.max(minGroup, whole.shown() - limit / 2) : least;
+      return new Rounded(shown, least, whole.most() - 1);
     }
-    return isSmall(total - count) && count > 0
-        ? Math.max(minGroup, total - minGroup / 2)
-        : nearestMultiple(count);
+    var multiple = nearestMultiple(part.count());
+    return new Rounded(
+        Math.min(multiple, Math.max(minGroup, whole.shown() - minGroup / 2)),
+        Math.max(minGroup, multiple - minGroup / 2),
+        Math.min(multiple + (minGroup - 1) / 2, whole.most() - minGroup));
   }
 
-  Proportion hidden() {
-    return new Proportion(null, null, new Figure(minGroup));
+  Proportion hidden(Rounded whole) {
+    return new Proportion(null, null, null, new Figure(minGroup), new Figure(whole.shown()));
   }
 
-  /** Only an exact count gives a decimal. */
-  Proportion of(long rounded, long total) {
-    var count = new Figure(rounded);
-    var all = new Figure(total);
+  /** Only a count that nothing rounds gives a decimal. */
+  Proportion proportion(Rounded part, Rounded whole) {
+    var count = new Figure(part.shown());
+    var all = new Figure(whole.shown());
+    return proportion(
+        part, whole, minGroup <= 1 ? count.percentOf(all) : count.wholePercentOf(all));
+  }
+
+  /** A proportion with this percentage, or with a range if the true one may be far from it. */
+  Proportion proportion(Rounded part, Rounded whole, Figure percent) {
+    var least = 100.0 * part.least() / whole.most();
+    var most = 100.0 * part.most() / whole.least();
+    var shown = percent.number().doubleValue();
+    var isClose =
+        part.equals(whole)
+            || (shown < 100 && Math.max(shown - least, most - shown) <= MOST_POINTS_OFF);
+    var from = Math.max(1, (long) least);
+    var to = Math.min(99, (long) Math.ceil(most));
     return new Proportion(
-        count, minGroup <= 1 ? count.percentOf(all) : count.wholePercentOf(all), null);
+        new Figure(part.shown()),
+        isClose ? percent : new Figure(from),
+        isClose || from >= to ? null : new Figure(to),
+        null,
+        new Figure(whole.shown()));
   }
 }

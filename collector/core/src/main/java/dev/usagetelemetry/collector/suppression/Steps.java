@@ -1,15 +1,9 @@
 package dev.usagetelemetry.collector.suppression;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.usagetelemetry.collector.store.Rows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Groups sizes in steps of 1, 2, 5, 10 and so on, and merges steps with few nodes. */
 final class Steps {
@@ -17,30 +11,19 @@ final class Steps {
   /** The last step has no end: ten times as much is more than 64 bits hold. */
   private static final long LAST = 1_000_000_000_000_000_000L;
 
-  /** The lower end of each step, by its highest value: -1 stands for all below zero. */
-  private static final Map<Long, Long> BY_HIGHEST =
-      Stream.iterate(-1L, step -> highest(step) + 1)
-          .takeWhile(step -> step >= -1)
-          .collect(
-              Collectors.toMap(Steps::highest, step -> step, (one, same) -> one, TreeMap::new));
-
   private Steps() {}
 
-  /** An aggregate that counts the values in each step. */
-  static String histogram(String value) {
-    return "histogram((%s)::BIGINT, %s::BIGINT[])".formatted(value, BY_HIGHEST.keySet());
-  }
-
-  /** What {@link #histogram} has counted, by the lower end of each step that has a value. */
-  static Map<Long, Long> counts(@Nullable Object histogram) {
-    var counts = new TreeMap<Long, Long>();
-    if (histogram instanceof Map<?, ?> steps) {
-      steps.forEach(
-          (highest, nodes) ->
-              counts.put(requireNonNull(BY_HIGHEST.get(Rows.number(highest))), Rows.number(nodes)));
-    }
-    counts.values().removeIf(nodes -> nodes == 0);
-    return counts;
+  /**
+   * The lower end of a value's step, as SQL; -1 stands for all below zero. A logarithm may be
+   * rounded up just below a power of ten, so it is lowered a little, and the leading digit may then
+   * be 10.
+   */
+  static String lowerEnd(String number) {
+    var value = "(%s)::BIGINT".formatted(number);
+    return ("CASE WHEN (%1$s) <= 0 THEN sign(%1$s)::BIGINT WHEN (%1$s) >= %3$s THEN %3$s"
+            + " ELSE [1, 2, 2, 2, 5, 5, 5, 5, 5, 10][(%1$s) // %2$s] * %2$s END")
+        .formatted(
+            value, "pow(10, greatest(0, floor(log10(%s) - 1e-9)))::BIGINT".formatted(value), LAST);
   }
 
   /**
@@ -58,32 +41,37 @@ final class Steps {
   }
 
   /**
-   * Ranges with enough nodes.
+   * Ranges with enough installations. The ends of a chart would tell the least and the greatest
+   * value of anybody, so a range does not begin at a step with only a few, and the last one does
+   * not end at such a step.
    *
    * @param counts nodes by the lower end of their step
    * @param unit the text after a number, such as " days"
    */
-  static List<Range> of(int minGroup, Map<Long, Long> counts, String unit) {
+  static List<Range> of(int minGroup, Map<Long, Headcount> counts, String unit) {
     var ranges = new ArrayList<Range>();
-    var from = Long.MIN_VALUE;
-    var nodes = 0L;
+    var from = 0L;
+    var members = Headcount.NONE;
     var sorted = new TreeMap<>(counts);
     for (var step : sorted.entrySet()) {
-      from = from == Long.MIN_VALUE ? step.getKey() : from;
-      nodes += step.getValue();
-      var left = sum(sorted.tailMap(step.getKey(), false));
-      if (nodes >= minGroup && (left == 0 || left >= minGroup)) {
-        var cell = new Cell(label(from, step.getKey(), unit), nodes);
-        ranges.add(new Range(cell, from < 0 ? Long.MIN_VALUE : from, highest(step.getKey())));
-        from = Long.MIN_VALUE;
-        nodes = 0;
+      var isRare = step.getValue().isSmall(minGroup);
+      if (members.count() == 0 && (!isRare || step.getKey() < 0)) {
+        from = step.getKey();
+      }
+      members = members.plus(step.getValue());
+      var left = Headcount.sum(sorted.tailMap(step.getKey(), false).values());
+      if (members.isEnough(minGroup) && !left.isSmall(minGroup)) {
+        var last = isRare && left.count() == 0 ? LAST : step.getKey();
+        ranges.add(
+            new Range(
+                new Cell(label(from, last, unit), members),
+                from < 0 ? Long.MIN_VALUE : from,
+                highest(last)));
+        from = highest(last) + 1;
+        members = Headcount.NONE;
       }
     }
-    return nodes == 0 ? ranges : List.of();
-  }
-
-  private static long sum(Map<Long, Long> counts) {
-    return counts.values().stream().mapToLong(Long::longValue).sum();
+    return members.count() == 0 ? ranges : List.of();
   }
 
   private static String label(long from, long lastStep, String unit) {

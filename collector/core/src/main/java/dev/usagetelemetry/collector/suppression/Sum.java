@@ -6,13 +6,20 @@ import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sum over nodes, and the rule for showing it. A sum tells about single nodes if few have
+ * A sum over nodes, and the rule for showing it. A sum tells about single installations if few have
  * contributed, if one outweighs the rest, or if it is exact enough to be subtracted from another.
+ *
+ * <p>A query takes two steps. The first groups by {@link #BY_INSTALLATION} and selects {@link
+ * #partial}, and the second selects {@link #sql} of that.
  */
 public final class Sum implements Records.Aggregate {
 
+  /** Several installations may share a slot, which can only hide more. */
+  public static final String BY_INSTALLATION = "_slot, _share";
+
   private static final MathContext PUBLISHED = new MathContext(2);
 
+  private final boolean isReported;
   private final long reporters;
   private final long contributors;
   private final double total;
@@ -21,40 +28,59 @@ public final class Sum implements Records.Aggregate {
   /**
    * A sum.
    *
-   * @param reporters nodes that have the number
+   * @param reporters the installations that have the number, at least
    * @param contributors those with a number above zero
-   * @param largest of the numbers
+   * @param largest the most that one installation contributes
    */
-  private Sum(long reporters, long contributors, double total, double largest) {
+  private Sum(boolean isReported, long reporters, long contributors, double total, double largest) {
+    this.isReported = isReported;
     this.reporters = reporters;
     this.contributors = contributors;
     this.total = total;
     this.largest = largest;
   }
 
-  /** The aggregates over a number that is not negative. */
-  public static String sql(String number) {
-    return "count(%1$s), count(nullif(%1$s, 0)), sum((%1$s)::DOUBLE), max(%1$s)".formatted(number);
+  /** The aggregates of the first step, over a number that is not negative. */
+  public static String partial(String name, String number) {
+    return ("count(%2$s) AS %1$s_reporters, count(nullif(%2$s, 0)) AS %1$s_contributors,"
+            + " sum((%2$s)::DOUBLE) AS %1$s_total, max(%2$s)::DOUBLE AS %1$s_largest")
+        .formatted(name, number);
   }
 
-  /** The same for a fleet that is larger by this factor. */
+  /** The aggregates of the second step. */
+  public static String sql(String name) {
+    return "sum(%1$s_reporters) > 0, %2$s, %3$s, sum(%1$s_total), max(if(_slot IS NULL, %1$s_largest, %1$s_total))"
+        .formatted(
+            name,
+            Headcount.atLeastSql(name + "_reporters"),
+            Headcount.atLeastSql(name + "_contributors"));
+  }
+
+  /** The sum of a fleet that is larger by this factor. */
   Sum times(double factor) {
-    return new Sum(reporters, contributors, total * factor, largest * factor);
+    return new Sum(isReported, reporters, contributors, total * factor, largest * factor);
   }
 
-  /** Another total over the same reporters, in which this many make the difference. */
+  /**
+   * Another total over the same reporters, in which this many installations make the difference.
+   */
   Sum withTotal(double other, long differing) {
-    return new Sum(reporters, differing, other, largest);
+    return new Sum(isReported, reporters, differing, other, largest);
+  }
+
+  /** Whether any node has the number. */
+  boolean isReported() {
+    return isReported;
   }
 
   /** The total, with two significant digits unless all may be shown; null if it is hidden. */
   public @Nullable Figure figure(Threshold threshold) {
-    var minGroup = Math.max(1, threshold.minGroup());
-    if (reporters < minGroup || total >= Long.MAX_VALUE / 2.0) {
+    if (!isReported || total >= Long.MAX_VALUE / 2.0) {
       return null;
-    } else if (minGroup == 1 || contributors == 0) {
+    } else if (threshold.hidesNothing()) {
       return new Figure(Math.round(total));
-    } else if (contributors < minGroup || 2 * largest > total) {
+    } else if ((total == 0 ? reporters : contributors) < threshold.minGroup()
+        || 2 * largest > total) {
       return null;
     }
     return new Figure(Math.round(BigDecimal.valueOf(total).round(PUBLISHED).doubleValue()));

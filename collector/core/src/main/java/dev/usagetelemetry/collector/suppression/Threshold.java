@@ -2,15 +2,19 @@ package dev.usagetelemetry.collector.suppression;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that turn counts of nodes or installations into {@link Figure}s. Each returns null for
- * what it hides. Sums have theirs in {@link Sum}.
+ * The rules that turn counts into {@link Figure}s. A group is small if fewer than {@code
+ * --min-group} installations are known to be behind it, however many nodes it has. A count of nodes
+ * therefore comes as a {@link Headcount}, and a bare number is one of installations. Each rule
+ * returns null for what it hides. Sums have their rules in {@link Sum}, and lines in {@link Trend}.
  */
 public final class Threshold {
 
@@ -20,7 +24,7 @@ public final class Threshold {
   /**
    * Only the command line makes one, from {@code --min-group}.
    *
-   * @param minGroup how many a group needs to be shown
+   * @param minGroup how many installations a group needs to be shown
    */
   public Threshold(int minGroup) {
     this.minGroup = minGroup;
@@ -33,24 +37,34 @@ public final class Threshold {
     return minGroup;
   }
 
-  /** Whether the figures are for the owner of the whole fleet, from whom nothing is hidden. */
-  public boolean isOwnFleet() {
+  /** Whether single installations may be shown, as with {@code --min-group 1}. */
+  public boolean hidesNothing() {
     return minGroup <= 1;
   }
 
   /** An exact count. For one of several that add up to a total, use {@link #breakdown}. */
-  public @Nullable Figure count(long count) {
-    return count < minGroup ? null : new Figure(count);
+  public @Nullable Figure count(long installations) {
+    return installations < minGroup ? null : new Figure(installations);
   }
 
-  /** The same, but never zero. */
-  public @Nullable Figure nonZeroCount(long count) {
-    return count == 0 ? null : count(count);
+  /** The exact size of a group that is not empty. */
+  public @Nullable Figure count(Headcount group) {
+    return group.isEnough(minGroup) ? new Figure(group.count()) : null;
   }
 
-  /** The same, but zero is shown: it sets nobody apart. */
-  public @Nullable Figure countOrZero(long count) {
-    return count == 0 ? new Figure(0) : count(count);
+  /** An exact count, but never zero. */
+  public @Nullable Figure nonZeroCount(long installations) {
+    return installations == 0 ? null : count(installations);
+  }
+
+  /** An exact count, also zero, which sets nobody apart. */
+  public @Nullable Figure countOrZero(long installations) {
+    return installations == 0 ? new Figure(0) : count(installations);
+  }
+
+  /** What stands in place of a hidden count of installations. */
+  public Figure limit() {
+    return new Figure(minGroup);
   }
 
   /** The sum of counts that are shown anyway, so it tells nothing new. Zero if there are none. */
@@ -59,31 +73,30 @@ public final class Threshold {
   }
 
   /** A mean of counts, as a whole number. */
-  public @Nullable Figure mean(double mean) {
-    return mean < minGroup ? null : new Figure(Math.round(mean));
+  public @Nullable Figure mean(double installations) {
+    return installations < minGroup ? null : new Figure(Math.round(installations));
   }
 
   /** Groups that add up to all nodes, from the nodes with each label. */
-  public Breakdown breakdown(Map<String, Long> nodes) {
+  public Breakdown breakdown(Map<String, Headcount> nodes) {
     return Breakdown.of(minGroup, nodes);
   }
 
   /**
-   * Counts whose sum a reader may know, and that cannot be merged. It hides the small ones, and
-   * more of them until the hidden ones are large enough together.
+   * The installations that have a node in each group of a chart. One may be in several groups, so
+   * the counts may exceed the total. If they do so by a few, they are rounded.
    */
-  public List<@Nullable Figure> summands(List<Long> counts) {
-    var hidden = counts.stream().filter(count -> count < minGroup).mapToLong(Long::longValue).sum();
-    var smallestShown = (long) minGroup;
-    for (var count : counts.stream().sorted().toList()) {
-      if (count >= minGroup && isSmall(hidden)) {
-        hidden += count;
-        smallestShown = count + 1;
-      }
-    }
+  public List<@Nullable Figure> installationsOfGroups(List<Long> counts, long total) {
+    var excess = counts.stream().mapToLong(Long::longValue).sum() - total;
     var figures = new ArrayList<@Nullable Figure>();
     for (long count : counts) {
-      figures.add(count < smallestShown ? null : new Figure(count));
+      var isExact = !isSmall(excess) && !isSmall(total - count);
+      var rest = Headcount.of(Math.max(0, total - count));
+      figures.add(
+          nonZeroCount(
+              isExact
+                  ? count
+                  : rounder.part(Headcount.of(count), rest, Rounded.exact(total)).shown()));
     }
     return figures;
   }
@@ -93,9 +106,9 @@ public final class Threshold {
     return isSmall(count - subset) ? null : count(count);
   }
 
-  /** Whether a group may be shown without some of its nodes, if a reader knows its full size. */
-  public boolean allowsRemoving(long removed, long remaining) {
-    return removed > 0 && !isSmall(removed) && !isSmall(remaining);
+  /** Some of a total that a reader knows, or all if the part or the rest is a small group. */
+  public long partOrAll(long part, long total) {
+    return isSmall(part) || isSmall(total - part) ? total : part;
   }
 
   /** The lower end of a range that is not empty. A small one becomes 1, which says nothing. */
@@ -109,89 +122,76 @@ public final class Threshold {
   }
 
   /**
-   * A count that belongs to no chart, as the nearest multiple of the smallest group. So nobody can
-   * find a small group by comparing it with a chart.
+   * A count that belongs to no chart, as the nearest multiple of the smallest group, so that nobody
+   * can find a small group by comparing it with a chart. Zero is shown.
    */
-  public @Nullable Figure rounded(long count) {
-    return count < minGroup ? null : new Figure(rounder.nearestMultiple(count));
+  public @Nullable Figure rounded(Headcount group) {
+    return group.isSmall(minGroup) ? null : new Figure(rounder.nearestMultiple(group.count()));
   }
 
-  /** The same, but zero is shown. */
-  public @Nullable Figure roundedOrZero(long count) {
-    return count == 0 ? new Figure(0) : rounded(count);
-  }
-
-  /**
-   * The same for some of a group that is shown: never more than it, and nothing if it is hidden.
-   */
-  public @Nullable Figure roundedPartOf(Proportion group, long count) {
+  /** Some of a group that is shown, {@link #rounded}: never more, and nothing if it is hidden. */
+  public @Nullable Figure roundedPartOf(Proportion group, Headcount part) {
     var all = group.count();
-    var some = roundedOrZero(count);
+    var some = rounded(part);
     return all == null || some == null ? null : Collections.min(List.of(all, some));
   }
 
-  /** A count as the next lower multiple, and never zero: for the cells of a cross table. */
-  public @Nullable Figure roundedDown(long count) {
-    var step = Math.max(1, minGroup);
-    return count < step ? null : new Figure(count / step * step);
-  }
-
-  /** The percentage of a {@link #proportion} without a decimal; null if the group is small. */
-  public @Nullable Figure roundedPercent(long count, long total) {
-    return isTooFew(total) || isSmall(count)
-        ? null
-        : new Figure(Figure.parts(rounder.part(count, total), total, 100));
-  }
-
   /**
-   * Some of a total, for a chart that no guard compares with the others: rounded, and hidden if
-   * they are few. Nobody and everybody are exact, since they set no group apart.
+   * The cells of a cross table, rounded down to about the nodes of the smallest group. A smaller
+   * cell is null. Empty if rounding would not hide the nodes of a few installations from a reader
+   * who subtracts.
    *
-   * @return null if the total is too small
+   * @param all the nodes of all cells
    */
-  public @Nullable Proportion proportion(long count, long total) {
-    return proportion(count, count, total);
+  public Optional<List<@Nullable Figure>> cells(List<Headcount> cells, Headcount all) {
+    var step = rounder.step(all);
+    var figures = new ArrayList<@Nullable Figure>();
+    for (var cell : cells) {
+      if (cell.count() >= step && cell.isSmall(minGroup)) {
+        return Optional.empty();
+      }
+      figures.add(cell.count() < step ? null : new Figure(cell.count() / step * step));
+    }
+    return Optional.of(figures);
   }
 
-  /** The same for an estimate, which must not lift a small observed group over the threshold. */
-  public @Nullable Proportion proportion(long observed, long estimated, long total) {
-    if (isTooFew(total)) {
+  /** What {@link #cells} rounds to. */
+  public Figure step(Headcount all) {
+    return new Figure(rounder.step(all));
+  }
+
+  /**
+   * Some of those that report a property, for a chart that no guard compares with the others. Both
+   * the count and its total are rounded, so that neither tells how many do not report it.
+   *
+   * @param silent those whose messages do not tell
+   * @return null if too few report it
+   */
+  public @Nullable Proportion proportion(Headcount with, Headcount without, Headcount silent) {
+    var reporting = with.plus(without);
+    if (!reporting.isEnough(minGroup)) {
       return null;
-    } else if (isSmall(observed) || isSmall(estimated)) {
-      return rounder.hidden();
     }
-    return rounder.of(rounder.part(estimated, total), total);
+    var total = rounder.part(reporting, silent, Rounded.exact(reporting.count() + silent.count()));
+    return with.isSmall(minGroup)
+        ? rounder.hidden(total)
+        : rounder.proportion(rounder.part(with, without, total), total);
+  }
+
+  /** Groups that have each node or installation once, for a table that no guard compares. */
+  public Partition partition(List<Partition.Group> groups) {
+    return Partition.of(rounder, groups);
   }
 
   /**
-   * The same of a total that is shown {@link #rounded}. Neither "everybody" nor the percentage may
-   * then tell the exact total.
+   * Whether rounding hides the small ones of some groups from a reader who subtracts the others.
    */
-  public @Nullable Proportion proportionOfRounded(long observed, long estimated, long total) {
-    if (isTooFew(total) || isSmall(observed) || isSmall(estimated)) {
-      return proportion(observed, estimated, total);
-    }
-    var all = rounder.nearestMultiple(total);
-    var count = rounder.nearestMultiple(Math.min(estimated, total));
-    if (count < all || estimated >= total) {
-      return rounder.of(count, all);
-    }
-    // Most are not all, even if both round to the same number.
-    return all > minGroup
-        ? rounder.of(all - minGroup / 2, all)
-        : new Proportion(new Figure(count), null, null);
-  }
-
-  /**
-   * Groups that have each node or installation once, for a table that no guard compares with the
-   * charts.
-   */
-  public Partition partition(List<Long> counts) {
-    return new Partition(
-        rounder,
-        counts,
-        counts.stream().mapToLong(Long::longValue).sum(),
-        isOwnFleet() ? 1000 : 100);
+  public boolean roundingHides(Collection<Headcount> groups) {
+    return groups.stream()
+            .filter(group -> group.isSmall(minGroup))
+            .mapToLong(Headcount::count)
+            .sum()
+        < Math.max(1, minGroup);
   }
 
   /**
@@ -202,51 +202,30 @@ public final class Threshold {
     return LongStream.of(Partition.apportion(counts, 1000)).mapToObj(Figure::ofTenths).toList();
   }
 
-  /**
-   * A share of time in whole percent, rounded down. It is a mean over nodes, so they must be many.
-   */
-  public @Nullable Figure percentOfTime(double share, long nodes) {
-    return isTooFew(nodes) ? null : new Figure(Math.max(share > 0 ? 1 : 0, (long) (100 * share)));
+  /** A share of time in whole percent, rounded down. It is a mean, so many must be behind it. */
+  public @Nullable Figure percentOfTime(double share, long installations) {
+    return installations < minGroup
+        ? null
+        : new Figure(Math.max(share > 0 ? 1 : 0, (long) (100 * share)));
   }
 
   /**
-   * How many there would be in one exposure, at the rate of a count in another. A reader may know
-   * both exposures, so the count must not be a small group.
+   * How many there would be in one exposure, at the rate of a group in another. A reader may know
+   * both exposures, so the group must not be small.
    */
-  public @Nullable Figure extrapolated(long count, double fromExposure, double toExposure) {
-    return isSmall(count) ? null : new Figure(Math.round(toExposure * count / fromExposure));
+  public @Nullable Figure extrapolated(Headcount group, double fromExposure, double toExposure) {
+    return group.isSmall(minGroup)
+        ? null
+        : new Figure(Math.round(toExposure * group.count() / fromExposure));
   }
 
-  /**
-   * Some nodes that have the same value.
-   *
-   * @param value null if it is unknown
-   */
-  public record Frequency(@Nullable Long value, long nodes) {}
-
-  /**
-   * The value that half of the nodes reach; null if it is unknown, or the total is too small.
-   *
-   * @param ordered by value; nodes that are missing from it come last
-   */
-  public @Nullable Figure median(List<Frequency> ordered, long total) {
-    var nodes = 0L;
-    for (var frequency : ordered) {
-      nodes += frequency.nodes();
-      if (2 * nodes >= total) {
-        var value = frequency.value();
-        return value == null || isTooFew(total) ? null : new Figure(value.longValue());
-      }
-    }
-    return null;
+  /** A value that half of a group reaches. */
+  public @Nullable Figure median(long value, Headcount all) {
+    return all.isEnough(minGroup) ? new Figure(value) : null;
   }
 
-  private boolean isSmall(long count) {
-    return rounder.isSmall(count);
-  }
-
-  private boolean isTooFew(long total) {
-    return total < Math.max(1, minGroup);
+  private boolean isSmall(long installations) {
+    return installations > 0 && installations < minGroup;
   }
 
   /** In place of a hidden count in a sentence: "fewer than 20". */

@@ -149,7 +149,7 @@ class GateTest {
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
-                "java.sql", ROOT + ".store", ROOT + ".estimate"))
+                "java.sql", ROOT + ".store", ROOT + ".estimate", ROOT + ".population"))
         .check(CLASSES);
   }
 

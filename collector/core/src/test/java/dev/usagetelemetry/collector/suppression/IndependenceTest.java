@@ -18,9 +18,10 @@ class IndependenceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "suppression, identity schema store",
+    "suppression, identity population schema store",
     "identity, schema store",
-    "estimate, identity store"
+    "population, identity schema store",
+    "estimate, population"
   })
   void a_package_uses_only_those_below_it(String name, String below) throws IOException {
     var used = new TreeSet<String>();

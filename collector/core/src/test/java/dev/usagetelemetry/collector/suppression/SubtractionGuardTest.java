@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division.Group;
-import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,15 +36,27 @@ class SubtractionGuardTest {
     assertThat(isSecondShown("i < 50", "i % 2 = 0")).as("neither is in the other").isTrue();
   }
 
-  /** Whether the second of two charts about a hundred nodes is shown. */
+  @Test
+  void withdrawsAGroupThatDiffersFromAnotherByOneLargeCluster() throws SQLException {
+    assertThat(isSecondShown("i < 80", "i < 50", "if(i BETWEEN 50 AND 79, 50, i)")).isFalse();
+  }
+
   private boolean isSecondShown(String first, String second) throws SQLException {
+    return isSecondShown(first, second, "i");
+  }
+
+  /** Whether the second of two charts about a hundred nodes is shown. */
+  private boolean isSecondShown(String first, String second, String installation)
+      throws SQLException {
     try (var connection = DuckDb.inMemory(spill)) {
-      var nodes = Relation.of(connection, "FROM range(100) t(i)");
+      var nodes =
+          Relation.of(
+              connection,
+              "SELECT i, (%s)::INTEGER AS _installation, _installation AS _slot, 1 AS _max_weight, 0 AS _share FROM range(100) t(i)"
+                  .formatted(installation));
       var divisions = List.of(division(nodes, first), division(nodes, second));
-      var overlaps = Overlaps.of(nodes, divisions, "1");
-      var withdrawn =
-          new SubtractionGuard(divisions, overlaps, new Threshold(20), Measure.NODES)
-              .withdrawn(new BitSet());
+      var overlaps = Overlaps.of(nodes, divisions);
+      var withdrawn = new SubtractionGuard(divisions, overlaps, new Threshold(20)).withdrawn();
       assertThat(withdrawn.get(0)).isFalse();
       return !withdrawn.get(1);
     }

@@ -1,37 +1,49 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static dev.usagetelemetry.collector.suppression.Headcount.NONE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules for single figures, at their edges. */
 class ThresholdTest {
 
+  private static final LocalDate DAY = LocalDate.of(2027, 1, 4);
+
+  /** One installation of 200 nodes. */
+  private static final Headcount CUSTOMER = new Headcount(200, 1, 1);
+
   private final Threshold threshold = new Threshold(20);
 
   @Test
-  void a_count_is_shown_from_the_smallest_group_on() {
+  void a_count_is_shown_from_the_smallest_group_of_installations_on() {
     assertThat(threshold.count(19)).isNull();
     assertThat(threshold.count(20)).hasToString("20");
+    assertThat(threshold.count(CUSTOMER)).isNull();
+    assertThat(threshold.count(CUSTOMER.plus(Headcount.of(19)))).hasToString("219");
     assertThat(threshold.mean(19.9)).isNull();
-    assertThat(threshold.rounded(19)).isNull();
+    assertThat(threshold.rounded(Headcount.of(19))).isNull();
     assertThat(threshold.countOrZero(0)).hasToString("0");
     assertThat(new Threshold(0).nonZeroCount(0)).isNull();
   }
 
   @Test
   void a_proportion_hides_a_few_but_not_nobody() {
-    assertThat(threshold.proportion(19, 12_400))
-        .isEqualTo(new Proportion(null, null, new Figure(20)));
-    assertThat(threshold.proportion(19, 60, 12_400))
-        .isEqualTo(new Proportion(null, null, new Figure(20)));
-    assertThat(requireNonNull(threshold.proportion(0, 12_400)).count()).hasToString("0");
-    assertThat(requireNonNull(threshold.proportion(47, 1_000)).percent()).hasToString("4");
-    assertThat(threshold.proportion(0, 19)).isNull();
+    assertThat(words(share(19, 12_400))).isEqualTo("fewer than 20");
+    assertThat(words(threshold.proportion(CUSTOMER, Headcount.of(400), NONE)))
+        .isEqualTo("fewer than 20");
+    assertThat(words(share(0, 12_400))).isEqualTo("0: 0%");
+    assertThat(words(share(47, 1_000))).isEqualTo("40: 4%");
+    assertThat(share(0, 19)).isNull();
   }
 
   @Test
@@ -39,41 +51,46 @@ class ThresholdTest {
     assertThat(threshold.superset(119, 100)).isNull();
     assertThat(threshold.superset(120, 100)).hasToString("120");
     assertThat(threshold.upperEnd(100, 101)).hasToString("120");
-    assertThat(threshold.summands(List.of(3L, 30L, 40L)))
-        .containsExactly(null, null, new Figure(40));
-  }
-
-  @Test
-  void a_subset_keeps_the_order_and_merges_what_has_become_small() {
-    var all = threshold.breakdown(Map.of("a", 90L, "b", 80L, "c", 70L, "d", 60L));
-
-    var subset = all.subset(Map.of("a", 30L, "b", 80L, "c", 5L, "d", 25L));
-
-    assertThat(subset.labels()).containsExactly("a", "b", "other");
-    assertThat(subset.count("other")).hasToString("30");
-    assertThat(subset.count("c")).isNull();
+    assertThat(threshold.partOrAll(100, 119)).isEqualTo(119);
+    assertThat(threshold.partOrAll(100, 120)).isEqualTo(100);
+    assertThat(threshold.installationsOfGroups(List.of(63L, 45L), 108)).hasToString("[63, 45]");
+    assertThat(threshold.installationsOfGroups(List.of(63L, 45L), 106))
+        .as("two are in both")
+        .hasToString("[60, 40]");
   }
 
   @Test
   void nothing_is_derived_from_a_small_group() {
-    assertThat(threshold.extrapolated(19, 100, 1_000)).isNull();
-    assertThat(threshold.extrapolated(20, 100, 1_000)).hasToString("200");
-    assertThat(threshold.median(List.of(new Threshold.Frequency(7L, 19)), 19)).isNull();
-    assertThat(threshold.roundedPercent(19, 19)).isNull();
+    assertThat(threshold.extrapolated(Headcount.of(19), 100, 1_000)).isNull();
+    assertThat(threshold.extrapolated(Headcount.of(20), 100, 1_000)).hasToString("200");
+    assertThat(threshold.median(7, CUSTOMER)).isNull();
+    assertThat(
+            threshold.cells(List.of(CUSTOMER, Headcount.of(400)), CUSTOMER.plus(Headcount.of(400))))
+        .isEmpty();
   }
 
   @Test
-  void only_nobody_is_zero_and_only_everybody_is_all() {
-    for (var total : List.of(21, 39, 100, 102, 5_000)) {
-      for (var count = 1; count < total; count++) {
+  void a_percentage_is_within_five_points_or_a_range_and_only_everybody_is_all() {
+    for (var total : List.of(21, 30, 39, 40, 100, 102, 199, 210, 5_000)) {
+      for (var count = 20; count < total; count++) {
+        var truth = 100.0 * count / total;
         for (var share :
             Arrays.asList(
-                threshold.proportion(count, total),
-                threshold.proportionOfRounded(count, count, total),
-                new Threshold(1).proportion(count, total),
-                threshold.partition(List.of((long) count, (long) total - count)).get(0))) {
-          assertThat(String.valueOf(requireNonNull(share).percent()))
-              .isNotIn("0", "0.0", "100", "100.0");
+                share(count, total),
+                threshold.proportion(
+                    Headcount.of(count), Headcount.of(total - count), Headcount.of(7)),
+                threshold.proportion(
+                    Headcount.of(count), Headcount.of(total - count), Headcount.of(70)),
+                partition(count, total - count).get(0))) {
+          var percent = requireNonNull(requireNonNull(share).percent()).number().doubleValue();
+          var atMost = share.percentAtMost();
+          assertThat(percent).isStrictlyBetween(0.0, 100.0);
+          assertThat(requireNonNull(share.count())).isLessThanOrEqualTo(share.total());
+          assertThat(Math.max(1, Math.min(99, truth)))
+              .as("%d of %d", count, total)
+              .isBetween(
+                  atMost == null ? percent - 5 : percent,
+                  atMost == null ? percent + 5 : atMost.number().doubleValue());
         }
       }
     }
@@ -83,19 +100,84 @@ class ThresholdTest {
   void all_but_a_few_does_not_tell_how_few() {
     for (var total = 40; total < 140; total++) {
       for (var few = 2; few < 20; few++) {
-        assertThat(threshold.proportion(total - few, total))
-            .isEqualTo(threshold.proportion(total - 1, total));
+        assertThat(share(total - few, total)).isEqualTo(share(total - 1, total));
+        assertThat(threshold.proportion(Headcount.of(total - few), NONE, Headcount.of(few)))
+            .as("of those who do not report")
+            .isEqualTo(threshold.proportion(Headcount.of(total - 1), NONE, Headcount.of(1)));
       }
     }
   }
 
   @Test
-  void rounded_groups_add_up_to_100_and_their_parts_to_them() {
-    var groups = threshold.partition(List.of(51L, 51L, 0L));
-    var parts = groups.divide(0, List.of(20L, 31L));
+  void all_but_one_customer_does_not_tell_its_nodes() {
+    assertThat(threshold.proportion(Headcount.of(800), CUSTOMER, NONE))
+        .isEqualTo(threshold.proportion(Headcount.of(700), new Headcount(300, 1, 1), NONE));
+    var groups =
+        threshold.partition(
+            Stream.of(CUSTOMER, Headcount.of(100), Headcount.of(700))
+                .map(each -> new Partition.Group(each, List.of()))
+                .toList());
+    assertThat(words(groups.get(2))).isEqualTo("20: 2 to 91%");
+  }
 
+  @Test
+  void rounded_groups_add_up_to_100_and_their_parts_to_them() {
+    var groups = partition(510, 510, 0);
+    var parts = groups.divide(0, List.of(group(200), group(310)));
     assertThat(List.of(groups.get(0), groups.get(1), groups.get(2), parts.get(0), parts.get(1)))
         .map(each -> String.valueOf(each.percent()))
-        .containsExactly("50", "50", "0", "17", "33");
+        .containsExactly("50", "50", "0", "19", "31");
+  }
+
+  @Test
+  void a_group_that_bars_show_anyway_is_exact() {
+    var groups =
+        threshold.partition(
+            List.of(new Partition.Group(Headcount.of(45), List.of(new Figure(45))), group(55)));
+    assertThat(List.of(groups.get(0), groups.get(1)))
+        .map(ThresholdTest::words)
+        .containsExactly("45: 45%", "55: 55%");
+  }
+
+  @Test
+  void a_line_shows_a_few_like_nobody_and_all_but_a_few_like_everybody() {
+    assertThat(line(0, 0, 0)).hasToString("[0, 0, 0]");
+    assertThat(line(0, 1, 0, 45)).hasToString("[null, null, null, 40]");
+    assertThat(line(90, 90, 90)).hasToString("[90, 90, 90]");
+    assertThat(line(90, 89, 90)).hasToString("[80, 80, 80]");
+  }
+
+  /** Of 90 installations. */
+  private List<@Nullable Figure> line(int... counts) {
+    var days = new TreeMap<LocalDate, Trend.Day>();
+    IntStream.of(counts)
+        .forEach(
+            count ->
+                days.put(
+                    DAY.plusDays(days.size()),
+                    new Trend.Day(Headcount.of(count), Headcount.of(90 - count))));
+    return days.keySet().stream().map(Trend.of(days, threshold)::get).toList();
+  }
+
+  private @Nullable Proportion share(long count, long total) {
+    return threshold.proportion(Headcount.of(count), Headcount.of(total - count), NONE);
+  }
+
+  private Partition partition(long... counts) {
+    return threshold.partition(LongStream.of(counts).mapToObj(ThresholdTest::group).toList());
+  }
+
+  private static Partition.Group group(long installations) {
+    return new Partition.Group(Headcount.of(installations), List.of());
+  }
+
+  private static String words(@Nullable Proportion share) {
+    return requireNonNull(share).count() == null
+        ? "fewer than " + share.fewerThan()
+        : share.count()
+            + ": "
+            + share.percent()
+            + (share.percentAtMost() == null ? "" : " to " + share.percentAtMost())
+            + "%";
   }
 }

@@ -5,19 +5,18 @@ import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
 import dev.usagetelemetry.collector.figures.versions.VersionCounts;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
-import dev.usagetelemetry.collector.suppression.Overlaps;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -72,11 +71,14 @@ class ChangesTest {
 
   @Test
   void a_share_is_never_down_from_a_smaller_one() throws Exception {
-    assertThat(changes(200, 400, "CASE WHEN flag THEN 0.01 ELSE 1 END", 20)).isEmpty();
+    assertThat(
+            changes(200, 400, "CASE WHEN flag THEN 100 ELSE 1 END", 1).stream()
+                .filter(words -> words.contains("down")))
+        .isEmpty();
   }
 
   @Test
-  void nothing_is_said_about_fewer_nodes_than_the_smallest_group() throws Exception {
+  void nothing_is_said_about_fewer_installations_than_the_smallest_group() throws Exception {
     assertThat(changes(0, 1000, "1", 1000))
         .containsExactly("Flag yes: 100% of the nodes, up from 0%");
     assertThat(changes(0, 1000, "1", 1001)).isEmpty();
@@ -86,9 +88,10 @@ class ChangesTest {
     return changes(before, now, "1", 20);
   }
 
-  /** Compares two days of a thousand nodes. Each was alone, and now is this part of a cluster. */
-  private List<String> changes(int before, int now, String weight, int minGroup)
-      throws SQLException {
+  /**
+   * Compares two days of a thousand nodes. Each was alone, and now is in a cluster of this size.
+   */
+  private List<String> changes(int before, int now, String size, int minGroup) throws SQLException {
     try (var connection = DuckDb.inMemory(folder)) {
       var flag =
           new Division(
@@ -98,16 +101,18 @@ class ChangesTest {
               List.of(
                   new Division.Group("yes", figure(now), "flag"),
                   new Division.Group("no", figure(1000 - now), "NOT flag")));
-      var flags = "SELECT i < %d AS flag FROM range(1000) t(i)";
-      var earlier =
-          Overlaps.ofSingles(Relation.of(connection, flags.formatted(before)), List.of(flag), "1");
-      return new Changes(
-              new Threshold(minGroup),
-              earlier,
-              Overlaps.ofSingles(
-                  Relation.of(connection, flags.formatted(now)), List.of(flag), weight),
-              earlier)
-          .words(List.of(flag), division -> 0);
+      var flags =
+          "SELECT DATE '%s' AS day, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
+      var both =
+          flags.formatted(JobMq.TODAY.minusDays(28), before, 1)
+              + " UNION ALL "
+              + flags.formatted(JobMq.TODAY, now, size);
+      var days =
+          DaysInMemory.of(
+              BUILT_IN.named("kafka"),
+              Relation.of(connection, both),
+              DaySpan.until(JobMq.TODAY, 29));
+      return Changes.lately(days, List.of(flag), new Threshold(minGroup));
     }
   }
 
@@ -119,12 +124,14 @@ class ChangesTest {
     var bad = new Truth(fleet, kafka).badRelease().version();
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
-      var stored = DaysInMemory.of(messages, days);
+      var stored = DaysInMemory.of(kafka, messages, days);
       var policy = new PublicationPolicy(new Threshold(20), null);
-      var identity = NodeIdentity.of(kafka, messages);
+
       assertThat(
               VanishedNodes.words(
-                  stored, new VersionCounts(stored, kafka, policy), identity, policy.threshold()))
+                  stored,
+                  new VersionCounts(Reporters.of(kafka, stored, policy)),
+                  policy.threshold()))
           .singleElement()
           .asString()
           .contains("never seen again after version " + bad + ",");

@@ -3,9 +3,10 @@ package dev.usagetelemetry.collector.figures.versions;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -30,11 +31,10 @@ class TrendChartsTest {
           SELECT DATE '2026-11-27' AS day, unnest(v) AS version
           FROM (VALUES (['4.4.0', '4.1.1', '3.9.1', '4.0.0', '4.3.1', '4.3.1'])) t(v)
           """);
+      var days = DaysInMemory.of(kafka, messages, DaySpan.day(LocalDate.of(2026, 11, 27)));
       var versions =
           new VersionCounts(
-              DaysInMemory.of(messages, DaySpan.day(LocalDate.of(2026, 11, 27))),
-              kafka,
-              new PublicationPolicy(new Threshold(1), null));
+              Reporters.of(kafka, days, new PublicationPolicy(new Threshold(1), null)));
       assertThat(VersionCharts.overTime(versions).columns())
           .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
     }

@@ -3,12 +3,15 @@ package dev.usagetelemetry.collector.figures.versions;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
+import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.exposure.Stacks;
+import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -28,7 +31,8 @@ class VersionChartsTest {
   private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
 
   @TempDir Path folder;
-  private VersionCharts charts;
+  private Chart now;
+  private Chart spread;
   private List<Headline> headlines;
 
   @BeforeEach
@@ -53,18 +57,14 @@ class VersionChartsTest {
           UNION ALL SELECT DATE '2026-11-27',
             unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '2', '2'])
           """);
-      var versions =
-          new VersionCounts(DaysInMemory.of(messages, DaySpan.until(DAY, 2)), kafka, policy);
-      var nodes = new NodesOfDay(DAY, messages.where("day = DATE '2026-11-27'"));
-      var inUse = VersionsInUse.of(nodes, versions, "1");
-      charts = new VersionCharts(versions, inUse, policy.threshold());
-      headlines = new ArrayList<>(new VersionHeadlines(versions, inUse, policy).headlines(inUse));
-      SupportHeadline.of(
-              versions,
-              inUse,
-              VersionsInUse.of(nodes.where("false"), versions, "1"),
-              policy.threshold())
-          .ifPresent(headlines::add);
+      var days = DaysInMemory.of(kafka, messages, DaySpan.until(DAY, 2));
+      var reporters = Reporters.of(kafka, days, policy);
+      var versions = new VersionCounts(reporters);
+      var stacks = new Stacks(kafka, reporters.active(), policy.threshold());
+      now = new VersionCharts(versions, DAY).now(reporters.active());
+      spread = new VersionCharts(versions, DAY).spread().orElseThrow();
+      headlines = new ArrayList<>(new VersionHeadlines(versions, stacks, reporters).headlines());
+      new SupportHeadlines(stacks, reporters).own().ifPresent(headlines::add);
     }
   }
 
@@ -82,7 +82,7 @@ class VersionChartsTest {
 
   @Test
   void a_version_has_one_name_and_the_newest_comes_first() {
-    var now = charts.charts().get(0);
+
     assertThat(now.rows())
         .extracting(Row::name, row -> row.values().get(1))
         .containsExactly(
@@ -95,7 +95,7 @@ class VersionChartsTest {
 
   @Test
   void a_release_spreads_from_its_first_day() {
-    var spread = charts.charts().get(1);
+
     assertThat(spread.columns()).startsWith("days since release", "4.4.0", "4.3.1");
     assertThat(spread.rows().get(0).values()).startsWith(0, 10.0);
     assertThat(spread.rows().get(1).values()).startsWith(1, 20.0);

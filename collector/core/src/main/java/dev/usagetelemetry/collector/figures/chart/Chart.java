@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param words its description for people
  * @param columns of the table
  * @param rows of the table; the first cell names the row
- * @param installations of each row that counts nodes; a number is missing if it is too small to be
+ * @param installations that have a node in each row; a number is missing if it is too small to be
  *     shown, and the list if none can be
  * @param labels of the rows for people, if they differ from the first cells
  */
@@ -42,6 +42,27 @@ public record Chart(
       String id, String title, String words, Kind kind, List<String> columns, List<Row> rows) {
     this(id, title, words, kind, columns, rows, List.of(), List.of());
   }
+
+  /**
+   * A chart of shares, whose third column is a percentage. If any of them is a range, that column
+   * has the lower ends, and a last one is added for the upper ends.
+   */
+  public static Chart ofShares(
+      String id, String title, String words, List<String> columns, List<Share> shares) {
+    var hasRange = shares.stream().anyMatch(share -> share.percentAtMost() != null);
+    return new Chart(
+        id,
+        title,
+        words,
+        Kind.SHARES,
+        hasRange ? Stream.concat(columns.stream(), Stream.of("percent at most")).toList() : columns,
+        shares.stream()
+            .map(share -> hasRange ? share.row().with(share.percentAtMost()) : share.row())
+            .toList());
+  }
+
+  /** A row of a chart of shares, and the upper end of its percentage if that is a range. */
+  public record Share(Row row, @Nullable Figure percentAtMost) {}
 
   public Chart withInstallations(List<@Nullable Figure> numbers) {
     return new Chart(id, title, words, kind, columns, rows, numbers, labels);

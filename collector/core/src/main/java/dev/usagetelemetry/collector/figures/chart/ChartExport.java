@@ -10,7 +10,7 @@ public final class ChartExport {
   private static final int HISTORY_DAYS = 60;
 
   private static final Metric HEADLINE =
-      new Metric("headline", "A number at the top of the page, such as installations in a month");
+      new Metric("headline", "A number at the top of the page, such as the active installations");
   private static final Metric TREND =
       new Metric("trend", "The last number of each line of a chart over time");
   private static final Metric GROUP_NODES =
@@ -37,13 +37,13 @@ public final class ChartExport {
   private static final Table GROUPS =
       new Table(
           "groups",
-          "The nodes of the last day, divided by each field",
+          "The nodes of the active installations, divided by each field",
           List.of(
               Table.PRODUCT,
               new Column("field", "VARCHAR", "such as environment.javaVersion"),
               new Column("value", "VARCHAR", "a word, a range, 'other' or 'absent'"),
               new Column("nodes", "BIGINT", "with this value"),
-              new Column("installations", "BIGINT", "the same for clusters and single servers")));
+              new Column("installations", "BIGINT", "that have such a node")));
 
   private static final Table TRENDS =
       new Table(

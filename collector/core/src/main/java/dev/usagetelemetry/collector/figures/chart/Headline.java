@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures.chart;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param id within its product
  * @param number the lower end, if it is a range; null if it is hidden
  * @param atMost the upper end of a range
- * @param fewerThan in place of a hidden number: a count, not a percentage
+ * @param fewerThan in place of a hidden number: a count of installations, not a percentage
  * @param unit what follows the number, such as "%"
  * @param words what it is the number of
  */
@@ -27,10 +28,18 @@ public record Headline(
     this(id, number, null, null, unit, words);
   }
 
-  /** A percentage, or "fewer than 20". */
-  public static Headline of(String id, Proportion share, String words) {
+  /** A percentage, a range of them, or "fewer than 20". */
+  public static Headline of(
+      String id, Proportion share, ActiveInstallations.Among among, String predicate) {
+    var unit = share.percent() == null ? "installations " : "of the nodes ";
+    var words = among == ActiveInstallations.Among.NODES ? unit + predicate : predicate;
     return new Headline(
-        id, share.percent(), null, share.fewerThan(), share.percent() == null ? "" : "%", words);
+        id,
+        share.percent(),
+        share.percentAtMost(),
+        share.fewerThan(),
+        share.percent() == null ? "" : "%",
+        words);
   }
 
   /** What people read right after the number, or in its place. */

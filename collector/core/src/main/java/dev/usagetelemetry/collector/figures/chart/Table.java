@@ -14,6 +14,9 @@ public record Table(String name, String about, List<Column> columns) {
 
   public static final Column PRODUCT = new Column("product", "VARCHAR", "its id, such as kafka");
 
+  public static final Column PERCENT_AT_MOST =
+      new Column("percent_at_most", "DOUBLE", "if percent is the lower end of a range");
+
   /** The statement that creates it. */
   public String create() {
     var types = columns.stream().map(column -> column.name() + " " + column.type()).toList();

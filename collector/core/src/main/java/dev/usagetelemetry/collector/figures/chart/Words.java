@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.chart;
 
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
 import java.util.List;
@@ -33,10 +34,18 @@ public final class Words {
         .collect(Collectors.joining(" "));
   }
 
-  /** "12%", or "fewer than 20 nodes". */
+  /** "12%", "12 to 38%", or "fewer than 20 installations". */
   public static String share(Proportion share) {
-    return share.percent() == null
-        ? "fewer than " + share.fewerThan() + " nodes"
-        : share.percent() + "%";
+    if (share.percent() == null) {
+      return "fewer than " + share.fewerThan() + " installations";
+    }
+    return share.percent()
+        + (share.percentAtMost() == null ? "" : " to " + share.percentAtMost())
+        + "%";
+  }
+
+  /** Whom the charts of the active installations count. */
+  public static String active(ActiveInstallations active) {
+    return "of the installations that reported " + active.week().words();
   }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,9 +25,9 @@ public record Components(@Nullable String keys, @Nullable String versions) {
   private static final String BETWEEN = "\u001f";
 
   /** The two columns, as SQL. Only a fake message has more than 30 components. */
-  public static String columns(Product product, NodesOfDay nodes) throws SQLException {
+  public static String columns(Product product, Relation nodes) throws SQLException {
     var exist =
-        nodes.messages().columns().contains(COLUMN)
+        nodes.columns().contains(COLUMN)
             && product
                 .field(COLUMN)
                 .filter(field -> field.kind() == SchemaField.Kind.MAP)

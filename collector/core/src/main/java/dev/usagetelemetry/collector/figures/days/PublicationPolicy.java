@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param threshold hides small groups
  * @param versions the listed releases; null if there is no list
  * @param crossed the fields to show by version, size, environment and Java version
- * @param withTests whether the shares count tests too
+ * @param withTests whether short-lived nodes count as installations, and in the sums of uses
  * @param withServices whether service labels are shown
  */
 public record PublicationPolicy(
@@ -87,11 +87,23 @@ public record PublicationPolicy(
       return plain;
     }
     var listed = versions.release(product, version).map(Release::version);
-    return threshold.isOwnFleet()
+    return threshold.hidesNothing()
         ? listed.orElse(plain)
         : listed
             .or(() -> versions.line(product, version).map(Release::version))
             .orElse(Grouping.OTHER);
+  }
+
+  /**
+   * Whether a component may be named. Anybody can post a key, so a page for others names only those
+   * that a built-in profile, a schema, a list of versions or an advisory knows.
+   */
+  public boolean isNamed(String componentKey, Products products) {
+    var id = Products.idOfComponent(componentKey);
+    return threshold.hidesNothing()
+        || products.knows(id)
+        || !listed(id).isEmpty()
+        || advisories.of(id).isPresent();
   }
 
   /** Whether a list has this very version. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.deprecations;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -46,7 +47,8 @@ public record DeprecatedFeature(
    *     the next three
    * @param users null if they are too few, and so is {@code percent}
    * @param fewerThan in place of {@code users}
-   * @param notReporting those whose messages lack the field; null if there are some, but too few
+   * @param percentAtMost if {@code percent} is the lower end of a range
+   * @param notReporting those whose messages lack the field; null if they or the others are too few
    */
   public record Week(
       LocalDate since,
@@ -55,6 +57,7 @@ public record DeprecatedFeature(
       @Nullable Figure users,
       @Nullable Figure fewerThan,
       @Nullable Figure percent,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
       @Nullable Figure notReporting) {}
 
   /** How far a {@link Window} reaches back. */

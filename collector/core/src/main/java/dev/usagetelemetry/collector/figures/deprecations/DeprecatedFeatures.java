@@ -1,7 +1,5 @@
 package dev.usagetelemetry.collector.figures.deprecations;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Bound;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Reach;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
@@ -9,25 +7,22 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Windo
 import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.figures.use.FeatureUsers;
-import dev.usagetelemetry.collector.figures.use.FeatureUsers.Among;
-import dev.usagetelemetry.collector.figures.use.FeatureUsers.Whom;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
-import dev.usagetelemetry.collector.figures.use.Users;
+import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Eras;
-import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the figures of "Can we remove it?". "None" makes somebody remove a feature, so they count
@@ -38,7 +33,7 @@ public final class DeprecatedFeatures {
   private static final int WEEKS = 8;
 
   private final List<Deprecation> deprecations;
-  private final StoredDays days;
+  private final Messages days;
   private final Threshold threshold;
   private final Among among;
   private final FeatureUsers users;
@@ -46,11 +41,9 @@ public final class DeprecatedFeatures {
 
   private DeprecatedFeatures(Reporters reporters) throws SQLException {
     this.deprecations = reporters.product().deprecations();
-    this.days = reporters.days();
+    this.days = reporters.messages();
     this.threshold = reporters.threshold();
-    var installations = reporters.counts().onLastDay();
-    this.among =
-        installations.isRange() || installations.atMost() == 0 ? Among.NODES : Among.INSTALLATIONS;
+    this.among = reporters.active().among();
     var isUsed =
         deprecations.stream()
             .map(each -> Eras.ifReportable(reporters.product(), each, isUsed(each)))
@@ -59,11 +52,10 @@ public final class DeprecatedFeatures {
     this.users =
         new FeatureUsers(
             days,
-            reporters.identity(),
-            among,
+            reporters.active(),
             isUsed,
             Stream.concat(weeks(days).stream(), periods).toList());
-    this.history = new UseHistory(days, isUsed, threshold);
+    this.history = new UseHistory(reporters, isUsed);
   }
 
   /** The most used first. Reads no message if nothing is deprecated. */
@@ -73,8 +65,11 @@ public final class DeprecatedFeatures {
       return List.of();
     }
     var all = new DeprecatedFeatures(reporters);
-    return IntStream.range(0, all.deprecations.size())
-        .mapToObj(at -> all.feature(at, headings))
+    var features = new ArrayList<DeprecatedFeature>();
+    for (var at = 0; at < all.deprecations.size(); at++) {
+      features.add(all.feature(at, headings));
+    }
+    return features.stream()
         .sorted(
             Comparator.comparing((DeprecatedFeature each) -> each.lately().reporting() == null)
                 .thenComparing(each -> each.lately().users(), TallyCharts.MOST_FIRST)
@@ -96,15 +91,17 @@ public final class DeprecatedFeatures {
   }
 
   /** The earlier ones are whole, since a part of a week has fewer users of a rare feature. */
-  private static List<DaySpan> weeks(StoredDays days) {
+  private static List<DaySpan> weeks(Messages days) {
     var weeks = new ArrayList<>(List.of(days.lately(InstallationCounts.WEEK)));
-    while (weeks.size() < Math.min(WEEKS, days.span().days() / InstallationCounts.WEEK)) {
-      weeks.add(DaySpan.until(days.span().to().minusWeeks(weeks.size()), InstallationCounts.WEEK));
+    while (weeks.size()
+        < Math.min(
+            WEEKS, new DaySpan(days.span().from(), days.end()).days() / InstallationCounts.WEEK)) {
+      weeks.add(DaySpan.until(days.end().minusWeeks(weeks.size()), InstallationCounts.WEEK));
     }
     return weeks;
   }
 
-  private DeprecatedFeature feature(int at, Headings headings) {
+  private DeprecatedFeature feature(int at, Headings headings) throws SQLException {
     var each = deprecations.get(at);
     return new DeprecatedFeature(
         each.feature(),
@@ -120,35 +117,42 @@ public final class DeprecatedFeatures {
 
   private Window window(int at, Reach reach) {
     var span = days.lately(reach.days());
-    var share = share(users.of(at, span, Whom.EVERYBODY));
+    var share = users.of(at, span).share(threshold);
     var countsUses = deprecations.get(at).fields().get(0).meaning() == SchemaField.Meaning.USES;
     return new Window(
         reach,
         use(at, span),
         users.isLowerBound(at, span) ? Bound.LOWER : Bound.EXACT,
-        share == null
-            ? null
-            : threshold.roundedPartOf(share, users.of(at, span, Whom.SHORT_LIVED).count()),
-        countsUses ? history.timeCounted(at, days.span().last(reach.days())) : null);
+        share == null ? null : threshold.roundedPartOf(share, users.shortLived(at, span)),
+        countsUses && share != null
+            ? history.timeCounted(at, days.span().last(reach.days()))
+            : null);
   }
 
   private Week use(int at, DaySpan span) {
-    var counted = users.of(at, span, Whom.EVERYBODY);
-    var others = threshold.roundedOrZero(Math.round(counted.all() - counted.reporting()));
-    var share = share(counted);
-    return share == null
-        ? new Week(span.from(), span.to(), null, null, null, null, others)
-        : new Week(
-            span.from(),
-            span.to(),
-            threshold.rounded(counted.total()),
-            share.count(),
-            share.fewerThan(),
-            share.percent(),
-            others);
-  }
-
-  private @Nullable Proportion share(Users counted) {
-    return threshold.proportionOfRounded(counted.seen(), counted.count(), counted.total());
+    var counted = users.of(at, span);
+    var share = counted.share(threshold);
+    var others = threshold.rounded(counted.silent());
+    if (share == null) {
+      // Beside a total that a reader knows, the others would tell of the few who report.
+      return new Week(
+          span.from(),
+          span.to(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          counted.isReported() ? null : threshold.count(counted.silent()));
+    }
+    return new Week(
+        span.from(),
+        span.to(),
+        share.total(),
+        share.count(),
+        share.fewerThan(),
+        share.percent(),
+        share.percentAtMost(),
+        others);
   }
 }

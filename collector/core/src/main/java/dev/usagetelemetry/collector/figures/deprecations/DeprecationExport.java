@@ -30,6 +30,10 @@ public final class DeprecationExport {
           "deprecated_users_percent",
           "The users of a deprecated feature as a share of those that report its field, week by week");
 
+  private static final Metric DEPRECATED_USERS_PERCENT_AT_MOST =
+      new Metric(
+          "deprecated_users_percent_at_most",
+          "The upper end, if deprecated_users_percent is the lower end of a range");
   private static final Metric PERIOD_USERS =
       new Metric(
           "deprecated_period_users",
@@ -77,7 +81,8 @@ public final class DeprecationExport {
               new Column("percent", "DOUBLE", "the users as a share of these"),
               new Column("not_reporting", "BIGINT", "the others; NULL if they are too few"),
               new Column(
-                  "last_used", "DATE", "in all stored days; the end of its week, if few used it")));
+                  "last_used", "DATE", "in all stored days; the end of its week, if few used it"),
+              Table.PERCENT_AT_MOST));
 
   public static final List<Metric> METRICS =
       List.of(
@@ -86,6 +91,7 @@ public final class DeprecationExport {
           DEPRECATED_REPORTING,
           DEPRECATED_NOT_REPORTING,
           DEPRECATED_USERS_PERCENT,
+          DEPRECATED_USERS_PERCENT_AT_MOST,
           PERIOD_USERS,
           PERIOD_FEWER_THAN,
           TIME_COUNTED);
@@ -110,7 +116,9 @@ public final class DeprecationExport {
     var lastUse = feature.lastUse();
     for (var ago = 0; ago < feature.weeks().size(); ago++) {
       var week = feature.weeks().get(ago);
-      to.add(DEPRECATED_USERS_PERCENT, week.percent(), of.and("weeks_ago", String.valueOf(ago)));
+      var ofWeek = of.and("weeks_ago", String.valueOf(ago));
+      to.add(DEPRECATED_USERS_PERCENT, week.percent(), ofWeek);
+      to.add(DEPRECATED_USERS_PERCENT_AT_MOST, week.percentAtMost(), ofWeek);
       to.add(
           DEPRECATIONS,
           row.withDate(week.since())
@@ -120,7 +128,8 @@ public final class DeprecationExport {
               .with(week.reporting())
               .with(week.percent())
               .with(week.notReporting())
-              .withDate(lastUse == null ? null : lastUse.until()));
+              .withDate(lastUse == null ? null : lastUse.until())
+              .with(week.percentAtMost()));
     }
     for (var period : feature.periods()) {
       var use = period.use();

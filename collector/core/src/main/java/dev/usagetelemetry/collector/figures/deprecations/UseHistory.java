@@ -1,11 +1,15 @@
 package dev.usagetelemetry.collector.figures.deprecations;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
-import dev.usagetelemetry.collector.estimate.Days;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import static java.util.stream.Collectors.joining;
+
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.LastUse;
 import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,6 +17,8 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What each stored day has seen of the deprecated features, however long ago. */
@@ -24,13 +30,18 @@ final class UseHistory {
   private static final String SECONDS =
       "CASE WHEN \"countedFor\" >= 86340 THEN 86400 ELSE \"countedFor\" END";
 
-  /** Each list has a number for each feature. */
+  /** Each list has a number of nodes, or of seconds, for each feature. */
   private record DeprecatedOnDay(
       LocalDate day, List<Long> users, List<Long> reporting, List<Long> seconds)
       implements Days.Daily {}
 
-  private final StoredDays days;
+  /** For each feature, a lower bound of the installations with a use. */
+  private record UsingInstallations(LocalDate day, List<Long> users) implements Days.Daily {}
+
+  private final Messages days;
   private final Threshold threshold;
+  private final List<String> features;
+  private final Map<LocalDate, Headcount> nodes;
   private final List<DeprecatedOnDay> rows;
 
   /**
@@ -38,23 +49,37 @@ final class UseHistory {
    *
    * @param features whether a message shows a use, as SQL; NULL if it cannot tell
    */
-  UseHistory(StoredDays days, List<String> features, Threshold threshold) throws SQLException {
-    this.days = days;
-    this.threshold = threshold;
-    var sql =
-        "SELECT day, %s, %s, %s FROM messages GROUP BY 1"
-            .formatted(
-                features.stream().map("count(nullif(%s, false))"::formatted).toList(),
-                features.stream().map("count(%s)"::formatted).toList(),
-                features.stream()
-                    .map(
-                        isUsed -> "sum(if((%s) IS NULL, 0, %s))::BIGINT".formatted(isUsed, SECONDS))
-                    .toList());
-    this.rows = days.source().daily(DeprecatedOnDay.class, days.shown(), sql);
+  UseHistory(Reporters reporters, List<String> features) throws SQLException {
+    this.days = reporters.messages();
+    this.threshold = reporters.threshold();
+    this.features = features;
+    this.nodes = reporters.daily().all();
+    this.rows =
+        days.dailyStored(
+            DeprecatedOnDay.class,
+            days.shown(),
+            byDay(
+                "count(nullif(%s, false))",
+                "count(%s)", "sum(if((%s) IS NULL, 0, " + SECONDS + "))::BIGINT"));
+  }
+
+  /** A query with a list for each aggregate, which has a place for a feature. */
+  private String byDay(String... aggregates) {
+    return Stream.of(aggregates)
+        .map(aggregate -> features.stream().map(aggregate::formatted).toList().toString())
+        .collect(joining(", ", "SELECT day, ", " FROM messages GROUP BY 1"));
+  }
+
+  private long installationsUsing(int feature, LocalDate day) throws SQLException {
+    var sql = byDay(Headcount.atLeastSql("(%1$s)::INTEGER"));
+    return days.daily(UsingInstallations.class, DaySpan.day(day), List.of(sql))
+        .get(0)
+        .users()
+        .get(feature);
   }
 
   /** Of the feature at a place; null if no message shows a use. */
-  @Nullable LastUse lastUse(int feature) {
+  @Nullable LastUse lastUse(int feature) throws SQLException {
     var last =
         rows.stream()
             .filter(row -> row.users().get(feature) > 0)
@@ -62,10 +87,11 @@ final class UseHistory {
             .orElse(null);
     if (last == null) {
       return null;
-    } else if (threshold.count(last.users().get(feature)) != null) {
+    } else if (threshold.hidesNothing()
+        || threshold.count(installationsUsing(feature, last.day())) != null) {
       return new LastUse(last.day(), last.day());
     }
-    var end = days.span().to();
+    var end = days.end();
     var week =
         DaySpan.until(
             end.minusWeeks(ChronoUnit.WEEKS.between(last.day(), end)), InstallationCounts.WEEK);
@@ -80,10 +106,12 @@ final class UseHistory {
     var counted = 0.0;
     var most = 0L;
     for (var row : rows) {
-      long nodes = row.reporting().get(feature);
-      if (span.contains(row.day()) && threshold.nonZeroCount(nodes) != null) {
-        counted += (double) row.seconds().get(feature) / (nodes * DAY);
-        most = Math.max(most, nodes);
+      long reporting = row.reporting().get(feature);
+      if (span.contains(row.day())
+          && threshold.nonZeroCount(reporting) != null
+          && threshold.count(nodes.getOrDefault(row.day(), Headcount.NONE)) != null) {
+        counted += (double) row.seconds().get(feature) / (reporting * DAY);
+        most = Math.max(most, reporting);
       }
     }
     return threshold.percentOfTime(counted / span.days(), most);

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -7,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who ran a version or a component with a known vulnerability on the last day. The counts are
- * rounded, and include short-lived nodes.
+ * The active installations of which any node runs a version or a component with a known
+ * vulnerability. The counts are rounded, and include short-lived ones.
  *
  * @param among what is counted: "installations", or "nodes" if messages do not tell which belong
  *     together
@@ -24,6 +25,7 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
    * Those in one state. Count and percentage are null if they are too few.
    *
    * @param severity of their most severe advisory; null for all in this state
+   * @param percentAtMost if {@code percent} is the lower end of a range
    * @param fewerThan in place of a hidden count
    * @param shortLived those of them that were up for less than a day and seen on no other; null if
    *     they or the whole group are too few
@@ -33,6 +35,7 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
       @Nullable Severity severity,
       @Nullable Figure count,
       @Nullable Figure percent,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
       @Nullable Figure fewerThan,
       @Nullable Figure shortLived) {}
 
@@ -49,6 +52,7 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
       Severity severity,
       Figure count,
       Figure percent,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
       String fixed,
       String summary,
       String affects) {}

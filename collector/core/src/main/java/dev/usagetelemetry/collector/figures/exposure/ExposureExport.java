@@ -40,8 +40,8 @@ public final class ExposureExport {
               new Column("count", "BIGINT", "rounded; NULL if they are too few"),
               new Column("percent", "DOUBLE", "the same as a share"),
               new Column("fewer_than", "BIGINT", "in place of a number that is hidden"),
-              new Column(
-                  "short_lived", "BIGINT", "those of them that were up for less than a day")));
+              new Column("short_lived", "BIGINT", "those of them that were up for less than a day"),
+              Table.PERCENT_AT_MOST));
 
   private static final Table ADVISORIES =
       new Table(
@@ -56,7 +56,8 @@ public final class ExposureExport {
               new Column("percent", "DOUBLE", "the same as a share"),
               new Column("fixed", "VARCHAR", "the versions that fix it"),
               new Column("summary", "VARCHAR", "from its record"),
-              new Column("affects", "VARCHAR", "the name of the product, or of its component")));
+              new Column("affects", "VARCHAR", "the name of the product, or of its component"),
+              Table.PERCENT_AT_MOST));
 
   public static final List<Metric> METRICS =
       List.of(EXPOSURE_COUNT, EXPOSURE_FEWER_THAN, EXPOSURE_SHORT_LIVED, ADVISORY_AFFECTED);
@@ -79,7 +80,8 @@ public final class ExposureExport {
               .with(group.count())
               .with(group.percent())
               .with(group.fewerThan())
-              .with(group.shortLived()));
+              .with(group.shortLived())
+              .with(group.percentAtMost()));
     }
     for (var each : exposure.advisories()) {
       var severity = each.severity().word();
@@ -93,7 +95,8 @@ public final class ExposureExport {
               .with(each.percent())
               .withText(each.fixed())
               .withText(each.summary())
-              .withText(each.affects()));
+              .withText(each.affects())
+              .with(each.percentAtMost()));
     }
   }
 }

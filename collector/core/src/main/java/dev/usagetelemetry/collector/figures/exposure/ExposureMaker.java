@@ -12,10 +12,9 @@ import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
-import dev.usagetelemetry.collector.figures.exposure.Stack.Some;
+import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Partition;
-import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,30 +55,29 @@ public final class ExposureMaker {
     }
   }
 
-  private final List<Stack> stacks;
+  private final Stacks stacks;
   private final Map<String, Part> parts;
   private final Threshold threshold;
-  private final boolean areInstallations;
+  private final Among among;
 
   /** The positions of the stacks. */
   private final Map<Verdict, BitSet> byState = new EnumMap<>(Verdict.class);
 
   private final Map<Severity, BitSet> bySeverity = new EnumMap<>(Severity.class);
 
-  private ExposureMaker(List<Stack> stacks, Map<String, Part> parts, Threshold threshold) {
+  private ExposureMaker(Stacks stacks, Map<String, Part> parts, Among among, Threshold threshold) {
     this.stacks = stacks;
     this.parts = parts;
     this.threshold = threshold;
-    var installations = stacks.stream().mapToDouble(each -> each.all().installations()).sum();
-    this.areInstallations = threshold.nonZeroCount(Math.round(installations)) != null;
+    this.among = among;
     Stream.of(Verdict.values()).forEach(state -> byState.put(state, new BitSet()));
     Stream.of(Severity.values()).forEach(severity -> bySeverity.put(severity, new BitSet()));
-    IntStream.range(0, stacks.size()).forEach(this::classify);
+    IntStream.range(0, stacks.all().size()).forEach(this::classify);
   }
 
   /** Empty if no advisories were given for the product, nor for any of its components. */
   public static Optional<ExposureMaker> of(
-      Stacks stacks, Advisories advisories, Products products, Threshold threshold) {
+      Stacks stacks, Advisories advisories, Products products, Among among, Threshold threshold) {
     var positions = new HashMap<String, Map<String, List<Integer>>>();
     for (var at = 0; at < stacks.all().size(); at++) {
       for (var part : stacks.all().get(at).versions().entrySet()) {
@@ -99,14 +96,14 @@ public final class ExposureMaker {
                 id,
                 new Part(products.nameOf(id), new Findings(advisories, id, own.keySet()), own)));
     return parts.keySet().stream().anyMatch(id -> advisories.of(id).isPresent())
-        ? Optional.of(new ExposureMaker(stacks.all(), parts, threshold))
+        ? Optional.of(new ExposureMaker(stacks, parts, among, threshold))
         : Optional.empty();
   }
 
   private void classify(int stack) {
     var state = Verdict.UNAFFECTED;
     var severities = EnumSet.noneOf(Severity.class);
-    for (var version : stacks.get(stack).versions().entrySet()) {
+    for (var version : stacks.all().get(stack).versions().entrySet()) {
       var part = parts.get(version.getKey());
       if (part != null) {
         state = state.and(part.findings.verdict(version.getValue()));
@@ -117,30 +114,37 @@ public final class ExposureMaker {
     severities.stream().findFirst().map(bySeverity::get).ifPresent(group -> group.set(stack));
   }
 
-  /** The same in nodes, for all products together. */
-  public Shares nodes() {
-    return Shares.of(
-        threshold.partition(
-            byState.values().stream().map(some -> sum(some, Stack::all).nodes()).toList()));
+  /** The exposure in nodes, for all products together. */
+  public Risk nodes() {
+    return new Risk(threshold.partition(stacks.worstFirst(Among.NODES, states())));
+  }
+
+  /** In the order of a {@link Risk}. */
+  private List<BitSet> states() {
+    return Stream.of(Verdict.AFFECTED, Verdict.UNKNOWN, Verdict.UNAFFECTED)
+        .map(state -> requireNonNull(byState.get(state)))
+        .toList();
   }
 
   public Exposure exposure() {
-    var states = threshold.partition(counts(byState.values()));
-    var severities = states.divide(0, counts(bySeverity.values()));
+    var stacksByState = states();
+    var stacksBySeverity = List.copyOf(bySeverity.values());
+    var states = threshold.partition(stacks.worstFirst(among, stacksByState));
+    var severities = states.divide(Risk.YES, stacks.worstFirst(among, stacksBySeverity));
     var groups = new ArrayList<Group>();
-    byState.forEach(
-        (state, some) -> groups.add(group(state, null, states.get(groups.size()), some)));
-    var affected = new ArrayList<Group>();
-    bySeverity.forEach(
-        (severity, some) ->
-            affected.add(group(Verdict.AFFECTED, severity, severities.get(affected.size()), some)));
-    groups.addAll(1, affected);
+    groups.add(group(Verdict.AFFECTED, null, states, stacksByState, Risk.YES));
+    for (var severity : Severity.values()) {
+      groups.add(
+          group(Verdict.AFFECTED, severity, severities, stacksBySeverity, groups.size() - 1));
+    }
+    groups.add(group(Verdict.UNAFFECTED, null, states, stacksByState, Risk.NO));
+    groups.add(group(Verdict.UNKNOWN, null, states, stacksByState, Risk.UNKNOWN));
     var listed =
         hitsById().stream()
             .flatMap(hits -> row(hits, states, severities).stream())
             .limit(MOST_LISTED)
             .toList();
-    return new Exposure(areInstallations ? "installations" : "nodes", List.copyOf(groups), listed);
+    return new Exposure(among.word(), List.copyOf(groups), listed);
   }
 
   /** One vulnerability may be in several parts, as that of a protocol is. The most severe first. */
@@ -153,23 +157,32 @@ public final class ExposureMaker {
   }
 
   /** None if nobody is affected: that may be only because no version is known. */
-  public static Optional<Headline> headline(Exposure exposure) {
-    var affected = exposure.groups().get(0);
-    return Optional.of(new Proportion(affected.count(), affected.percent(), affected.fewerThan()))
+  public Optional<Headline> headline() {
+    return Optional.of(threshold.partition(stacks.worstFirst(among, states())).get(Risk.YES))
         .filter(share -> !share.isNobody())
         .map(
             share ->
-                Headline.of(Exposure.HEADLINE, share, "run a version with a known vulnerability"));
+                Headline.of(
+                    Exposure.HEADLINE, share, among, "run a version with a known vulnerability"));
   }
 
-  private Group group(Verdict state, @Nullable Severity severity, Proportion share, BitSet some) {
+  private Group group(
+      Verdict state,
+      @Nullable Severity severity,
+      Partition groups,
+      List<BitSet> worstFirst,
+      int place) {
+    var share = groups.get(place);
+    var worse = new BitSet();
+    worstFirst.subList(0, place).forEach(worse::or);
     return new Group(
         state,
         severity,
         share.count(),
         share.percent(),
+        share.percentAtMost(),
         share.fewerThan(),
-        threshold.roundedPartOf(share, count(some, Stack::shortLived)));
+        threshold.roundedPartOf(share, stacks.shortLived(among, worstFirst.get(place), worse)));
   }
 
   /**
@@ -182,12 +195,17 @@ public final class ExposureMaker {
     for (var hit : hits) {
       var own = hit.stacks();
       some.or(own);
-      if (threshold.nonZeroCount(count(own, Stack::all)) != null) {
+      if (threshold.count(stacks.group(among, own).members()) != null) {
         shown.add(hit);
       }
     }
-    var same = List.copyOf(bySeverity.values()).indexOf(some);
-    var share = same < 0 ? states.within(0, count(some, Stack::all)) : severities.get(same);
+    // An advisory that makes up the worst severity has that group's figures, however they are
+    // rounded.
+    var worstGroup = bySeverity.values().stream().filter(each -> !each.isEmpty()).findFirst();
+    var share =
+        worstGroup.filter(some::equals).isPresent()
+            ? severities.get(List.copyOf(bySeverity.values()).indexOf(some))
+            : states.within(Risk.YES, stacks.group(among, some));
     var count = share.count();
     var percent = share.percent();
     if (shown.isEmpty() || count == null || percent == null) {
@@ -200,6 +218,7 @@ public final class ExposureMaker {
             worst.severity(),
             count,
             percent,
+            share.percentAtMost(),
             shown.stream().map(ExposureMaker::fixes).collect(joining("; ")),
             worst.summary(),
             shown.stream().map(hit -> hit.part.name).collect(joining("; "))));
@@ -207,21 +226,5 @@ public final class ExposureMaker {
 
   private static String fixes(Hit hit) {
     return hit.advisory.fixes().stream().map(String::valueOf).collect(joining(", "));
-  }
-
-  private List<Long> counts(Collection<BitSet> groups) {
-    return groups.stream().map(some -> count(some, Stack::all)).toList();
-  }
-
-  private Some sum(BitSet some, Function<Stack, Some> which) {
-    return some.stream().mapToObj(stacks::get).map(which).reduce(Some.NONE, Some::plus);
-  }
-
-  private long count(BitSet some, Function<Stack, Some> which) {
-    var sum = sum(some, which);
-    // One node of a cluster is not nobody, and no estimate may lift a few nodes over the threshold.
-    return areInstallations
-        ? Math.min(sum.nodes(), Math.max(1, Math.round(sum.installations())))
-        : sum.nodes();
   }
 }

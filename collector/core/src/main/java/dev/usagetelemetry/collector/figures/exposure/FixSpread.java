@@ -3,16 +3,19 @@ package dev.usagetelemetry.collector.figures.exposure;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.VersionIndex;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.versions.VersionCounts;
-import dev.usagetelemetry.collector.figures.versions.VersionCounts.VersionOfDay;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Headcount;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import dev.usagetelemetry.collector.suppression.Trend;
 import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -37,12 +40,14 @@ public final class FixSpread {
   private static final int MOST_TRIED = 50;
 
   private final VersionCounts versions;
-  private final Map<LocalDate, List<VersionOfDay>> days;
+  private final Map<LocalDate, List<DailyNodes.Group>> days;
   private final VersionIndex index;
+  private final Threshold threshold;
 
-  public FixSpread(VersionCounts versions) {
+  public FixSpread(VersionCounts versions, Threshold threshold) {
+    this.threshold = threshold;
     this.versions = versions;
-    this.days = versions.rows().stream().collect(groupingBy(VersionOfDay::day));
+    this.days = versions.rows().stream().collect(groupingBy(DailyNodes.Group::day));
     this.index = new VersionIndex(versions.rows().stream().map(FixSpread::text).toList());
   }
 
@@ -52,14 +57,17 @@ public final class FixSpread {
    * @param advisories the most severe first
    */
   public Optional<Chart> chart(List<Advisory> advisories) {
-    var lines = new LinkedHashMap<String, BitSet>();
+    var lines = new LinkedHashMap<String, Map<LocalDate, Figure>>();
     for (var advisory : latestWithFixes(advisories)) {
-      var affected = index.affectedBy(advisory);
-      if (lines.size() < MOST_LINES
-          && days.keySet().stream()
-              .flatMap(day -> percent(day, affected).stream())
-              .anyMatch(percent -> !percent.isZero())) {
-        lines.put(advisory.id(), affected);
+      if (lines.size() < MOST_LINES) {
+        var affected = index.affectedBy(advisory);
+        var line =
+            Trend.withoutTellingGaps(
+                days.keySet().stream().collect(toMap(day -> day, day -> percent(day, affected))),
+                threshold);
+        if (line.values().stream().anyMatch(percent -> !percent.isZero())) {
+          lines.put(advisory.id(), line);
+        }
       }
     }
     var header = Stream.concat(Stream.of("day"), lines.keySet().stream()).toList();
@@ -67,7 +75,7 @@ public final class FixSpread {
         Row.daily(
             versions.days(),
             List.copyOf(lines.keySet()),
-            (day, id) -> percent(day, requireNonNull(lines.get(id))));
+            (day, id) -> Optional.ofNullable(requireNonNull(lines.get(id)).get(day)));
     var words =
         "Percent of all nodes, short-lived ones included, that still ran a version which one of the latest"
             + " advisories affects. Of advisories with the same fixes, it shows the most severe."
@@ -89,16 +97,16 @@ public final class FixSpread {
   }
 
   private Optional<Figure> percent(LocalDate day, BitSet affected) {
-    var nodes = new HashMap<String, Long>();
+    var with = new HashMap<String, Headcount>();
+    var without = new HashMap<String, Headcount>();
     for (var row : days.getOrDefault(day, List.of())) {
-      if (affected.get(index.position(text(row)))) {
-        nodes.merge(versions.nameOf(row.version()), row.nodes(), Long::sum);
-      }
+      (affected.get(index.position(text(row))) ? with : without)
+          .merge(versions.nameOf(row.value()), row.nodes(), Headcount::plus);
     }
-    return Optional.ofNullable(versions.on(day).share(nodes)).map(Proportion::percent);
+    return Optional.ofNullable(versions.on(day).percent(with, without));
   }
 
-  private static String text(VersionOfDay row) {
-    return requireNonNullElse(row.version(), "");
+  private static String text(DailyNodes.Group row) {
+    return requireNonNullElse(row.value(), "");
   }
 }

@@ -1,27 +1,30 @@
 package dev.usagetelemetry.collector.figures.fields;
 
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import static java.util.Objects.requireNonNull;
+
+import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
-import dev.usagetelemetry.collector.suppression.Division.Group;
-import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Overlaps;
-import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
+import dev.usagetelemetry.collector.suppression.Headcount;
+import dev.usagetelemetry.collector.suppression.Histograms;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
- * Says in words which groups have grown or shrunk most since another day. It compares the same
- * groups on both days, and keeps silent about what chance explains.
+ * Says in words which groups have grown or shrunk most in a month. It compares the last day with an
+ * earlier one, and keeps silent about what chance explains.
  */
 public final class Changes {
 
@@ -36,133 +39,116 @@ public final class Changes {
   private static final double SMALLEST = 0.02;
   private static final Comparator<Change> LARGEST = Comparator.comparingDouble(Change::size);
 
-  private final Threshold threshold;
-  private final Overlaps before;
-  private final Overlaps now;
-  private final Overlaps everybodyBefore;
+  private record Change(String words, double size) {}
 
-  /**
-   * Compares two days.
-   *
-   * @param before counts of the same divisions as {@code now}, or of some of them
-   * @param everybodyBefore the same with the short-lived nodes
-   */
-  Changes(Threshold threshold, Overlaps before, Overlaps now, Overlaps everybodyBefore) {
-    this.everybodyBefore = everybodyBefore;
-    this.threshold = threshold;
-    this.before = before;
-    this.now = now;
+  /** In place of a {@link Division#groupNumber}, for the nodes without a value. */
+  private static final int NO_VALUE = -1;
+
+  /** The nodes of one day, by the numbers of their groups in one division. */
+  private record Day(Map<String, Headcount> groups) {
+
+    Headcount in(int number) {
+      return groups.getOrDefault(String.valueOf(number), Headcount.NONE);
+    }
+
+    Headcount all() {
+      return Headcount.sum(groups.values());
+    }
+
+    double share(int number) {
+      return in(number).shares() / all().shares();
+    }
   }
 
-  /**
-   * What has changed in about a month.
-   *
-   * @param charts of the last day, whose shares the sentences repeat
-   * @param isCharted whom they count, as SQL, but for the short-lived nodes of some versions
-   */
+  private Changes() {}
+
+  /** The sentences, about the largest change first; one at most for each division. */
   public static List<String> lately(
-      StoredDays days, DayCharts charts, String isCharted, String weight, Threshold threshold)
-      throws SQLException {
+      Messages messages, List<Division> divisions, Threshold threshold) throws SQLException {
+    var last = messages.span().to();
     for (int ago : DAYS_AGO) {
-      var before = days.on(days.span().to().minusDays(ago)).messages();
-      if (!before.isEmpty()) {
-        var divisions = charts.settings();
-        var earlier = before.where(isCharted);
-        var later = days.lastDay().messages().where(isCharted);
-        var from = reported(earlier, divisions);
-        var to = reported(later, divisions);
-        return new Changes(
-                threshold,
-                Overlaps.ofSingles(earlier, divisions, weight),
-                Overlaps.ofSingles(later, divisions, weight),
-                Overlaps.ofSingles(before, divisions, weight))
-            .words(
-                divisions,
-                each -> Math.abs(to[divisions.indexOf(each)] - from[divisions.indexOf(each)]));
+      var earlier = DaySpan.day(last.minusDays(ago));
+      if (!messages.stored(earlier).isEmpty()) {
+        var before = count(messages.during(earlier), divisions);
+        var now = count(messages.during(DaySpan.day(last)), divisions);
+        return IntStream.range(0, divisions.size())
+            .boxed()
+            .flatMap(
+                at -> largest(divisions.get(at), before.get(at), now.get(at), threshold).stream())
+            .sorted(LARGEST.reversed())
+            .limit(MOST)
+            .map(Change::words)
+            .toList();
       }
     }
     return List.of();
   }
 
-  private record Reported(long all, List<Long> nodes) {}
-
-  /** The share of the nodes that have a value, for each division. */
-  private static double[] reported(Relation nodes, List<Division> divisions) throws SQLException {
-    var counts =
+  private static List<Day> count(Relation nodes, List<Division> divisions) throws SQLException {
+    var numbers =
         divisions.stream()
             .map(
                 each ->
-                    "count(%s)".formatted(DuckDb.quoteIdentifier(Collections.min(each.columns()))))
+                    "if(%s IS NULL, %s, %s)"
+                        .formatted(
+                            DuckDb.quoteIdentifier(Collections.min(each.columns())),
+                            NO_VALUE,
+                            each.groupNumber()))
             .toList();
-    var row = Records.one(Reported.class, nodes, "count(*), " + counts);
-    return row.nodes().stream().mapToDouble(some -> (double) some / row.all()).toArray();
+    return Histograms.of(nodes, numbers).stream().map(Day::new).toList();
   }
 
-  private record Change(String words, double size) {}
+  private static Optional<Change> largest(
+      Division division, Day before, Day now, Threshold threshold) {
+    var changes = new ArrayList<Change>();
+    for (var at = 0; at < division.groups().size(); at++) {
+      var group = division.groups().get(at);
+      // "No" says the same as "yes".
+      if (!group.condition().isEmpty()
+          && !Set.of(Division.NO, Division.ABSENT, Division.UNKNOWN).contains(group.value())) {
+        change(division.title() + " " + group.label(), at + 1, before, now, threshold)
+            .ifPresent(changes::add);
+      }
+    }
+    return changes.stream().max(LARGEST);
+  }
 
   /**
-   * The sentences, about the largest change first; one at most for each division.
-   *
-   * @param explained by how much the share of nodes without a value has moved. A field that is new,
-   *     renamed or dropped is no change in use
+   * A z-test of two proportions: if both days draw n1 and n2 installations from a population with
+   * the pooled share p, their shares differ with the variance p(1 - p)(1/n1 + 1/n2). The nodes of a
+   * cluster change together, so n counts installations.
    */
-  List<String> words(List<Division> divisions, ToDoubleFunction<Division> explained) {
-    return divisions.stream()
-        .flatMap(
-            division ->
-                division.groups().stream()
-                    .filter(group -> !group.condition().isEmpty())
-                    // "No" says the same as "yes".
-                    .filter(
-                        group ->
-                            !Set.of(Division.NO, Division.ABSENT, Division.UNKNOWN)
-                                .contains(group.value()))
-                    .flatMap(
-                        group ->
-                            change(division, group, explained.applyAsDouble(division)).stream())
-                    .max(LARGEST)
-                    .stream())
-        .sorted(LARGEST.reversed())
-        .limit(MOST)
-        .map(Change::words)
-        .toList();
-  }
-
-  private Optional<Change> change(Division division, Group group, double explained) {
-    // Nodes of a cluster change together, so chance depends on the number of installations.
-    var allBefore = before.all(Measure.INSTALLATIONS);
-    var allNow = now.all(Measure.INSTALLATIONS);
-    var inBefore = before.in(Measure.INSTALLATIONS, division, group);
-    var inNow = now.in(Measure.INSTALLATIONS, division, group);
-    var share = (inBefore + inNow) / (allBefore + allNow);
-    var deviation = Math.sqrt(share * (1 - share) * (1 / allBefore + 1 / allNow));
-    var growth = inNow / allNow - inBefore / allBefore;
-    var size = Math.abs(growth) - explained;
-    var nodes = before.in(Measure.NODES, division, group);
-    var from =
-        percent(
-            nodes == 0 || nodes == before.all(Measure.NODES) ? everybodyBefore : before,
-            division,
-            group);
-    var to =
-        group
-            .nodes()
-            .wholePercentOf(threshold.total(division.groups().stream().map(Group::nodes).toList()));
-    if (from == null) {
+  private static Optional<Change> change(
+      String name, int number, Day before, Day now, Threshold threshold) {
+    var allBefore = before.all().shares();
+    var allNow = now.all().shares();
+    var pooled =
+        (before.share(number) * allBefore + now.share(number) * allNow) / (allBefore + allNow);
+    var deviation = Math.sqrt(pooled * (1 - pooled) * (1 / allBefore + 1 / allNow));
+    var growth = now.share(number) - before.share(number);
+    // A field that is new, renamed or dropped is no change in use.
+    var size = Math.abs(growth) - Math.abs(now.share(NO_VALUE) - before.share(NO_VALUE));
+    var from = share(before, number, threshold);
+    var to = share(now, number, threshold);
+    if (!(size >= Math.max(SMALLEST, CHANCE * deviation)) || from.isEmpty() || to.isEmpty()) {
       return Optional.empty();
     }
     // The sentence counts nodes, and a few large clusters can move them the other way.
-    if (!(size >= Math.max(SMALLEST, CHANCE * deviation)) || to.compareTo(from) * growth <= 0) {
+    if (requireNonNull(to.get().percent()).compareTo(requireNonNull(from.get().percent())) * growth
+        <= 0) {
       return Optional.empty();
     }
     var words =
-        "%s %s: %s%% of the nodes, %s from %s%%"
-            .formatted(division.title(), group.label(), to, growth > 0 ? "up" : "down", from);
+        "%s: %s of the nodes, %s from %s"
+            .formatted(
+                name, Words.share(to.get()), growth > 0 ? "up" : "down", Words.share(from.get()));
     return Optional.of(new Change(words, size));
   }
 
-  private @Nullable Figure percent(Overlaps day, Division division, Group group) {
-    return threshold.roundedPercent(
-        Math.round(day.in(Measure.NODES, division, group)), Math.round(day.all(Measure.NODES)));
+  private static Optional<Proportion> share(Day day, int number, Threshold threshold) {
+    return Optional.ofNullable(
+            threshold.proportion(day.in(number), day.all().minus(day.in(number)), Headcount.NONE))
+        .filter(share -> share.percent() != null)
+        .map(Proportion::inWholePercent);
   }
 }

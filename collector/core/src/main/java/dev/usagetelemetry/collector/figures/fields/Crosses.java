@@ -4,12 +4,19 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
-import dev.usagetelemetry.collector.suppression.Overlaps;
-import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Headcount;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tables of one field by another. Their numbers are multiples of the smallest group that may be
@@ -34,52 +41,73 @@ public final class Crosses {
 
   private final PublicationPolicy policy;
   private final List<Division> divisions;
-  private final Overlaps overlaps;
+  private final Relation nodes;
+
+  private record Cell(int group, int other, Headcount members) {}
 
   /**
    * Crosses divisions.
    *
-   * @param divisions that charts show
-   * @param overlaps of them and others
+   * @param divisions that charts show of these nodes
    */
-  public Crosses(PublicationPolicy policy, List<Division> divisions, Overlaps overlaps) {
+  public Crosses(PublicationPolicy policy, List<Division> divisions, Relation nodes) {
     this.policy = policy;
     this.divisions = divisions.stream().filter(Division::hasEachNodeOnce).toList();
-    this.overlaps = overlaps;
+    this.nodes = nodes;
   }
 
-  public List<Chart> charts() {
+  public List<Chart> charts() throws SQLException {
     var charts = new ArrayList<Chart>();
     for (var division : divisions) {
       for (var by : divisions) {
         if (division.columns().stream().anyMatch(policy::isCrossed)
             && BY.containsKey(by.id())
             && !by.id().equals(division.id())) {
-          charts.add(chart(division, by));
+          chart(division, by).ifPresent(charts::add);
         }
       }
     }
     return charts;
   }
 
-  private Chart chart(Division division, Division by) {
+  private Optional<Chart> chart(Division division, Division by) throws SQLException {
+    var columns = String.join(", ", division.groupNumber(), by.groupNumber(), Headcount.sql("1"));
+    var counted = Records.of(Cell.class, nodes, columns, "GROUP BY 1, 2");
+    var cells =
+        new ArrayList<>(
+            Collections.nCopies(division.groups().size() * by.groups().size(), Headcount.NONE));
+    counted.forEach(
+        cell ->
+            cells.set(
+                division.placeOf(cell.group()) * by.groups().size() + by.placeOf(cell.other()),
+                cell.members()));
+    var threshold = policy.threshold();
+    var all = Headcount.sum(cells);
+    var words =
+        threshold.hidesNothing()
+            ? "Nodes."
+            : "Nodes, rounded down to a multiple of %s.".formatted(threshold.step(all));
+    return threshold
+        .cells(cells, all)
+        .map(figures -> chart(division, by, figures.iterator(), words));
+  }
+
+  private static Chart chart(
+      Division division, Division by, Iterator<@Nullable Figure> cells, String words) {
     var header = new ArrayList<>(List.of(division.title()));
     by.groups().forEach(group -> header.add(group.value()));
     var rows = new ArrayList<Row>();
     for (var group : division.groups()) {
       var row = Row.named(group.value());
-      for (var other : by.groups()) {
-        var nodes = overlaps.both(Measure.NODES, division, group, by, other);
-        row = row.with(policy.threshold().roundedDown(Math.round(nodes)));
+      for (var column = 0; column < by.groups().size(); column++) {
+        row = row.with(cells.next());
       }
       rows.add(row);
     }
     return new Chart(
             division.id() + " by " + by.id(),
             division.title() + " by " + BY.get(by.id()),
-            policy.threshold().isOwnFleet()
-                ? "Nodes."
-                : "Nodes, rounded down to %s.".formatted(policy.threshold().multiple()),
+            words,
             Kind.TABLE,
             header,
             rows)

@@ -1,33 +1,32 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import dev.usagetelemetry.collector.estimate.Estimate;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Overlaps;
-import dev.usagetelemetry.collector.suppression.Overlaps.Measure;
 import dev.usagetelemetry.collector.suppression.SubtractionGuard;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The charts of one day, which divide its nodes by each field. */
+/** The bar charts, which divide the nodes of the active installations by each field. */
 public final class DayCharts {
 
   private final DayFields fields;
+  private final ActiveInstallations active;
   private final Threshold threshold;
-  private final LocalDate day;
   private final Overlaps overlaps;
   private final List<Division> shown = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
@@ -36,30 +35,27 @@ public final class DayCharts {
    * Makes the charts.
    *
    * @param versions the same nodes by version, which another chart shows
-   * @param weight the fraction of an installation that a node is, as SQL
    */
   public DayCharts(
-      NodesOfDay nodes,
+      ActiveInstallations active,
       DayFields fields,
       Division versions,
-      String weight,
       Totals totals,
       Threshold threshold)
       throws SQLException {
     this.fields = fields;
+    this.active = active;
     this.threshold = threshold;
-    this.day = nodes.day();
     var all = Stream.concat(Stream.of(versions), fields.divisions().stream()).toList();
-    this.overlaps = Overlaps.of(nodes.messages(), all, weight);
-    var total = threshold.count(Math.round(overlaps.all(Measure.NODES)));
-    var hidden =
-        new SubtractionGuard(all, overlaps, threshold, Measure.NODES).withdrawn(new BitSet());
-    var nodesOnly =
-        new SubtractionGuard(all, overlaps, threshold, Measure.INSTALLATIONS).withdrawn(hidden);
+    this.overlaps = Overlaps.of(active.nodes(), all);
+    var total = threshold.total(versions.groups().stream().map(Division.Group::nodes).toList());
+    var guard = new SubtractionGuard(all, overlaps, threshold);
+    var hidden = guard.withdrawn();
+    var nodesOnly = guard.withoutInstallations(hidden);
     shown.add(versions);
-    for (var at = 1; total != null && at < all.size(); at++) {
+    for (var at = 1; at < all.size(); at++) {
       var division = all.get(at);
-      if (!hidden.get(at) && division.isInformative()) {
+      if (!hidden.get(at)) {
         shown.add(division);
         var isKnown = division.hasEachNodeOnce() && !nodesOnly.get(at);
         charts.add(
@@ -82,7 +78,7 @@ public final class DayCharts {
    * Those of them that stay as they are if nothing happens. Uptimes grow, and a day's uses depend
    * on which jobs are due.
    */
-  List<Division> settings() {
+  public List<Division> settings() {
     var moving =
         fields.all().stream()
             .filter(
@@ -97,17 +93,22 @@ public final class DayCharts {
         .toList();
   }
 
-  /** Of these divisions, and of those that are not shown. */
-  public Overlaps overlaps() {
-    return overlaps;
+  /**
+   * The installations that have a node in each group of versions; empty if only a range is known.
+   */
+  public List<@Nullable Figure> installationsByVersion() {
+    return installations(0, shown.get(0));
   }
 
   private List<@Nullable Figure> installations(int at, Division division) {
-    var counts = new ArrayList<Long>();
-    for (var group = 0; group < division.groups().size(); group++) {
-      counts.add(Math.round(overlaps.in(Measure.INSTALLATIONS, at, group)));
+    if (Estimate.of(active.all().atLeast(), active.all().atMost()).isRange()) {
+      return List.of();
     }
-    return threshold.summands(counts);
+    var counts =
+        IntStream.range(0, division.groups().size())
+            .mapToObj(group -> overlaps.installations(at, group))
+            .toList();
+    return threshold.installationsOfGroups(counts, overlaps.installations());
   }
 
   private Chart chart(Division division, Figure total, Totals totals) {
@@ -119,7 +120,7 @@ public final class DayCharts {
         Words.sentences(
             division.about(),
             reading(division),
-            Words.nodes(total) + " on " + day,
+            Words.nodes(total) + " " + Words.active(active),
             totals.words(division.id()));
     return new Chart(
             division.id(),

@@ -1,14 +1,15 @@
 package dev.usagetelemetry.collector.figures.fields;
 
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Divisions;
 import dev.usagetelemetry.collector.suppression.Grouping;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which fields of a product the page shows, and how each divides the nodes of a day. */
+/** Which fields of a product the page shows, and how each divides the active nodes. */
 public final class DayFields {
 
   private static final Logger LOG = LoggerFactory.getLogger(DayFields.class);
@@ -43,16 +44,23 @@ public final class DayFields {
 
   private final Product product;
   private final PublicationPolicy policy;
+  private final Products products;
   private final Divisions divisions;
   private final Set<String> present;
   private final List<SchemaField> shown;
 
-  public DayFields(NodesOfDay nodes, Product product, PublicationPolicy policy, Headings headings)
+  public DayFields(
+      Relation nodes,
+      Product product,
+      Products products,
+      PublicationPolicy policy,
+      Headings headings)
       throws SQLException {
     this.product = product;
+    this.products = products;
     this.policy = policy;
-    this.divisions = new Divisions(nodes.messages(), policy.threshold(), headings);
-    this.present = nodes.messages().columns();
+    this.divisions = new Divisions(nodes, policy.threshold(), headings);
+    this.present = nodes.columns();
     this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
   }
 
@@ -63,18 +71,12 @@ public final class DayFields {
 
   /** Those that tell something. */
   List<Division> divisions() throws SQLException {
-    var all = new ArrayList<Division>();
+    var plans = new ArrayList<Divisions.Plan>();
     if (present.containsAll(SURROUNDINGS)) {
-      all.add(divisions.surroundings());
+      plans.add(divisions.surroundings());
     }
-    var divided = divided();
-    var sizes = divisions.sizes(divided.stream().flatMap(field -> size(field).stream()).toList());
-    for (var field : divided) {
-      (sizes.containsKey(field) ? Optional.of(sizes.get(field)) : byName(field))
-          .filter(Division::isInformative)
-          .ifPresent(all::add);
-    }
-    return all;
+    divided().forEach(field -> size(field).or(() -> byName(field)).ifPresent(plans::add));
+    return divisions.of(plans).stream().filter(Division::isInformative).toList();
   }
 
   /**
@@ -118,16 +120,16 @@ public final class DayFields {
   }
 
   /** The number that a field is shown by, if it has one. */
-  private static Optional<Divisions.Size> size(SchemaField field) {
+  private Optional<Divisions.Plan> size(SchemaField field) {
     var column = DuckDb.quoteIdentifier(field.column());
     if (field.kind() == SchemaField.Kind.SIZE && !isVersion(field)) {
       var value = field.meaning() == Meaning.USES ? UseRate.whole(column) : column;
-      return Optional.of(new Divisions.Size(field, value, field.unit()));
+      return Optional.of(divisions.sizes(field, value, field.unit()));
     } else if (field.kind() == SchemaField.Kind.TIME_SPAN
         && !field.column().equals(SchemaField.COUNTED_FOR)) {
-      return Optional.of(new Divisions.Size(field, column + " // 86400", Unit.DAYS));
+      return Optional.of(divisions.sizes(field, column + " // 86400", Unit.DAYS));
     } else if (field.kind() == SchemaField.Kind.MAP && !field.path().get(0).equals("components")) {
-      return Optional.of(new Divisions.Size(field, "cardinality(" + column + ")", Unit.NONE));
+      return Optional.of(divisions.sizes(field, "cardinality(" + column + ")", Unit.NONE));
     }
     return Optional.empty();
   }
@@ -139,7 +141,7 @@ public final class DayFields {
   }
 
   /** Divides by a field that has no size. */
-  private Optional<Division> byName(SchemaField field) throws SQLException {
+  private Optional<Divisions.Plan> byName(SchemaField field) {
     return switch (field.kind()) {
       case ID, VERSION_TALLY, TIME_SPAN -> Optional.empty();
       case FLAG, WORD -> words(field);
@@ -148,7 +150,7 @@ public final class DayFields {
               field.column().equals(RELEASE) && present.contains(DISTRIBUTION)
                   ? divisions.releases(field, DISTRIBUTION)
                   : divisions.words(field, DayFields::plausible));
-      case MAP -> Optional.of(divisions.components(field));
+      case MAP -> Optional.of(divisions.components(field, key -> policy.isNamed(key, products)));
     };
   }
 
@@ -156,7 +158,7 @@ public final class DayFields {
     return version.matches("[0-9]{1,3}") ? version : Grouping.OTHER;
   }
 
-  private Optional<Division> words(SchemaField field) throws SQLException {
+  private Optional<Divisions.Plan> words(SchemaField field) {
     return switch (field.column()) {
       case "version", "environment.isContainer", "environment.isKubernetes" -> Optional.empty();
       // A tag identifies a version, even one that the list of versions hides.

@@ -13,12 +13,12 @@ import java.util.List;
 public final class FieldExport {
 
   private static final Metric SUMMED =
-      new Metric("summed", "The sum of a count over the nodes or installations of that day");
+      new Metric("summed", "The sum of a count over the active nodes or installations");
 
   private static final Table TOTALS =
       new Table(
           "totals",
-          "The sum of each count on the last day",
+          "The sum of each count over the nodes of the active installations",
           List.of(
               Table.PRODUCT,
               new Column("field", "VARCHAR", "such as topics.count"),

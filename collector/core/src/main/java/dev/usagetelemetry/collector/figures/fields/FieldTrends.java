@@ -1,34 +1,34 @@
 package dev.usagetelemetry.collector.figures.fields;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
 
-import dev.usagetelemetry.collector.estimate.Days;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.days.DailyNodes;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
-import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
+import dev.usagetelemetry.collector.suppression.Trend;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of each stored day by their Java, and with each flag and token. No guard compares these
@@ -57,56 +57,79 @@ public final class FieldTrends {
       Map<String, String> conditions,
       boolean hasEachNodeOnce) {}
 
-  /** The nodes that meet each condition; -1 if no message tells. */
-  private record ValuesOfDay(LocalDate day, long nodes, List<Long> counts) implements Days.Daily {}
+  /** So that the groups of a query fit into memory. */
+  private static final int AT_A_TIME = 100;
 
-  private record JavaOfDay(LocalDate day, @Nullable String java, long nodes)
-      implements Days.Daily {}
+  /** A day on which no message tells has no row for a condition. */
+  private static final String SQL =
+      """
+      SELECT day, place, %s, %s FROM (
+        SELECT day, _slot, _share, nodes, unnest(range(%s, %s)) AS place, unnest(counts) AS meeting
+        FROM (SELECT day, _slot, _share, count(*) AS nodes, %s AS counts FROM messages GROUP BY 1, 2, 3))
+      GROUP BY 1, 2 HAVING count(meeting) > 0
+      """;
 
-  private final StoredDays days;
+  private record ValueOfDay(LocalDate day, int place, Trend.Day nodes) implements Days.Daily {}
+
+  private final Messages days;
   private final Threshold threshold;
   private final List<Chart> charts = new ArrayList<>();
 
-  private FieldTrends(StoredDays days, Threshold threshold) {
+  private FieldTrends(Messages days, Threshold threshold) {
     this.days = days;
     this.threshold = threshold;
   }
 
   /** None after a single day. */
-  public static List<Chart> of(
-      StoredDays days, List<SchemaField> fields, Headings headings, Threshold threshold)
+  public static List<Chart> of(Reporters reporters, List<SchemaField> fields, Headings headings)
       throws SQLException {
+    var days = reporters.messages();
     return days.span().days() == 1
         ? List.of()
-        : new FieldTrends(days, threshold).charts(fields, headings);
+        : new FieldTrends(days, reporters.threshold()).charts(reporters.daily(), fields, headings);
   }
 
-  private List<Chart> charts(List<SchemaField> fields, Headings headings) throws SQLException {
+  private List<Chart> charts(DailyNodes daily, List<SchemaField> fields, Headings headings)
+      throws SQLException {
     for (var field : fields) {
       if (field.column().equals(JAVA)) {
-        addJava(headings.of(field));
+        addJava(daily, headings.of(field));
       }
     }
     var all = lines(fields, headings);
     var counts =
         all.stream()
             .flatMap(lines -> lines.conditions().values().stream())
-            .map("coalesce(sum((%s)::INTEGER)::BIGINT, -1)"::formatted)
+            .map("sum((%s)::TINYINT)::BIGINT"::formatted)
             .toList();
+    var queries = new ArrayList<String>();
+    for (var from = 0; from < counts.size(); from += AT_A_TIME) {
+      var to = Math.min(counts.size(), from + AT_A_TIME);
+      queries.add(
+          SQL.formatted(
+              Headcount.sql("meeting"),
+              Headcount.sql("nodes - coalesce(meeting, 0)"),
+              from,
+              to,
+              counts.subList(from, to)));
+    }
     var rows =
-        days.source()
-            .daily(
-                ValuesOfDay.class,
-                days.span(),
-                "SELECT day, count(*), %s FROM messages GROUP BY 1".formatted(counts));
-    var first = 0;
+        days.daily(ValueOfDay.class, days.span(), queries).stream()
+            .collect(groupingBy(ValueOfDay::place));
+    var place = 0;
     for (var lines : all) {
-      var shown = new HashMap<LocalDate, Map<String, Figure>>();
-      for (var row : rows) {
-        shown.put(row.day(), figures(lines, row.counts().listIterator(first), row.nodes()));
+      var counted = new HashMap<String, Map<LocalDate, Trend.Day>>();
+      for (var name : lines.conditions().keySet()) {
+        counted.put(
+            name,
+            rows.getOrDefault(place++, List.of()).stream()
+                .collect(toMap(ValueOfDay::day, ValueOfDay::nodes)));
       }
-      add(lines.field(), lines.title(), lines.what(), shown);
-      first += lines.conditions().size();
+      add(
+          lines.field(),
+          lines.title(),
+          lines.what(),
+          lines.hasEachNodeOnce() ? merged(byDay(counted)) : counted);
     }
     return charts;
   }
@@ -157,59 +180,82 @@ public final class FieldTrends {
     return all;
   }
 
-  private void addJava(String title) throws SQLException {
-    var sql =
-        "SELECT day, %s, count(*) FROM messages GROUP BY 1, 2"
-            .formatted(DuckDb.quoteIdentifier(JAVA));
-    var nodes = new HashMap<LocalDate, Map<String, Long>>();
-    for (var row : days.source().daily(JavaOfDay.class, days.span(), sql)) {
+  private void addJava(DailyNodes daily, String title) {
+    var nodes = new HashMap<LocalDate, Map<String, Headcount>>();
+    for (var row : daily.byJava()) {
       nodes
           .computeIfAbsent(row.day(), none -> new HashMap<>())
           .merge(
-              row.java() == null ? Division.ABSENT : DayFields.plausible(row.java()),
+              row.value() == null ? Division.ABSENT : DayFields.plausible(row.value()),
               row.nodes(),
-              Long::sum);
+              Headcount::plus);
     }
-    var shown = new HashMap<LocalDate, Map<String, Figure>>();
-    nodes.forEach((day, groups) -> shown.put(day, merged(groups)));
-    add(JAVA, title, "Nodes on each release", shown);
+    nodes.keySet().removeIf(day -> !days.span().contains(day));
+    add(JAVA, title, "Nodes on each release", merged(nodes));
   }
 
-  /** What a day shows, by the names of the lines. */
-  private Map<String, Figure> figures(Lines lines, Iterator<Long> counts, long all) {
-    var nodes = new HashMap<String, Long>();
-    lines.conditions().keySet().forEach(name -> nodes.put(name, counts.next()));
-    nodes.values().removeIf(count -> count < 0);
-    if (lines.hasEachNodeOnce()) {
-      nodes.put(Division.ABSENT, all - nodes.values().stream().mapToLong(Long::longValue).sum());
-      return merged(nodes);
-    }
-    var shown = new HashMap<String, Figure>();
-    nodes.forEach(
-        (name, count) ->
-            Optional.ofNullable(threshold.proportion(count, all))
-                .map(Proportion::count)
-                .ifPresent(figure -> shown.put(name, figure)));
-    return shown;
+  /** The nodes of each day by their word, and those without one. */
+  private static Map<LocalDate, Map<String, Headcount>> byDay(
+      Map<String, Map<LocalDate, Trend.Day>> lines) {
+    var days = new HashMap<LocalDate, Map<String, Headcount>>();
+    lines.forEach(
+        (word, line) ->
+            line.forEach(
+                (day, nodes) -> {
+                  var groups =
+                      days.computeIfAbsent(
+                          day,
+                          none ->
+                              new HashMap<>(
+                                  Map.of(Division.ABSENT, nodes.with().plus(nodes.without()))));
+                  groups.put(word, nodes.with());
+                  groups.merge(Division.ABSENT, nodes.with(), Headcount::minus);
+                }));
+    return days;
   }
 
-  private Map<String, Figure> merged(Map<String, Long> nodes) {
-    var groups = threshold.breakdown(nodes);
-    return groups.labels().stream()
-        .collect(Collectors.toMap(label -> label, label -> requireNonNull(groups.rounded(label))));
+  /**
+   * Lines that have each node once. Small groups join "other" where rounding would not hide them.
+   */
+  private Map<String, Map<LocalDate, Trend.Day>> merged(
+      Map<LocalDate, Map<String, Headcount>> byDay) {
+    var lines = new HashMap<String, Map<LocalDate, Trend.Day>>();
+    byDay.forEach(
+        (day, groups) -> {
+          var named =
+              threshold.roundingHides(groups.values())
+                  ? groups.keySet()
+                  : threshold.breakdown(groups).labels();
+          var cells = new HashMap<String, Headcount>();
+          groups.forEach(
+              (name, nodes) ->
+                  cells.merge(
+                      named.contains(name) ? name : Grouping.OTHER, nodes, Headcount::plus));
+          cells.values().removeIf(nodes -> nodes.count() == 0);
+          cells.forEach(
+              (name, nodes) -> {
+                var others =
+                    cells.entrySet().stream()
+                        .filter(each -> !each.getKey().equals(name))
+                        .map(Map.Entry::getValue)
+                        .toList();
+                lines
+                    .computeIfAbsent(name, none -> new HashMap<>())
+                    .put(day, new Trend.Day(nodes, Headcount.sum(others)));
+              });
+        });
+    return lines;
   }
 
   /** The order of the lines reads only what is shown, or it would tell more. */
   private void add(
-      String field, String title, String what, Map<LocalDate, Map<String, Figure>> shown) {
+      String field, String title, String what, Map<String, Map<LocalDate, Trend.Day>> lines) {
+    var shown = new HashMap<String, Map<LocalDate, Figure>>();
+    lines.forEach((name, line) -> shown.put(name, Trend.of(line, threshold)));
     var peaks = new TreeMap<String, Figure>();
-    shown
-        .values()
-        .forEach(
-            day ->
-                day.forEach(
-                    (name, nodes) ->
-                        peaks.merge(name, nodes, BinaryOperator.maxBy(Figure::compareTo))));
+    shown.forEach(
+        (name, line) ->
+            line.values().stream().max(Figure::compareTo).ifPresent(peak -> peaks.put(name, peak)));
     if (Set.of(Division.ABSENT, Grouping.OTHER).containsAll(peaks.keySet())) {
       return;
     }
@@ -221,9 +267,9 @@ public final class FieldTrends {
     var words =
         Words.sentences(
             what + ", short-lived ones included",
-            threshold.isOwnFleet()
+            threshold.hidesNothing()
                 ? ""
-                : "Rounded to %s; a group of %s leaves a gap"
+                : "Rounded to %s; %s installations leave a gap"
                     .formatted(threshold.multiple(), threshold.fewerThan()));
     var dates = days.span().dates();
     for (var from = 0; from < names.size(); from += MOST_LINES) {
@@ -232,7 +278,7 @@ public final class FieldTrends {
           Row.daily(
               dates,
               some,
-              (day, name) -> Optional.ofNullable(shown.get(day)).map(ofDay -> ofDay.get(name)));
+              (day, name) -> Optional.ofNullable(shown.get(name)).map(line -> line.get(day)));
       var part = from == 0 ? "" : "." + (from / MOST_LINES + 1);
       charts.add(
           new Chart(

@@ -4,7 +4,7 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sum of a count over the nodes of the last day.
+ * The sum of a count over the nodes of the active installations.
  *
  * @param version of a tally by version; empty for a plain count
  * @param atMost if coarse messages have rounded their counts down

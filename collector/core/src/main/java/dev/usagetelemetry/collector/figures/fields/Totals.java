@@ -2,9 +2,7 @@ package dev.usagetelemetry.collector.figures.fields;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.identity.Rounding;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
@@ -22,34 +20,43 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The sums of the counts of a day. */
+/** The sums of the counts of the active nodes. */
 public final class Totals {
 
-  private record Summed(int place, boolean arePeers, RoundedSum sum, Sum weighted) {}
+  private record Summed(int place, boolean areSharesKnown, RoundedSum sum, Sum weighted) {}
 
   private final Map<String, Total> byField = new LinkedHashMap<>();
   private final Map<String, Unit> units = new HashMap<>();
 
-  public Totals(
-      NodesOfDay nodes, List<SchemaField> fields, NodeIdentity identity, Threshold threshold)
-      throws SQLException {
+  public Totals(Reporters reporters, List<SchemaField> fields) throws SQLException {
     var counts = fields.stream().filter(Totals::addsUp).toList();
-    var kept =
-        "%s AS coarse, %s::DOUBLE AS min_share, %s::DOUBLE AS max_share"
-            .formatted(
-                identity.rounding().isCoarse(), identity.share().least(), identity.share().most());
+    var partial =
+        String.join(
+            ", ",
+            FieldRows.PLACE,
+            Sum.BY_INSTALLATION,
+            "count(*) AS nodes, count(*) FILTER (_share = _max_share AND _share > 0) AS placed",
+            RoundedSum.partial(FieldRows.VALUE, UnaryOperator.identity()),
+            // A client has no share, so it does not contribute to the sum over installations.
+            Sum.partial("once", FieldRows.VALUE + " * _max_share"));
     var columns =
         String.join(
             ", ",
             FieldRows.PLACE,
-            // Only peers that know their number share an installation equally.
-            "avg((min_share = max_share AND max_share > 0)::INTEGER) >= 0.9",
-            RoundedSum.sql(FieldRows.VALUE, UnaryOperator.identity(), new Rounding("coarse")),
-            // A client has no share, so it does not contribute to the sum over installations.
-            Sum.sql(FieldRows.VALUE + " * max_share"));
-    for (var batch : FieldRows.of(nodes.messages(), kept, counts)) {
-      for (var row : Records.of(Summed.class, batch, columns, "GROUP BY 1")) {
-        add(counts.get(row.place()), row.sum(), row.arePeers() ? row.weighted() : null, threshold);
+            "sum(placed) >= 0.9 * sum(nodes)",
+            RoundedSum.SQL,
+            Sum.sql("once"));
+    for (var batch :
+        FieldRows.of(
+            reporters.active().nodes(), "_is_coarse, _max_share, " + Sum.BY_INSTALLATION, counts)) {
+      for (var row : Records.of(Summed.class, batch.grouped(partial), columns, "GROUP BY 1")) {
+        // A leader's count is not a mean of its workers' counts.
+        var hasMeans = row.areSharesKnown() && reporters.messages().arePeers();
+        add(
+            counts.get(row.place()),
+            row.sum(),
+            hasMeans ? row.weighted() : null,
+            reporters.threshold());
       }
     }
   }

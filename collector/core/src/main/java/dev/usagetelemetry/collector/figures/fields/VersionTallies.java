@@ -1,60 +1,49 @@
 package dev.usagetelemetry.collector.figures.fields;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
-import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.UseRate;
-import dev.usagetelemetry.collector.identity.Rounding;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
+import dev.usagetelemetry.collector.suppression.Sum;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** The tallies by version of a day, such as clients by their version. */
+/** The tallies by version of the active nodes, such as clients by their version. */
 public final class VersionTallies {
 
   private static final int MOST_VERSIONS = 12;
 
   /** A node may list both {@code v1.2} and {@code 1.2}. They stay two rows, as it has sent them. */
-  private static final String SQL =
+  private static final String ENTRIES =
       """
-      SELECT "tally key", count(*), %2$s
-      FROM (SELECT *, unnest(map_keys(%1$s)) AS "tally key", unnest(map_values(%1$s)) AS "tally count" FROM %4$s)
-      WHERE "tally count" > 0 GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT %3$d
+      FROM (SELECT *, unnest(map_keys(%1$s)) AS "tally key", unnest(map_values(%1$s)) AS "tally count" FROM %2$s)
+      WHERE "tally count" > 0
       """;
 
-  private record Listed(String version, long nodes, RoundedSum sum) {}
+  private record Listed(String version, Headcount nodes, RoundedSum sum) {}
 
-  private final NodesOfDay nodes;
-  private final NodesOfDay everybody;
-  private final Rounding rounding;
+  private record Reporting(Headcount nodes, Headcount silent) {}
+
+  private final ActiveInstallations active;
   private final Threshold threshold;
   private final List<Chart> charts = new ArrayList<>();
   private final List<Total> totals = new ArrayList<>();
 
   public VersionTallies(
-      NodesOfDay nodes,
-      NodesOfDay everybody,
-      List<SchemaField> fields,
-      Headings headings,
-      Rounding rounding,
-      Threshold threshold)
+      ActiveInstallations active, List<SchemaField> fields, Headings headings, Threshold threshold)
       throws SQLException {
-    this.nodes = nodes;
-    this.everybody = everybody;
-    this.rounding = rounding;
+    this.active = active;
     this.threshold = threshold;
     for (var field : fields) {
       if (field.kind() == SchemaField.Kind.VERSION_TALLY) {
@@ -74,55 +63,58 @@ public final class VersionTallies {
   }
 
   private void add(SchemaField field, String title) throws SQLException {
-    var messages = nodes.messages();
+    var nodes = active.nodes();
     var column = DuckDb.quoteIdentifier(field.column());
-    var all = messages.where(column + " IS NOT NULL").count();
-    var isUses = field.meaning() == Meaning.USES;
-    var sum =
-        RoundedSum.sql("\"tally count\"", count -> isUses ? UseRate.of(count) : count, rounding);
+    var reporting =
+        Records.one(
+            Reporting.class,
+            nodes,
+            Headcount.sql("(%s IS NOT NULL)::INTEGER".formatted(column))
+                + ", "
+                + Headcount.sql("(%s IS NULL)::INTEGER".formatted(column)));
+    var isUses = field.meaning() == SchemaField.Meaning.USES;
+    var partial =
+        "\"tally key\", count(*) AS nodes, %s, %s"
+            .formatted(
+                Sum.BY_INSTALLATION,
+                RoundedSum.partial("\"tally count\"", count -> isUses ? UseRate.of(count) : count));
     var found =
         new ArrayList<>(
             Records.of(
                 Listed.class,
-                messages.derive(SQL.formatted(column, sum, MOST_VERSIONS, messages))));
+                nodes.derive(ENTRIES.formatted(column, nodes)).grouped(partial),
+                "\"tally key\", %s, %s".formatted(Headcount.sql("nodes"), RoundedSum.SQL),
+                "GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT " + MOST_VERSIONS));
     found.sort(Comparator.comparing(Listed::version, new VersionOrder().reversed()));
-    var rows = new ArrayList<Row>();
+    var rows = new ArrayList<Chart.Share>();
     for (var row : found) {
       var share =
-          row.nodes() == all
-              ? ofEverybody(column, row.version())
-              : threshold.proportion(row.nodes(), all);
+          threshold.proportion(
+              row.nodes(), reporting.nodes().minus(row.nodes()), reporting.silent());
       if (share != null && share.count() != null) {
-        var version = row.version();
-        var total = row.sum();
-        var atLeast = total.atLeast(threshold);
+        var atLeast = row.sum().atLeast(threshold);
+        var atMost = row.sum().atMost(threshold);
         rows.add(
-            Row.named(version)
-                .with(share.count())
-                .with(share.percent())
-                .with(atLeast)
-                .with(total.atMost(threshold)));
+            new Chart.Share(
+                Row.named(row.version())
+                    .with(share.count())
+                    .with(share.percent())
+                    .with(atLeast)
+                    .with(atMost),
+                share.percentAtMost()));
         if (atLeast != null) {
-          totals.add(new Total(field.column(), version, atLeast, total.atMost(threshold), null));
+          totals.add(new Total(field.column(), row.version(), atLeast, atMost, null));
         }
       }
     }
     var words =
         Words.sentences(
             field.about(),
-            "Share of the nodes that listed a version on %s; a node may list several, or none"
-                .formatted(nodes.day()));
+            "Share of the nodes that list a version, %s; a node may list several, or none"
+                .formatted(Words.active(active)));
     var columns = List.of("version", "nodes", "percent", isUses ? "uses a day" : "sum", "at most");
     if (!rows.isEmpty()) {
-      charts.add(new Chart(field.column(), title, words, Kind.SHARES, columns, rows));
+      charts.add(Chart.ofShares(field.column(), title, words, columns, rows));
     }
-  }
-
-  /** "All" is said only if it holds for the short-lived nodes too. */
-  private @Nullable Proportion ofEverybody(String column, String version) throws SQLException {
-    var reporting = everybody.messages().where(column + " IS NOT NULL");
-    return threshold.proportion(
-        reporting.where("%s[%s] > 0".formatted(column, DuckDb.quoteLiteral(version))).count(),
-        reporting.count());
   }
 }

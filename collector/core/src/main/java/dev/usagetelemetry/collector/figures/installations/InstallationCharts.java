@@ -1,18 +1,20 @@
 package dev.usagetelemetry.collector.figures.installations;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.estimate.Installations;
 import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ public final class InstallationCharts {
     ALL("An installation is a cluster, or a server alone.", "installations"),
     TESTS(
         ALL.words
-            + " The second line adds the short-lived ones, which were seen on one day only and never up for a day.",
+            + " The second line adds the short-lived ones of the busiest day, which were seen on one day only and never up for a day.",
         "installations",
         "with tests"),
     OPEN_END(
@@ -89,18 +91,27 @@ public final class InstallationCharts {
           withFigures(Row.named(span.from().toString().substring(0, characters)), span, known));
     }
     var isEstimated = known != Known.RANGE && counts.nodes() == Counted.STARTS;
+    var isMerged = known == Known.ALL && counted == Population.IN_USE && !threshold.hidesNothing();
     var words =
-        Words.sentences(known.words, isEstimated ? "Estimated from starts and uptimes" : "");
+        Words.sentences(
+            known.words,
+            isMerged
+                ? "Short-lived ones count only on days with " + threshold.fewerThan() + " of them"
+                : "",
+            isEstimated ? "Estimated from starts and uptimes" : "");
     return new Chart(id, title, words, Kind.LINE, header, rows);
   }
 
   private Row withFigures(Row row, DaySpan span, Known known) {
     return switch (known) {
-      case ALL -> row.with(threshold.nonZeroCount(installations.in(span, counted).atLeast()));
+      case ALL -> row.with(threshold.nonZeroCount(counts.shown(span, threshold)));
       case OPEN_END -> {
         var inUse = installations.in(span, counted);
         yield row.with(threshold.count(inUse.atLeast()))
-            .with(threshold.upperEnd(inUse.atLeast(), inUse.atMost()));
+            .with(
+                busiest(span) == null && !threshold.hidesNothing()
+                    ? null
+                    : threshold.upperEnd(inUse.atLeast(), inUse.atMost()));
       }
       case RANGE -> {
         var all = installations.in(span, Population.EVERYBODY);
@@ -133,8 +144,7 @@ public final class InstallationCharts {
   }
 
   /** How many nodes reported on each day. */
-  public Chart nodes(StoredDays days) throws SQLException {
-    var nodes = days.nodes();
+  public Chart nodes(Messages days, Map<LocalDate, Headcount> nodes) {
     var rows =
         Row.daily(
             days.shown().dates(),

@@ -1,12 +1,10 @@
 package dev.usagetelemetry.collector.figures.installations;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
-import dev.usagetelemetry.collector.estimate.Estimate;
 import dev.usagetelemetry.collector.estimate.Installations;
 import dev.usagetelemetry.collector.estimate.Population;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -28,17 +26,14 @@ public final class InstallationCounts {
   private final List<DaySpan> months;
   private final Installations installations;
 
-  public InstallationCounts(StoredDays days, NodeIdentity identity, PublicationPolicy policy)
-      throws SQLException {
-    this.data = days.span();
+  InstallationCounts(Messages messages, Population counted) throws SQLException {
+    this.data = messages.span();
     this.weeks = whole(day -> day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
     this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
-    var lately = Stream.of(lately(WEEK), lately(MONTH));
+    var lately = Stream.of(data.last(MONTH));
     var spans = Stream.of(weeks.stream(), months.stream(), lately).flatMap(each -> each).toList();
-    this.installations = new Installations(days.source(), identity, data, spans);
-    // Without ids, a server that restarts daily looks like a test, and only the vendor can know.
-    this.counted =
-        policy.withTests() && !installations.areNamed() ? Population.EVERYBODY : Population.IN_USE;
+    this.installations = new Installations(messages, spans);
+    this.counted = counted;
   }
 
   /** Weeks or months; only whole ones, since the others would look like a dip. */
@@ -49,21 +44,18 @@ public final class InstallationCounts {
         .toList();
   }
 
-  /** The last days, or all if there are fewer. */
-  public DaySpan lately(int days) {
-    return data.last(days);
-  }
-
-  /** How many installations reported on the last day. */
-  public Estimate onLastDay() {
-    return installations.in(DaySpan.day(data.to()), Population.EVERYBODY);
+  /** The lower end for a span. Short-lived ones are left out only if they are no small group. */
+  long shown(DaySpan span, Threshold threshold) {
+    return threshold.partOrAll(
+        installations.in(span, counted).atLeast(),
+        installations.in(span, Population.EVERYBODY).atLeast());
   }
 
   public Installations estimates() {
     return installations;
   }
 
-  /** Whom the headlines count. */
+  /** Who counts as an installation. */
   public Population counted() {
     return counted;
   }

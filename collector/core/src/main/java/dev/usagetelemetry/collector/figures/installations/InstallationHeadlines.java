@@ -3,16 +3,19 @@ package dev.usagetelemetry.collector.figures.installations;
 import static dev.usagetelemetry.collector.figures.installations.InstallationCounts.MONTH;
 import static dev.usagetelemetry.collector.figures.installations.InstallationCounts.WEEK;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
+import dev.usagetelemetry.collector.estimate.Estimate;
 import dev.usagetelemetry.collector.estimate.Installations;
 import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How many installations there were lately, and whether that has changed. */
+/** How many installations are active, and whether that has changed. */
 public final class InstallationHeadlines {
 
   /** In standard deviations. */
@@ -23,37 +26,43 @@ public final class InstallationHeadlines {
   private final Population counted;
   private final DaySpan data;
   private final Threshold threshold;
+  private final ActiveInstallations active;
 
-  public InstallationHeadlines(InstallationCounts counts, Threshold threshold) {
-    this.counts = counts;
+  public InstallationHeadlines(Reporters reporters) {
+    this.counts = reporters.counts();
+    this.active = reporters.active();
     this.installations = counts.estimates();
     this.counted = counts.counted();
     this.data = counts.data();
-    this.threshold = threshold;
+    this.threshold = reporters.threshold();
   }
 
+  /** The installations and the short-lived ones add up to the total of every other figure. */
   public List<Headline> headlines() {
-    var span = installations.areNamed() ? counts.lately(MONTH) : DaySpan.day(data.to());
-    var inUse = installations.in(span, counted);
-    var tests =
-        threshold.nonZeroCount(
-            installations.in(span, Population.EVERYBODY).atLeast() - inUse.atLeast());
-    if (threshold.nonZeroCount(inUse.atMost()) == null) {
-      return List.of();
+    var all = Estimate.of(active.all().atLeast(), active.all().atMost());
+    var lasting = lasting(all);
+    var isApart =
+        counted == Population.IN_USE
+            && threshold.partOrAll(lasting.atMost(), all.atMost()) < all.atMost();
+    var shown = isApart ? lasting : all;
+    var words =
+        (shown.atMost() == 1 ? "installation " : "installations ")
+            + (active.week().days() == Messages.ACTIVE_DAYS
+                ? "in the 7 days until " + active.week().to()
+                : active.week().words())
+            + (installations.areNamed() ? "" : ", estimated from starts and uptimes")
+            + (counted == Population.IN_USE && !isApart && lasting.atMost() < all.atMost()
+                ? ", short-lived ones included"
+                : "");
+    if (threshold.count(all.atLeast()) == null && !threshold.hidesNothing()) {
+      return List.of(new Headline("installations", null, null, threshold.limit(), "", words));
     }
-    var when = span.days() == 1 ? "on " + span.to() : "in the last %d days".formatted(span.days());
     var headlines = new ArrayList<Headline>();
-    var what = inUse.atMost() == 1 ? "installation " : "installations ";
-    var from = threshold.lowerEnd(inUse.atLeast());
-    var to = inUse.isRange() ? threshold.upperEnd(inUse.atLeast(), inUse.atMost()) : null;
+    var atMost = shown.isRange() ? threshold.upperEnd(shown.atLeast(), shown.atMost()) : null;
     headlines.add(
         new Headline(
-            "installations",
-            from,
-            to,
-            null,
-            "",
-            what + when + (installations.areNamed() ? "" : ", estimated from starts and uptimes")));
+            "installations", threshold.lowerEnd(shown.atLeast()), atMost, null, "", words));
+    var tests = threshold.nonZeroCount(all.atMost() - shown.atMost());
     if (tests != null) {
       headlines.add(
           new Headline(
@@ -67,9 +76,26 @@ public final class InstallationHeadlines {
     return headlines;
   }
 
+  /**
+   * Without ids, a server that has just restarted looks short-lived. The days' estimates know how
+   * many do.
+   */
+  private Estimate lasting(Estimate all) {
+    var atLeast = active.all().atLeast() - active.shortLived().atLeast();
+    var atMost = active.all().atMost() - active.shortLived().atMost();
+    if (!installations.areNamed()) {
+      for (var day : active.week().and(data).map(DaySpan::eachDay).orElse(List.of())) {
+        var estimate = installations.in(day, Population.IN_USE);
+        atLeast = Math.max(atLeast, (double) Math.min(all.atLeast(), estimate.atLeast()));
+        atMost = Math.max(atMost, (double) Math.min(all.atMost(), estimate.atMost()));
+      }
+    }
+    return Estimate.of(atLeast, atMost);
+  }
+
   /** Whether there are more or fewer than a month before, in words; nothing if it may be chance. */
   public Optional<String> change() {
-    if (data.days() < MONTH + WEEK || counts.onLastDay().isRange()) {
+    if (data.days() < MONTH + WEEK || installations.in(data.last(1), counted).isRange()) {
       return Optional.empty();
     }
     var now = onAnyDay(DaySpan.until(data.to(), WEEK));
@@ -77,7 +103,7 @@ public final class InstallationHeadlines {
     // Those that came or left in this month, as far as ids tell. Without any, all may be others.
     var others =
         installations.areNamed()
-            ? Math.max(1, installations.in(counts.lately(MONTH), Population.IN_USE).atLeast() - now)
+            ? Math.max(1, installations.in(data.last(MONTH), Population.IN_USE).atLeast() - now)
             : now + before;
     var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50);
     var to = threshold.mean(now);
@@ -94,7 +120,7 @@ public final class InstallationHeadlines {
   private double onAnyDay(DaySpan days) {
     var known =
         days.eachDay().stream()
-            .mapToDouble(day -> installations.in(day, counted).atLeast())
+            .mapToDouble(day -> (double) counts.shown(day, threshold))
             .filter(count -> count > 0)
             .sorted()
             .toArray();

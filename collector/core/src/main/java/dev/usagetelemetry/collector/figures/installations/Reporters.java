@@ -1,8 +1,10 @@
 package dev.usagetelemetry.collector.figures.installations;
 
+import dev.usagetelemetry.collector.estimate.Population;
+import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
@@ -10,21 +12,37 @@ import java.sql.SQLException;
 /** Who has reported for a product: what each question about it begins with. */
 public record Reporters(
     Product product,
-    StoredDays days,
-    NodeIdentity identity,
+    Messages messages,
+    DailyNodes daily,
+    ActiveInstallations active,
     InstallationCounts counts,
     PublicationPolicy policy) {
 
   /** Counts the installations. */
-  public static Reporters of(Product product, StoredDays days, PublicationPolicy policy)
+  public static Reporters of(Product product, Messages messages, PublicationPolicy policy)
       throws SQLException {
-    var identity =
-        NodeIdentity.of(product, days.source().during(days.lately(InstallationCounts.WEEK)));
+    var active = new ActiveInstallations(messages);
+    // Messages cannot tell a test from a server that is replaced daily; only the vendor can.
+    var withShortLived =
+        policy.withTests()
+            || messages.span().days() == 1
+            || active.shortLived().nodes() == active.all().nodes();
+    var counted = withShortLived ? Population.EVERYBODY : Population.IN_USE;
     return new Reporters(
-        product, days, identity, new InstallationCounts(days, identity, policy), policy);
+        product,
+        messages,
+        new DailyNodes(product, messages),
+        active,
+        new InstallationCounts(messages, counted),
+        policy);
   }
 
   public Threshold threshold() {
     return policy.threshold();
+  }
+
+  /** Whether short-lived nodes count as installations, and in the sums of uses. */
+  public boolean withShortLived() {
+    return counts.counted() == Population.EVERYBODY;
   }
 }

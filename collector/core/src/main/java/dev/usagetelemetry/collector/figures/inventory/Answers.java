@@ -1,8 +1,7 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.exposure.Risk;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Answer;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
@@ -10,7 +9,6 @@ import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Proportion;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,8 @@ public final class Answers {
     var hidden =
         all.stream()
             .flatMap(census -> Stream.ofNullable(census.withComponents().get(question)))
-            .flatMap(shares -> Stream.ofNullable(shares.yes().fewerThan()))
+            .filter(risk -> risk.nodes().get(Risk.YES).count() == null)
+            .map(risk -> risk.nodes().limit(Risk.YES))
             .toList();
     return count(question, all.stream().flatMap(census -> replies(question, census, day)), hidden);
   }
@@ -50,10 +49,12 @@ public final class Answers {
 
   private Stream<Reply> replies(Question question, Census census, LocalDate day) {
     var id = census.product().id();
-    var shares = census.withComponents().get(question);
-    if (shares != null) {
+    var risk = census.withComponents().get(question);
+    if (risk != null) {
       return Stream.of(
-              reply(true, shares.yes()), reply(false, shares.no()), reply(null, shares.unknown()))
+              reply(true, risk, Risk.YES),
+              reply(false, risk, Risk.NO),
+              reply(null, risk, Risk.UNKNOWN))
           .filter(each -> !each.nodes().isZero());
     }
     return switch (question) {
@@ -76,11 +77,9 @@ public final class Answers {
   }
 
   /** A hidden group is unknown, and counts as the most that it can be. */
-  private static Reply reply(@Nullable Boolean answer, Proportion share) {
-    var count = share.count();
-    return count == null
-        ? new Reply(null, requireNonNull(share.fewerThan()))
-        : new Reply(answer, count);
+  private static Reply reply(@Nullable Boolean answer, Risk risk, int group) {
+    var count = risk.nodes().get(group).count();
+    return count == null ? new Reply(null, risk.nodes().limit(group)) : new Reply(answer, count);
   }
 
   private List<Support> ofComponents(Alike alike, LocalDate day) {

@@ -4,13 +4,13 @@ import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.days.Components;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.exposure.Shares;
+import dev.usagetelemetry.collector.figures.exposure.Risk;
 import dev.usagetelemetry.collector.figures.fields.DayFields;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
@@ -19,12 +19,11 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of one product on its last day, for the {@link Inventory}. Each list has each node
- * once, and tells at least what it is named after.
+ * The active nodes of one product, for the {@link Inventory}. Each list has each node once, and
+ * tells at least what it is named after.
  *
  * @param withComponents the answers that depend on the components too, which no list can tell
  */
@@ -34,7 +33,7 @@ public record Census(
     List<Alike> byVersion,
     List<Alike> byJava,
     List<Alike> bySecurity,
-    Map<Inventory.Question, Shares> withComponents) {
+    Map<Inventory.Question, Risk> withComponents) {
 
   private static final String JAVA = "environment.javaVersion";
   private static final String INSECURE = "configuration.insecure";
@@ -66,27 +65,21 @@ public record Census(
    * For a page that others read. Its lists have no figure but those of the product's charts, so a
    * reader who subtracts one from the other learns nothing.
    *
-   * @param byVersion all nodes, as the versions over time have them
-   * @param shown the divisions of the charts of the day
-   * @param leftOut the nodes that these lack, which are unknown here
+   * @param shown the divisions of the bar charts, the versions first
    */
   public static Census ofCharts(
       Product product,
       LocalDate day,
-      Division byVersion,
       List<Division> shown,
-      Figure leftOut,
-      Map<Inventory.Question, Shares> withComponents) {
+      Map<Inventory.Question, Risk> withComponents) {
     var versions =
-        byVersion.groups().stream()
+        shown.get(0).groups().stream()
             .map(group -> new Alike(known(group.value()), UNKNOWN, null, Map.of(), group.nodes()))
             .toList();
     var java = versions;
     var security = versions;
     for (var division : shown) {
-      var rest = Stream.of(new Division.Group(Division.ABSENT, leftOut, ""));
-      var groups =
-          Stream.concat(division.groups().stream(), rest).filter(group -> !group.nodes().isZero());
+      var groups = division.groups().stream();
       if (division.id().equals(JAVA)) {
         java =
             groups
@@ -118,16 +111,16 @@ public record Census(
   /** For the owner of the fleet, from whom nothing is hidden. */
   public static Census ofMessages(
       Product product,
-      NodesOfDay nodes,
+      LocalDate day,
+      Relation nodes,
       PublicationPolicy policy,
-      Map<Inventory.Question, Shares> withComponents)
+      Map<Inventory.Question, Risk> withComponents)
       throws SQLException {
     var all = new ArrayList<Alike>();
-    var rest = nodes.messages().count();
+    var rest = nodes.count();
     var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MOST_COMBINATIONS;
     for (var row :
-        Records.of(
-            Combination.class, nodes.messages(), columns(product, nodes) + ", count(*)", clauses)) {
+        Records.of(Combination.class, nodes, columns(product, nodes) + ", count(*)", clauses)) {
       var count = row.nodes();
       rest -= count;
       all.add(
@@ -142,11 +135,11 @@ public record Census(
     if (others != null) {
       all.add(new Alike(Grouping.OTHER, UNKNOWN, null, Map.of(), others));
     }
-    return new Census(product, nodes.day(), all, all, all, withComponents);
+    return new Census(product, day, all, all, all, withComponents);
   }
 
-  private static String columns(Product product, NodesOfDay nodes) throws SQLException {
-    var present = nodes.messages().columns();
+  private static String columns(Product product, Relation nodes) throws SQLException {
+    var present = nodes.columns();
     var columns = new ArrayList<>(List.of("version"));
     for (var column : List.of(JAVA, INSECURE)) {
       columns.add(present.contains(column) ? DuckDb.quoteIdentifier(column) : "NULL::VARCHAR");

@@ -1,12 +1,11 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
@@ -39,10 +38,10 @@ public final class FleetRow {
   private FleetRow() {}
 
   public static Row of(
-      Census census, NodesOfDay nodes, StoredDays days, Answers answers, Threshold threshold)
+      Census census, Relation nodes, Messages days, Answers answers, Threshold threshold)
       throws SQLException {
 
-    var counts = Records.one(Counts.class, nodes.messages(), COUNTS);
+    var counts = Records.one(Counts.class, nodes, COUNTS);
     var versions = versions(census, threshold);
     var insecure = answers.to(Question.INSECURE, List.of(census), census.day());
     var unsupported = answers.to(Question.UNSUPPORTED, List.of(census), census.day());
@@ -56,22 +55,27 @@ public final class FleetRow {
                 .orElse(null))
         .with(insecure.yes())
         .with(counts.withUptime() == 0 ? null : threshold.countOrZero(counts.unrestarted()))
-        .with(silent(census.product(), days.source().during(days.lately(8)), nodes, threshold))
+        .with(silent(census.product(), days, threshold))
         .with(insecure.unknown())
         .with(unsupported.yes())
         .with(unsupported.unknown())
         .withDate(census.day());
   }
 
-  private static @Nullable Figure silent(
-      Product product, Relation all, NodesOfDay nodes, Threshold threshold) throws SQLException {
-    var idsFrom = DaySpan.ofIds(nodes.day()).from();
-    if (!product.hasNodes() || !product.idsOutliveProcess() || !nodes.day().isAfter(idsFrom)) {
+  private static @Nullable Figure silent(Product product, Messages days, Threshold threshold)
+      throws SQLException {
+    var last = days.span().to();
+    var all = days.stored(days.lately(8));
+    var idsFrom = DaySpan.ofIds(last).from();
+    if (!product.hasNodes() || !product.idsOutliveProcess() || !last.isAfter(idsFrom)) {
       return null;
     }
     var sql =
         SILENT.formatted(
-            DuckDb.quoteLiteral(nodes.day()), DuckDb.quoteLiteral(idsFrom), all, nodes.messages());
+            DuckDb.quoteLiteral(last),
+            DuckDb.quoteLiteral(idsFrom),
+            all,
+            days.stored(new DaySpan(last, days.shown().to())));
     return threshold.countOrZero(all.derive(sql).count());
   }
 
@@ -90,8 +94,8 @@ public final class FleetRow {
     return new Chart(
         "fleet",
         "All products",
-        "On each product's last complete day, with what is new today. \"Stopped reporting\""
-            + " counts the nodes that reported in the week before, but not on that day. A cell is"
+        "The nodes of each product's active installations. \"Stopped reporting\""
+            + " counts the nodes that reported in the week before its last day, but not since. A cell is"
             + " empty if the messages do not tell.",
         Kind.TABLE,
         List.of(

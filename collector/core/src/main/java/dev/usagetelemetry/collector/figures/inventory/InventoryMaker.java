@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Products;
@@ -48,7 +49,7 @@ public final class InventoryMaker {
   }
 
   /**
-   * Leaves out a product that no longer reports, and takes in one that has begun today.
+   * Leaves out a product without an active installation, and takes in one that has begun today.
    *
    * @return null if there is no product
    */
@@ -59,7 +60,10 @@ public final class InventoryMaker {
             .filter(today::isAfter)
             .max(LocalDate::compareTo)
             .orElse(today);
-    var current = all.stream().filter(census -> !census.day().isBefore(day)).toList();
+    var current =
+        all.stream()
+            .filter(census -> census.day().isAfter(day.minusDays(Messages.ACTIVE_DAYS)))
+            .toList();
     if (current.isEmpty()) {
       return null;
     }
@@ -103,15 +107,15 @@ public final class InventoryMaker {
   }
 
   private Item item(Place place, List<Alike> nodes, LocalDate day) {
-    var isOwnFleet = policy.threshold().isOwnFleet();
-    var security = isOwnFleet && place.inside() == null ? answers.insecure(nodes) : null;
+    var hidesNothing = policy.threshold().hidesNothing();
+    var security = hidesNothing && place.inside() == null ? answers.insecure(nodes) : null;
     var release = policy.release(place.product(), place.version());
     return new Item(
         place.product(),
         products.nameOf(place.product()),
         place.inside(),
         place.version(),
-        isOwnFleet ? place.java() : null,
+        hidesNothing ? place.java() : null,
         total(nodes),
         security == null ? null : security.yes(),
         security == null ? null : security.unknown(),

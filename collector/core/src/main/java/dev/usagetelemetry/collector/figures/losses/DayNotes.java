@@ -2,11 +2,13 @@ package dev.usagetelemetry.collector.figures.losses;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.RefusedCounts;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -50,16 +52,21 @@ public final class DayNotes {
    * @param until the last day that is shown, or would be if it had messages
    */
   public static Optional<Note> refused(
-      Product product, StoredDays days, Map<String, List<Path>> files, LocalDate until)
+      Product product, Messages days, Map<String, List<Path>> files, LocalDate until)
       throws SQLException {
     var refused =
-        new TreeMap<>(RefusedCounts.of(days.lastDay().messages().connection(), product.id(), files))
+        new TreeMap<>(
+                RefusedCounts.of(
+                    days.stored(days.span().last(1)).connection(), product.id(), files))
             .headMap(until, true);
     if (!refused.isEmpty()) {
-      var stored = days.nodes();
+      var stored = new DailyNodes(product, days).all();
       refused
           .entrySet()
-          .removeIf(day -> day.getValue() < NOTICEABLE * stored.getOrDefault(day.getKey(), 0L));
+          .removeIf(
+              day ->
+                  day.getValue()
+                      < NOTICEABLE * stored.getOrDefault(day.getKey(), Headcount.NONE).count());
     }
     return note(
         product,

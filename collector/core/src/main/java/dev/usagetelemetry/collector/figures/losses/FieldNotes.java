@@ -2,9 +2,9 @@ package dev.usagetelemetry.collector.figures.losses;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.usagetelemetry.collector.estimate.Days;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Era;
 import dev.usagetelemetry.collector.schema.History;
 import dev.usagetelemetry.collector.schema.Product;
@@ -45,7 +45,7 @@ public final class FieldNotes {
   }
 
   /** For the days in which the users of a feature are counted. */
-  public static List<Note> of(Product product, StoredDays days) throws SQLException {
+  public static List<Note> of(Product product, Messages days) throws SQLException {
     var made = new FieldNotes(product);
     made.read(days);
     product.fields().forEach(made::add);
@@ -63,9 +63,9 @@ public final class FieldNotes {
     return List.copyOf(made.notes);
   }
 
-  private void read(StoredDays days) throws SQLException {
+  private void read(Messages days) throws SQLException {
     var sql = SQL.formatted(Eras.number(product, "version"), SchemaField.UNKNOWN);
-    var rows = days.source().daily(LostOnDay.class, days.lately(StoredDays.RECENT), sql);
+    var rows = days.dailyStored(LostOnDay.class, days.lately(Messages.RECENT), sql);
     rows.stream().map(LostOnDay::era).distinct().map(history.eras()::get).forEach(eras::add);
     rows.forEach(
         row ->

@@ -6,7 +6,7 @@ import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.NodeRisk;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.schema.Product;
@@ -57,7 +57,7 @@ public final class ServicesMaker {
   }
 
   /** Reads the labels of a product, if they may be shown. */
-  public void add(Product product, StoredDays days) throws SQLException {
+  public void add(Product product, Messages days) throws SQLException {
     if (policy.withServices()) {
       var own = Sighting.of(product, days);
       sightings.addAll(own);

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.collector.figures.services;
 
 import dev.usagetelemetry.collector.figures.days.Components;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
@@ -53,7 +53,7 @@ record Sighting(
           max(midnight + coalesce(arrived, 86399)) AS last
         FROM (
           SELECT day, epoch(day)::BIGINT, version, %2$s::VARCHAR, %3$s::BIGINT, %4$s::VARCHAR, %5$s
-          FROM %6$s QUALIFY NOT (%9$s) OR day = max(day) OVER (PARTITION BY node)
+          FROM %6$s QUALIFY NOT (%9$s) OR day = max(day) OVER (PARTITION BY node, %2$s)
         ) AS latest(day, midnight, version, service, arrived, java, parts, versions)
         WHERE service IS NOT NULL OR day >= DATE %7$s
         GROUP BY ALL)
@@ -61,8 +61,8 @@ record Sighting(
       """;
 
   /** Those of a product in its last week, the latest first. */
-  static List<Sighting> of(Product product, StoredDays days) throws SQLException {
-    var messages = days.source().during(days.lately(DAYS));
+  static List<Sighting> of(Product product, Messages days) throws SQLException {
+    var messages = days.stored(days.lately(DAYS));
     var present = messages.columns();
     UnaryOperator<String> column =
         name -> present.contains(name) ? DuckDb.quoteIdentifier(name) : "NULL";
@@ -73,7 +73,7 @@ record Sighting(
             column.apply(ServiceColumns.SERVICE),
             column.apply(ServiceColumns.ARRIVED),
             column.apply("environment.javaVersion"),
-            Components.columns(product, days.lastDay()),
+            Components.columns(product, messages),
             messages,
             DuckDb.quoteLiteral(days.span().to()),
             MOST,

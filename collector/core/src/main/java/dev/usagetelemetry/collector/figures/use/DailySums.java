@@ -3,26 +3,26 @@ package dev.usagetelemetry.collector.figures.use;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
-import dev.usagetelemetry.collector.identity.Rounding;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
+import dev.usagetelemetry.collector.suppression.Sum;
 import dev.usagetelemetry.collector.suppression.Threshold;
+import dev.usagetelemetry.collector.suppression.Trend;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The sums of some counts on each of the last days, by default without short-lived nodes; of uses,
@@ -36,40 +36,43 @@ final class DailySums {
       LocalDate day, int place, double installations, boolean isFalseZero, RoundedSum sum) {}
 
   private final DaySpan span;
-  private final Map<LocalDate, Map<SchemaField, RoundedSum>> days = new TreeMap<>();
+
+  /** Empty where only short-lived nodes have a count, so that 0 would be false. */
+  private final Map<SchemaField, Map<LocalDate, Optional<RoundedSum>>> lines = new HashMap<>();
 
   /** Reads only these fields. */
-  DailySums(Reporters reporters, List<SchemaField> fields, boolean countsEverybody)
-      throws SQLException {
-    this.span = reporters.days().span().last(DAYS);
-    var identity = reporters.identity();
+  DailySums(Reporters reporters, List<SchemaField> fields) throws SQLException {
+    this.span = reporters.messages().span().last(DAYS);
     var counts = reporters.counts();
-    var messages = reporters.days().source().during(span);
-    // Shares read the members of each cluster, which is slow, and lasting ids need no factor.
-    var share = counts.estimates().areNamed() ? "0" : identity.share().most();
+    var messages = reporters.messages().during(span);
     var kept =
-        "day, \"countedFor\", %s AS share, %s AS coarse, %s AS omitted"
+        "day, \"countedFor\", _is_coarse, %s, %s AS weight, %s AS omitted"
             .formatted(
-                share,
-                identity.rounding().isCoarse(),
-                countsEverybody ? "false" : reporters.days().isShortLived());
+                Sum.BY_INSTALLATION,
+                counts.estimates().areNamed() ? "0" : "_max_weight",
+                reporters.withShortLived() ? "false" : "_short_lived");
     var value = "if(omitted, NULL, %s)".formatted(FieldRows.VALUE);
     for (var alike : fields.stream().collect(groupingBy(SchemaField::meaning)).values()) {
-      var sum =
-          RoundedSum.sql(
-              value,
-              count -> alike.get(0).meaning() == Meaning.USES ? UseRate.of(count) : count,
-              new Rounding("coarse"));
+      var partial =
+          "day, %s, %s, sum(if(omitted, 0, weight)) AS weights, max(%s) AS counted, max(%s) AS seen, %s"
+              .formatted(
+                  FieldRows.PLACE,
+                  Sum.BY_INSTALLATION,
+                  value,
+                  FieldRows.VALUE,
+                  RoundedSum.partial(
+                      value,
+                      count -> alike.get(0).meaning() == Meaning.USES ? UseRate.of(count) : count));
       var columns =
-          "day, %s, sum(if(omitted, 0, share)), max(%s) = 0 AND max(%s) > 0, %s"
-              .formatted(FieldRows.PLACE, value, FieldRows.VALUE, sum);
+          "day, %s, sum(weights), max(counted) = 0 AND max(seen) > 0, %s"
+              .formatted(FieldRows.PLACE, RoundedSum.SQL);
       for (var batch : FieldRows.of(messages, kept, alike)) {
-        for (var row : Records.of(Summed.class, batch, columns, "GROUP BY 1, 2")) {
-          if (!row.isFalseZero()) {
-            days.computeIfAbsent(row.day(), none -> new HashMap<>())
-                .put(
-                    alike.get(row.place()),
-                    row.sum().times(factor(counts, row.day(), row.installations())));
+        for (var row : Records.of(Summed.class, batch.grouped(partial), columns, "GROUP BY 1, 2")) {
+          var sum = row.sum().times(factor(counts, row.day(), row.installations()));
+          if (row.isFalseZero() || sum.isReported()) {
+            lines
+                .computeIfAbsent(alike.get(row.place()), none -> new HashMap<>())
+                .put(row.day(), row.isFalseZero() ? Optional.empty() : Optional.of(sum));
           }
         }
       }
@@ -84,22 +87,29 @@ final class DailySums {
    */
   private static double factor(InstallationCounts counts, LocalDate day, double counted) {
     var estimated = counts.estimates().in(DaySpan.day(day), counts.counted()).atMost();
-    return counted < 1 || Math.abs(estimated - counted) < 1 ? 1 : estimated / counted;
+    // The estimate is rounded, and parts of installations do not add up exactly.
+    return counted < 1 || Math.abs(estimated - counted) < 1 + 1e-6 ? 1 : estimated / counted;
   }
 
   Optional<RoundedSum> on(LocalDate day, SchemaField field) {
-    return Optional.ofNullable(days.getOrDefault(day, Map.of()).get(field));
+    return lines.getOrDefault(field, Map.of()).getOrDefault(day, Optional.empty());
   }
 
   /** A row for each day, with a number for each field; none if all are hidden. */
   List<Row> rows(List<SchemaField> fields, Threshold threshold) {
-    var byColumn = fields.stream().collect(Collectors.toMap(SchemaField::column, field -> field));
+    var shown = new HashMap<String, Map<LocalDate, Figure>>();
+    for (var field : fields) {
+      var line = new HashMap<LocalDate, Optional<Figure>>();
+      lines
+          .getOrDefault(field, Map.of())
+          .forEach((day, sum) -> line.put(day, sum.map(each -> each.atLeast(threshold))));
+      shown.put(field.column(), Trend.withoutTellingGaps(line, threshold));
+    }
     var rows =
         Row.daily(
             span.dates(),
             fields.stream().map(SchemaField::column).toList(),
-            (day, column) ->
-                on(day, requireNonNull(byColumn.get(column))).map(sum -> sum.atLeast(threshold)));
+            (day, column) -> Optional.ofNullable(requireNonNull(shown.get(column)).get(day)));
     // The days before a field was introduced say nothing.
     return rows.stream().dropWhile(row -> !row.hasFigure()).toList();
   }

@@ -1,24 +1,27 @@
 package dev.usagetelemetry.collector.figures.use;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.usagetelemetry.collector.figures.chart.Chart;
-import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
-import dev.usagetelemetry.collector.figures.days.NodesOfDay;
 import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.fields.Totals;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One chart for each tally of tokens, with the most used first. */
@@ -34,11 +37,7 @@ public final class TallyCharts {
       Comparator.comparing((Row row) -> row.figure(1), MOST_FIRST)
           .thenComparing(row -> row.figure(3), MOST_FIRST);
 
-  private record Having(int place, long nodes, long reporting) {
-    boolean areAllOrNone() {
-      return nodes == 0 || nodes == reporting;
-    }
-  }
+  private record Having(int place, Headcount with, Headcount without, Headcount silent) {}
 
   private final Headings headings;
   private final List<Chart> charts = new ArrayList<>();
@@ -46,8 +45,7 @@ public final class TallyCharts {
   private final List<String> summed = new ArrayList<>();
 
   public TallyCharts(
-      NodesOfDay nodes,
-      NodesOfDay everybody,
+      ActiveInstallations active,
       List<SchemaField> fields,
       Headings headings,
       UseCharts uses,
@@ -61,7 +59,7 @@ public final class TallyCharts {
       if (tokens.get(0).meaning() == Meaning.USES) {
         add(Chart.OF_USES + key, tokens, uses.ofTokens(tokens));
       } else {
-        add(key, tokens, Optional.of(shares(nodes, everybody, tokens, totals, threshold)));
+        add(key, tokens, Optional.of(shares(active, tokens, totals, threshold)));
       }
     }
   }
@@ -84,64 +82,59 @@ public final class TallyCharts {
    *
    * @param rows the token, its users, their percentage, its sum, and the upper end of that
    */
-  record Shares(String words, List<String> columns, List<Row> rows) {}
+  record Shares(String words, List<String> columns, List<Chart.Share> rows) {}
 
-  private Shares shares(
-      NodesOfDay nodes,
-      NodesOfDay everybody,
-      List<SchemaField> tokens,
-      Totals totals,
-      Threshold threshold)
-      throws SQLException {
-    var rows = new ArrayList<Row>();
-    var ofAll = having(everybody, tokens);
-    for (var charted : nodes.equals(everybody) ? ofAll : having(nodes, tokens)) {
-      var token = tokens.get(charted.place());
-      var all = ofAll.get(charted.place());
-      var misleads = charted.areAllOrNone() && !all.areAllOrNone();
-      var row = misleads ? all : charted;
-      var share = threshold.proportion(row.nodes(), row.reporting());
-      if (share != null) {
-        var total = totals.of(token.column()).filter(any -> !misleads);
-        rows.add(
-            Row.named(token.path().get(1))
-                .with(share.count())
-                .with(share.percent())
-                .with(total.map(Total::overNodes).orElse(null))
-                .with(total.map(Total::atMost).orElse(null)));
-      }
-    }
-    var words = "Share of the nodes that had at least one on " + nodes.day();
-    return new Shares(words, List.of("token", "nodes", "percent", "sum", "at most"), rows);
-  }
-
-  private static List<Having> having(NodesOfDay nodes, List<SchemaField> tokens)
+  private static Shares shares(
+      ActiveInstallations active, List<SchemaField> tokens, Totals totals, Threshold threshold)
       throws SQLException {
     var columns =
-        "%1$s, count(nullif(%2$s, 0)), count(%2$s)".formatted(FieldRows.PLACE, FieldRows.VALUE);
-    var rows = new ArrayList<Having>();
-    for (var batch : FieldRows.of(nodes.messages(), "day", tokens)) {
-      rows.addAll(Records.of(Having.class, batch, columns, "GROUP BY 1 ORDER BY 1"));
+        Stream.of("> 0", "<= 0", "IS NULL")
+            .map(test -> Headcount.sql("(%s %s)::INTEGER".formatted(FieldRows.VALUE, test)))
+            .collect(joining(", ", FieldRows.PLACE + ", ", ""));
+    var rows = new ArrayList<Chart.Share>();
+    for (var batch : FieldRows.of(active.nodes(), "_slot, _share", tokens)) {
+      for (var having : Records.of(Having.class, batch, columns, "GROUP BY 1 ORDER BY 1")) {
+        var token = tokens.get(having.place());
+        var share = threshold.proportion(having.with(), having.without(), having.silent());
+        if (share != null) {
+          var total = totals.of(token.column());
+          var row =
+              Row.named(token.path().get(1))
+                  .with(share.count())
+                  .with(share.percent())
+                  .with(total.map(Total::overNodes).orElse(null))
+                  .with(total.map(Total::atMost).orElse(null));
+          rows.add(new Chart.Share(row, share.percentAtMost()));
+        }
+      }
     }
-    return rows;
+    var words = "Share of the nodes that have at least one, " + Words.active(active);
+    return new Shares(words, List.of("token", "nodes", "percent", "sum", "at most"), rows);
   }
 
   private void add(String id, List<SchemaField> tokens, Optional<Shares> shares) {
     var key = tokens.get(0).path().get(0);
     var all = shares.map(Shares::rows).orElse(List.of());
-    var rows = all.stream().filter(row -> !isUnused(row)).sorted(BY_USE).toList();
+    var rows =
+        all.stream()
+            .filter(row -> !isUnused(row))
+            .sorted(Comparator.comparing(Chart.Share::row, BY_USE))
+            .toList();
     tallies.add(
-        new Tally(key, id, all.stream().filter(TallyCharts::isUnused).map(Row::name).toList()));
-    rows.forEach(row -> summed.add(key + "." + row.name()));
+        new Tally(
+            key,
+            id,
+            all.stream().filter(TallyCharts::isUnused).map(share -> share.row().name()).toList()));
+    rows.forEach(share -> summed.add(key + "." + share.row().name()));
     if (!all.isEmpty()) {
       var words = Words.sentences(tokens.get(0).about(), shares.orElseThrow().words());
       var columns = shares.orElseThrow().columns();
-      charts.add(new Chart(id, headings.ofSection(key), words, Kind.SHARES, columns, rows));
+      charts.add(Chart.ofShares(id, headings.ofSection(key), words, columns, rows));
     }
   }
 
-  private static boolean isUnused(Row row) {
-    var users = row.figure(1);
+  private static boolean isUnused(Chart.Share share) {
+    var users = share.row().figure(1);
     return users != null && users.isZero();
   }
 }

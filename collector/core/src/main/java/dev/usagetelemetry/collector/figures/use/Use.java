@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.use;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usagetelemetry.collector.suppression.Figure;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param among what {@code users} and {@code percent} count: "installations", or "nodes" if
  *     messages do not tell which belong together
  * @param users how many use it at all
+ * @param percentAtMost if {@code percent} is the lower end of a range
  * @param perDay uses on the last day, over the whole fleet
  * @param perDayAtMost if coarse messages have rounded their counts down
  * @param fewerThan in place of {@code users}
@@ -18,6 +20,7 @@ public record Use(
     String among,
     @Nullable Figure users,
     @Nullable Figure percent,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
     @Nullable Figure perDay,
     @Nullable Figure perDayAtMost,
     @Nullable Figure fewerThan) {}

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.figures.use;
 
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
@@ -13,13 +12,15 @@ import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
+import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Who uses which feature, and sums over time: of all uses, and of the counts that are crossed. */
@@ -32,17 +33,20 @@ public final class UseCharts {
 
   private final Headings headings;
   private final String whose;
+  private final List<String> columns;
   private final Threshold threshold;
+  private final Map<String, Chart.Share> shares = new LinkedHashMap<>();
   private final List<Use> uses = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
 
   /** Reads no message if the product counts no use. */
-  public UseCharts(
-      Reporters reporters, List<SchemaField> fields, Headings headings, boolean countsEverybody)
+  public UseCharts(Reporters reporters, List<SchemaField> fields, Headings headings)
       throws SQLException {
     this.headings = headings;
+    this.columns =
+        List.of("feature", reporters.active().among().word(), "percent", "uses a day", "at most");
     this.threshold = reporters.threshold();
-    this.whose = whose(reporters, countsEverybody);
+    this.whose = whose(reporters);
     var features =
         fields.stream()
             .filter(
@@ -56,16 +60,9 @@ public final class UseCharts {
       return;
     }
     var sums =
-        new DailySums(
-            reporters,
-            Stream.concat(features.stream(), crossed.stream()).toList(),
-            countsEverybody);
+        new DailySums(reporters, Stream.concat(features.stream(), crossed.stream()).toList());
     if (!features.isEmpty()) {
-      addFeatures(
-          features,
-          new UserShares(reporters, features, countsEverybody),
-          sums,
-          reporters.days().span().to());
+      addFeatures(features, reporters, sums);
       addUses(features, sums);
     }
     for (var field : crossed) {
@@ -78,8 +75,8 @@ public final class UseCharts {
     }
   }
 
-  private static String whose(Reporters reporters, boolean countsEverybody) {
-    if (!countsEverybody) {
+  private static String whose(Reporters reporters) {
+    if (!reporters.withShortLived()) {
       return "Summed over all nodes but the short-lived ones";
     }
     return reporters.counts().nodes() == Counted.SERVERS
@@ -97,55 +94,69 @@ public final class UseCharts {
 
   /** The rows of some tokens in the chart of all features; empty if there is no such chart. */
   Optional<TallyCharts.Shares> ofTokens(List<SchemaField> tokens) {
-    var names = tokens.stream().collect(toMap(SchemaField::column, token -> token.path().get(1)));
+    var rows = new ArrayList<Chart.Share>();
+    for (var token : tokens) {
+      var share = shares.get(token.column());
+      if (share != null) {
+        rows.add(new Chart.Share(share.row().renamed(token.path().get(1)), share.percentAtMost()));
+      }
+    }
     return charts.stream()
         .filter(chart -> chart.id().equals(Chart.FEATURES))
         .findFirst()
-        .map(
-            all ->
-                new TallyCharts.Shares(
-                    all.words(),
-                    all.columns(),
-                    all.rows().stream()
-                        .filter(row -> names.containsKey(row.name()))
-                        .map(row -> row.renamed(names.getOrDefault(row.name(), "")))
-                        .toList()));
+        .map(all -> new TallyCharts.Shares(all.words(), columns, rows));
   }
 
-  private void addFeatures(
-      List<SchemaField> features, UserShares users, DailySums sums, LocalDate day) {
-    var rows = new ArrayList<Row>();
+  private void addFeatures(List<SchemaField> features, Reporters reporters, DailySums sums)
+      throws SQLException {
+    var active = reporters.active();
+    var day = reporters.messages().span().to();
+    var isUsed =
+        features.stream().map(field -> DuckDb.quoteIdentifier(field.column()) + " > 0").toList();
+    var users = new FeatureUsers(reporters.messages(), active, isUsed, List.of(active.week()));
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
-      var share = users.of(at);
+      var share = users.of(at, active.week()).share(threshold);
       if (share != null) {
         // A sum over a few installations would tell what the share hides.
         var sum = sums.on(day, field).filter(any -> share.count() != null);
         var use =
             new Use(
                 field.column(),
-                users.among(),
+                active.among().word(),
                 share.count(),
                 share.percent(),
+                share.percentAtMost(),
                 sum.map(each -> each.atLeast(threshold)).orElse(null),
                 sum.map(each -> each.atMost(threshold)).orElse(null),
                 share.fewerThan());
         uses.add(use);
-        rows.add(
+        var row =
             Row.named(use.field())
                 .with(use.users())
                 .with(use.percent())
                 .with(use.perDay())
-                .with(use.perDayAtMost()));
+                .with(use.perDayAtMost());
+        shares.put(use.field(), new Chart.Share(row, use.percentAtMost()));
         labels.add(headings.of(field));
       }
     }
-    if (!rows.isEmpty()) {
-      var words = Words.sentences(users.words(), "The uses are those on " + day, whose);
-      var columns = List.of("feature", users.among(), "percent", "uses a day", "at most");
+    if (!shares.isEmpty()) {
+      var isLowerBound =
+          IntStream.range(0, features.size()).anyMatch(at -> users.isLowerBound(at, active.week()));
+      var words =
+          Words.sentences(
+              "Share of the %s that used a feature at least once %s"
+                  .formatted(active.among().word(), active.week().words()),
+              isLowerBound
+                  ? "Ids do not link all of these days, so it is the most that were seen at a time"
+                  : "",
+              "The uses are those on " + day,
+              whose);
       charts.add(
-          new Chart(Chart.FEATURES, "Features in use", words, Kind.SHARES, columns, rows)
+          Chart.ofShares(
+                  Chart.FEATURES, "Features in use", words, columns, List.copyOf(shares.values()))
               .withLabels(labels));
     }
   }
@@ -176,16 +187,16 @@ public final class UseCharts {
   }
 
   private String precision() {
-    return threshold.isOwnFleet() ? "" : "Rounded to two digits";
+    return threshold.hidesNothing() ? "" : "Rounded to two digits";
   }
 
   private void addLines(
       String id, String title, String words, List<SchemaField> fields, DailySums sums) {
     var rows = sums.rows(fields, threshold);
-    var columns = new ArrayList<>(List.of("day"));
-    fields.forEach(field -> columns.add(field.path().get(field.path().size() - 1)));
+    var header = new ArrayList<>(List.of("day"));
+    fields.forEach(field -> header.add(field.path().get(field.path().size() - 1)));
     if (!rows.isEmpty()) {
-      charts.add(new Chart(id, title, words, Kind.LINE, columns, rows));
+      charts.add(new Chart(id, title, words, Kind.LINE, header, rows));
     }
   }
 }

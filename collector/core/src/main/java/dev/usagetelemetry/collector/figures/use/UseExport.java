@@ -17,6 +17,10 @@ public final class UseExport {
       new Metric(
           "feature_users_percent",
           "The users of a feature as a share of those that count its uses");
+  private static final Metric FEATURE_USERS_PERCENT_AT_MOST =
+      new Metric(
+          "feature_users_percent_at_most",
+          "The upper end, if feature_users_percent is the lower end of a range");
   private static final Metric FEATURE_USERS_FEWER_THAN =
       new Metric(
           "feature_users_fewer_than",
@@ -40,10 +44,16 @@ public final class UseExport {
               new Column("per_day", "BIGINT", "uses on the last day, over the whole fleet"),
               new Column(
                   "per_day_at_most", "BIGINT", "if coarse messages have rounded their counts"),
-              new Column("fewer_than", "BIGINT", "in place of a number that is hidden")));
+              new Column("fewer_than", "BIGINT", "in place of a number that is hidden"),
+              Table.PERCENT_AT_MOST));
 
   public static final List<Metric> METRICS =
-      List.of(FEATURE_USERS, FEATURE_USERS_PERCENT, FEATURE_USERS_FEWER_THAN, FEATURE_USES_PER_DAY);
+      List.of(
+          FEATURE_USERS,
+          FEATURE_USERS_PERCENT,
+          FEATURE_USERS_PERCENT_AT_MOST,
+          FEATURE_USERS_FEWER_THAN,
+          FEATURE_USES_PER_DAY);
   public static final List<Table> TABLES = List.of(USES);
 
   private UseExport() {}
@@ -52,6 +62,7 @@ public final class UseExport {
     var of = Labels.of("product", product).and("field", use.field());
     to.add(FEATURE_USERS, use.users(), of.and("among", use.among()));
     to.add(FEATURE_USERS_PERCENT, use.percent(), of.and("among", use.among()));
+    to.add(FEATURE_USERS_PERCENT_AT_MOST, use.percentAtMost(), of.and("among", use.among()));
     to.add(FEATURE_USERS_FEWER_THAN, use.fewerThan(), of.and("among", use.among()));
     to.add(FEATURE_USES_PER_DAY, use.perDay(), of.and("bound", "lower"));
     to.add(FEATURE_USES_PER_DAY, use.perDayAtMost(), of.and("bound", "upper"));
@@ -64,6 +75,7 @@ public final class UseExport {
             .with(use.percent())
             .with(use.perDay())
             .with(use.perDayAtMost())
-            .with(use.fewerThan()));
+            .with(use.fewerThan())
+            .with(use.percentAtMost()));
   }
 }

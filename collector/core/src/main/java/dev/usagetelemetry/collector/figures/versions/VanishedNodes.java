@@ -2,12 +2,11 @@ package dev.usagetelemetry.collector.figures.versions;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usagetelemetry.collector.figures.days.StoredDays;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.identity.TestRuns;
+import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -39,12 +38,11 @@ public final class VanishedNodes {
 
   private static final String SQL =
       """
-      WITH named AS NOT MATERIALIZED (SELECT node, day, version, %4$s AS young, %5$s AS size FROM %6$s WHERE %1$s),
-      nodes AS (SELECT node, min(day) AS first, max(day) AS last, arg_min(young, day) AS began
-                FROM named GROUP BY node)
-      SELECT day, version, count(*), count(*) FILTER (day = last), sum(coalesce(size, 1)) FILTER (day = last)
-      FROM named JOIN nodes USING (node)
-      WHERE version IS NOT NULL AND day <= DATE %2$s - %3$d AND (day >= first + %3$d OR NOT began)
+      SELECT day, version, count(*), count(*) FILTER (day = _last_day), 0, sum(_share) FILTER (day = _last_day),
+        sum(coalesce(_size, 1)) FILTER (day = _last_day)
+      FROM %3$s
+      WHERE _linked AND version IS NOT NULL AND day <= DATE %1$s - %2$d
+        AND (day >= _first_day + %2$d OR NOT _began)
       GROUP BY 1, 2
       """;
 
@@ -54,11 +52,11 @@ public final class VanishedNodes {
    * @param gone those that were never seen again
    * @param sizes the sum of the sizes of their installations
    */
-  private record Nodes(double all, long gone, double sizes) {
-    static final Nodes NONE = new Nodes(0, 0, 0);
+  private record Nodes(double all, Headcount gone, double sizes) {
+    static final Nodes NONE = new Nodes(0, Headcount.NONE, 0);
 
     Nodes plus(Nodes other) {
-      return new Nodes(all + other.all, gone + other.gone, sizes + other.sizes);
+      return new Nodes(all + other.all, gone.plus(other.gone), sizes + other.sizes);
     }
   }
 
@@ -67,21 +65,13 @@ public final class VanishedNodes {
   private VanishedNodes() {}
 
   /** A sentence about each such release. */
-  public static List<String> words(
-      StoredDays days, VersionCounts versions, NodeIdentity identity, Threshold threshold)
+  public static List<String> words(Messages days, VersionCounts versions, Threshold threshold)
       throws SQLException {
     var everybody = new HashMap<LocalDate, Nodes>();
     var byVersion = new TreeMap<String, Map<LocalDate, Nodes>>();
     for (var ids : days.span().last(DAYS).byIds()) {
-      var messages = days.source().during(ids);
-      var sql =
-          SQL.formatted(
-              identity.isNamed(),
-              DuckDb.quoteLiteral(ids.to()),
-              PATIENCE,
-              TestRuns.IS_YOUNG,
-              identity.size(),
-              messages);
+      var messages = days.during(ids);
+      var sql = SQL.formatted(DuckDb.quoteLiteral(ids.to()), PATIENCE, messages);
       for (var row : Records.of(Running.class, messages.derive(sql))) {
         everybody.merge(row.day(), row.nodes(), Nodes::plus);
         byVersion
@@ -103,10 +93,10 @@ public final class VanishedNodes {
     var own = days.values().stream().reduce(Nodes.NONE, Nodes::plus);
     var all = everybody.values().stream().reduce(Nodes.NONE, Nodes::plus);
     var gone = threshold.rounded(own.gone());
-    var othersGone = all.gone() - own.gone();
+    var othersGone = all.gone().minus(own.gone());
     var others = all.all() - own.all();
     if (gone == null
-        || own.gone() * others <= TIMES * othersGone * own.all()
+        || own.gone().count() * others <= TIMES * othersGone.count() * own.all()
         || isChance(own, days, everybody)) {
       return Optional.empty();
     }
@@ -126,11 +116,11 @@ public final class VanishedNodes {
     for (var day : days.entrySet()) {
       var all = requireNonNull(everybody.get(day.getKey()));
       var share = day.getValue().all() / all.all();
-      expected += all.gone() * share;
-      variance += all.gone() * share * (1 - share);
+      expected += all.gone().count() * share;
+      variance += all.gone().count() * share * (1 - share);
     }
     // The nodes of a cluster leave together. One more cluster allows for the skew of small counts.
-    var cluster = own.sizes() / own.gone();
-    return own.gone() - expected <= CHANCE * Math.sqrt(cluster * (variance + cluster));
+    var cluster = own.sizes() / own.gone().count();
+    return own.gone().count() - expected <= CHANCE * Math.sqrt(cluster * (variance + cluster));
   }
 }

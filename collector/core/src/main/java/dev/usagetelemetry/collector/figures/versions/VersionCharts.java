@@ -4,18 +4,14 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.release.Release;
-import dev.usagetelemetry.collector.release.VersionOrder;
-import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Grouping;
-import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Versions as a vendor thinks of them: who runs which, and how fast a release spreads. */
@@ -25,59 +21,45 @@ public final class VersionCharts {
   private static final int LONGEST = 180;
 
   private final VersionCounts versions;
-  private final VersionsInUse inUse;
+
   private final List<Release> releases;
   private final LocalDate day;
-  private final Threshold threshold;
 
-  public VersionCharts(VersionCounts versions, VersionsInUse inUse, Threshold threshold) {
+  /** Charts up to the last day that is over. */
+  public VersionCharts(VersionCounts versions, LocalDate day) {
     this.versions = versions;
-    this.inUse = inUse;
     this.releases = versions.releases();
-    this.day = inUse.day();
-    this.threshold = threshold;
+    this.day = day;
   }
 
-  public List<Chart> charts() {
+  /** How fast the releases have spread; empty if none that is shown has a date. */
+  public Optional<Chart> spread() {
     var shown = versions.names();
     var dated =
         releases.stream()
             .filter(release -> release.date() != null && shown.contains(release.version()))
             .toList();
-    var charts = new ArrayList<Chart>();
-    charts.add(now());
-    if (!dated.isEmpty()) {
-      charts.add(spread(dated));
-    }
-    return charts;
+    return dated.isEmpty() ? Optional.empty() : Optional.of(spread(dated));
   }
 
-  /** The versions of the day in their own order. */
-  private Chart now() {
-    var rows = new ArrayList<Row>();
-    var numbers = new ArrayList<Long>();
-    var labels = inUse.groups().labels();
-    var named =
-        labels.stream().filter(VersionCounts::isVersion).sorted(new VersionOrder().reversed());
-    var others = Stream.of(Grouping.OTHER, Division.ABSENT).filter(labels::contains);
-    for (var name : Stream.concat(named, others).toList()) {
-      rows.add(row(versions.release(name)));
-      numbers.add(Math.round(inUse.installations().getOrDefault(name, 0.0)));
-    }
+  /** The versions of the active installations. */
+  public Chart now(ActiveInstallations active) {
     return new Chart(
-            "version",
-            "Versions",
-            "The newest first. %s on %s.".formatted(Words.nodes(inUse.groups().total()), day),
-            Kind.BARS,
-            List.of("value", "nodes", "percent", "released", "support ends"),
-            rows)
-        .withInstallations(threshold.summands(numbers));
+        "version",
+        "Versions",
+        "The newest first. %s %s."
+            .formatted(Words.nodes(versions.now().total()), Words.active(active)),
+        Kind.BARS,
+        List.of("value", "nodes", "percent", "released", "support ends"),
+        versions.division().groups().stream()
+            .map(group -> row(versions.release(group.value())))
+            .toList());
   }
 
   private Row row(Release release) {
     return Row.named(release.version())
-        .with(inUse.groups().count(release.version()))
-        .with(inUse.groups().percent(release.version()))
+        .with(versions.now().count(release.version()))
+        .with(versions.now().percent(release.version()))
         .withDate(release.date())
         .withDate(release.supportEnds());
   }

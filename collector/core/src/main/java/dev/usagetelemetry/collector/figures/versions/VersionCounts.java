@@ -2,31 +2,32 @@ package dev.usagetelemetry.collector.figures.versions;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usagetelemetry.collector.estimate.DaySpan;
-import dev.usagetelemetry.collector.estimate.Days;
+import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.figures.days.StoredDays;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Grouping;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,50 +46,52 @@ public final class VersionCounts {
   /** The latest ones are shown even if only a few nodes run them yet. */
   private static final int LATEST = 3;
 
-  /** For how many days a release is new. */
-  private static final int NEW = 7;
+  private record Running(@Nullable String version, Headcount nodes) {}
 
-  /** The nodes of a day whose messages have the same text for their version. */
-  public record VersionOfDay(LocalDate day, @Nullable String version, long nodes)
-      implements Days.Daily {}
-
-  private final List<VersionOfDay> rows;
+  private final List<DailyNodes.Group> rows;
   private final DaySpan shown;
   private final Map<String, String> namesOfTexts = new HashMap<>();
   private final Product product;
   private final PublicationPolicy policy;
   private final List<String> names;
   private final Map<LocalDate, Breakdown> days = new TreeMap<>();
-  private final NavigableMap<LocalDate, Map<String, Long>> counts = new TreeMap<>();
+  private final Map<LocalDate, Map<String, Headcount>> counts = new TreeMap<>();
+  private final Map<String, Headcount> running = new TreeMap<>();
+  private final Breakdown now;
 
   /** What messages say for each shown version: {@code v4.4.0} and {@code 4.4.0} are one. */
   private final Map<String, Set<String>> texts = new TreeMap<>();
 
-  public VersionCounts(StoredDays stored, Product product, PublicationPolicy policy)
-      throws SQLException {
-    this.product = product;
-    this.policy = policy;
-    this.shown = stored.shown();
-    this.rows =
-        stored
-            .source()
-            .daily(
-                VersionOfDay.class,
-                shown,
-                "SELECT day, version, count(*) FROM messages GROUP BY 1, 2");
+  public VersionCounts(Reporters reporters) throws SQLException {
+    this.product = reporters.product();
+    this.policy = reporters.policy();
+    this.shown = reporters.messages().shown();
+    this.rows = reporters.daily().byVersion();
     for (var row : rows) {
-      var version = row.version();
+      var version = row.value();
       var name = nameOf(version);
       counts
           .computeIfAbsent(row.day(), none -> new TreeMap<>())
-          .merge(name, row.nodes(), Long::sum);
+          .merge(name, row.nodes(), Headcount::plus);
       if (version != null) {
         texts.computeIfAbsent(name, none -> new TreeSet<>()).add(version);
       }
     }
-    var named = named(counts.getOrDefault(stored.span().to(), Map.of()));
-    counts.forEach((day, ofDay) -> days.put(day, group(ofDay, named, policy.threshold())));
-    this.names = named.stream().filter(this::isShown).collect(Collectors.toList());
+    for (var row :
+        Records.of(
+            Running.class,
+            reporters.active().nodes(),
+            "version, " + Headcount.sql("1"),
+            "GROUP BY 1")) {
+      running.merge(nameOf(row.version()), row.nodes(), Headcount::plus);
+    }
+    var threshold = policy.threshold();
+    var named = named(running);
+    counts.forEach((day, ofDay) -> days.put(day, group(ofDay, named, threshold)));
+    // The owner of the fleet gets more bars than there are colors over time.
+    var frequent = threshold.breakdown(running).labels().stream().limit(MOST_OF_OWN_FLEET).toList();
+    this.now = group(running, threshold.hidesNothing() ? frequent : named, threshold);
+    this.names = named.stream().filter(this::isShown).toList();
   }
 
   static boolean isVersion(String name) {
@@ -99,22 +102,25 @@ public final class VersionCounts {
    * Those that most nodes run now, the latest ones, and then those of the past. They are in the
    * order of their nodes over all days, so that each keeps its place in the chart.
    */
-  private List<String> named(Map<String, Long> now) {
-    var sums = new HashMap<String, Long>();
+  private List<String> named(Map<String, Headcount> current) {
+    var sums = new HashMap<String, Headcount>();
     counts
         .values()
-        .forEach(day -> day.forEach((version, nodes) -> sums.merge(version, nodes, Long::sum)));
+        .forEach(
+            day -> day.forEach((version, nodes) -> sums.merge(version, nodes, Headcount::plus)));
     var ever = byFrequency(sums);
-    var running = byFrequency(now);
+    var frequent = byFrequency(current);
     var latest =
-        running.stream()
+        frequent.stream()
             .filter(
                 name ->
-                    isVersion(name) && policy.threshold().count(now.getOrDefault(name, 0L)) != null)
+                    isVersion(name)
+                        && policy.threshold().count(current.getOrDefault(name, Headcount.NONE))
+                            != null)
             .sorted(new VersionOrder().reversed())
             .limit(LATEST);
     var chosen =
-        Stream.of(running.stream().limit(MOST_OF_A_DAY), latest, ever.stream())
+        Stream.of(frequent.stream().limit(MOST_OF_A_DAY), latest, ever.stream())
             .flatMap(each -> each)
             .distinct()
             .limit(MOST_VERSIONS)
@@ -122,10 +128,11 @@ public final class VersionCounts {
     return ever.stream().filter(chosen::contains).toList();
   }
 
-  private List<String> byFrequency(Map<String, Long> nodes) {
+  private List<String> byFrequency(Map<String, Headcount> nodes) {
     return nodes.entrySet().stream()
         .sorted(
-            Map.Entry.<String, Long>comparingByValue()
+            Map.Entry.<String, Headcount>comparingByValue(
+                    Comparator.comparingLong(Headcount::count))
                 .reversed()
                 .thenComparing(Map.Entry.comparingByKey()))
         .map(Map.Entry::getKey)
@@ -137,11 +144,12 @@ public final class VersionCounts {
   }
 
   private static Breakdown group(
-      Map<String, Long> counts, List<String> named, Threshold threshold) {
-    var cells = new LinkedHashMap<String, Long>();
+      Map<String, Headcount> counts, List<String> named, Threshold threshold) {
+    var cells = new LinkedHashMap<String, Headcount>();
     counts.forEach(
         (version, nodes) ->
-            cells.merge(named.contains(version) ? version : Grouping.OTHER, nodes, Long::sum));
+            cells.merge(
+                named.contains(version) ? version : Grouping.OTHER, nodes, Headcount::plus));
     return threshold.breakdown(cells);
   }
 
@@ -176,24 +184,19 @@ public final class VersionCounts {
     return policy.isListed(product.id(), name);
   }
 
-  /** Whether it is a preview that no list has. */
-  boolean isSnapshot(String name) {
-    return !isListed(name) && VersionOrder.isPreview(name);
-  }
-
   /** What is known about a version that is shown under this name. */
   Release release(String name) {
     return policy.release(product.id(), name);
   }
 
-  /** The groups for the charts of one day. The owner of the fleet gets more than over time. */
-  Breakdown ofDay(LocalDate day) {
-    if (!policy.threshold().isOwnFleet()) {
-      return on(day);
-    }
-    var ofDay = counts.getOrDefault(day, Map.of());
-    var frequent = policy.threshold().breakdown(ofDay).labels().stream().limit(MOST_OF_OWN_FLEET);
-    return group(ofDay, frequent.toList(), policy.threshold());
+  /** The nodes of the active installations. */
+  public Breakdown now() {
+    return now;
+  }
+
+  /** The bar of {@link #now} that has what a message says. */
+  public String barOf(@Nullable String version) {
+    return now.labels().contains(nameOf(version)) ? nameOf(version) : Grouping.OTHER;
   }
 
   /** From the first to the last, with those on which no node reported. */
@@ -202,7 +205,7 @@ public final class VersionCounts {
   }
 
   /** Too exact to be shown. */
-  public List<VersionOfDay> rows() {
+  public List<DailyNodes.Group> rows() {
     return rows;
   }
 
@@ -217,34 +220,16 @@ public final class VersionCounts {
         : namesOfTexts.computeIfAbsent(version, text -> policy.shownVersion(product.id(), text));
   }
 
-  /**
-   * Whether a node runs a release in its first days, as SQL. A snapshot is none, unless it is
-   * listed.
-   */
-  String isNewOn(LocalDate day) {
-    return releases().stream()
-        .filter(release -> texts.containsKey(release.version()))
-        .filter(release -> !isSnapshot(release.version()))
-        .filter(release -> cameAfter(release, day.minusDays(NEW)))
-        .map(release -> " OR " + condition(release.version()))
-        .collect(Collectors.joining("", "false", ""));
-  }
-
-  /** Without a date, it came when it was first seen, unless it was there from the beginning. */
-  private boolean cameAfter(Release release, LocalDate day) {
-    if (release.date() != null) {
-      return release.date().isAfter(day);
-    }
-    var until = day.isBefore(counts.firstKey()) ? counts.firstKey() : day;
-    return counts.headMap(until, true).values().stream()
-        .noneMatch(seen -> seen.containsKey(release.version()));
-  }
-
-  /** Divides nodes into these groups of versions. */
-  public Division division(Breakdown versions) {
+  /** Divides the active nodes into these groups, the newest version first. */
+  public Division division() {
+    var named =
+        now.labels().stream()
+            .filter(VersionCounts::isVersion)
+            .sorted(new VersionOrder().reversed());
+    var others = Stream.of(Grouping.OTHER, Division.ABSENT).filter(now.labels()::contains);
     var groups =
-        versions.labels().stream()
-            .map(name -> new Group(name, requireNonNull(versions.count(name)), condition(name)))
+        Stream.concat(named, others)
+            .map(name -> new Group(name, requireNonNull(now.count(name)), condition(name)))
             .toList();
     return new Division("version", "Version", "", groups);
   }

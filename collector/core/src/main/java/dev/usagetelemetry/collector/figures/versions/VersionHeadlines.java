@@ -3,49 +3,55 @@ package dev.usagetelemetry.collector.figures.versions;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.exposure.Stacks;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Threshold;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How many nodes run the latest versions, and how old versions are. */
+/**
+ * How many active installations run the latest versions, and how old versions are. Each counts by
+ * its oldest node.
+ */
 public final class VersionHeadlines {
 
   private static final int LATEST = 3;
 
   private final VersionCounts versions;
-  private final VersionsInUse charted;
+  private final Stacks stacks;
+  private final ActiveInstallations.Among among;
+  private final LocalDate day;
   private final PublicationPolicy policy;
 
-  /**
-   * Counts nothing yet.
-   *
-   * @param charted the nodes in the chart of versions, with which the headlines have to agree
-   */
-  public VersionHeadlines(VersionCounts versions, VersionsInUse charted, PublicationPolicy policy) {
+  public VersionHeadlines(VersionCounts versions, Stacks stacks, Reporters reporters) {
     this.versions = versions;
-    this.charted = charted;
-    this.policy = policy;
+    this.stacks = stacks;
+    this.among = reporters.active().among();
+    this.day = reporters.messages().span().to();
+    this.policy = reporters.policy();
   }
 
-  /** Says "nobody" or "all" only if it holds for {@code everybody} who reported on that day. */
-  public List<Headline> headlines(VersionsInUse everybody) {
+  public List<Headline> headlines() {
     var headlines = new ArrayList<Headline>();
     var latest = latest();
     if (!latest.isEmpty()) {
-      var some = charted.having(latest::contains);
-      var among = some.isEmpty() || some.equals(charted.exact()) ? everybody : charted;
+      var upToDate =
+          stacks.any(among, stack -> !latest.contains(versions.nameOf(stack.version()))).get(1);
       var words =
           policy.versions() == null
               ? "run one of the three highest versions on this page: "
               : "run one of the latest three versions: ";
       headlines.add(
-          Headline.of("versions.latest", among.share(latest::contains), words + Words.or(latest)));
+          Headline.of(
+              "versions.latest", upToDate.inWholePercent(), among, words + Words.or(latest)));
     }
     var age = medianAge();
     if (age != null) {
@@ -65,7 +71,7 @@ public final class VersionHeadlines {
    */
   private List<String> latest() {
     var hasList = policy.versions() != null;
-    if (hasList ? !listIsCurrent() : policy.threshold().isOwnFleet()) {
+    if (hasList ? !listIsCurrent() : policy.threshold().hidesNothing()) {
       return List.of();
     }
     var known =
@@ -73,7 +79,12 @@ public final class VersionHeadlines {
             hasList
                 ? versions.listed()
                 : versions.releases().stream()
-                    .filter(each -> charted.exact().containsKey(each.version()))
+                    .filter(
+                        each ->
+                            stacks.all().stream()
+                                .anyMatch(
+                                    stack ->
+                                        versions.nameOf(stack.version()).equals(each.version())))
                     .toList());
     return known.size() > LATEST
         ? known.stream().limit(LATEST).map(Release::version).toList()
@@ -84,7 +95,7 @@ public final class VersionHeadlines {
   private List<Release> released(List<Release> all) {
     return all.stream()
         .filter(each -> !VersionOrder.isPreview(each.version()))
-        .filter(each -> each.date() == null || !each.date().isAfter(charted.day()))
+        .filter(each -> each.date() == null || !each.date().isAfter(day))
         .toList();
   }
 
@@ -95,29 +106,41 @@ public final class VersionHeadlines {
   private boolean listIsCurrent() {
     var latest = released(versions.listed()).stream().limit(LATEST).map(Release::version).toList();
     var order = new VersionOrder();
-    return charted.groups().labels().stream()
+    return versions.now().labels().stream()
         .filter(VersionCounts::isVersion)
         .filter(name -> !versions.isListed(name) && !VersionOrder.isPreview(name))
         .noneMatch(name -> latest.stream().anyMatch(listed -> order.compare(name, listed) > 0));
   }
 
-  /** Half of the nodes run a version that is at most this old; null if too few have a date. */
+  /** Half run only versions that are at most this old; null if too few have a date. */
   private @Nullable Figure medianAge() {
     // A patch of an old line may be younger than a higher version.
-    var byAge = new TreeMap<Long, Long>();
+    var ages = new HashMap<String, Long>();
     for (var release : versions.listed()) {
       var date = release.date();
       if (date != null) {
-        byAge.merge(
-            Math.max(0, ChronoUnit.DAYS.between(date, charted.day())),
-            charted.exact().getOrDefault(release.version(), 0L),
-            Long::sum);
+        ages.put(release.version(), Math.max(0, ChronoUnit.DAYS.between(date, day)));
       }
     }
-    var ages =
-        byAge.entrySet().stream()
-            .map(each -> new Threshold.Frequency(each.getKey(), each.getValue()))
-            .toList();
-    return policy.threshold().median(ages, charted.nodes());
+    ToLongFunction<Stacks.Stack> age =
+        stack -> ages.getOrDefault(versions.nameOf(stack.version()), Long.MAX_VALUE);
+    var all = stacks.group(among, stacks.where(any -> true)).members();
+    for (long most :
+        stacks.all().stream()
+            .mapToLong(age)
+            .filter(days -> days < Long.MAX_VALUE)
+            .distinct()
+            .sorted()
+            .toArray()) {
+      if (2
+              * stacks
+                  .group(among, stacks.where(stack -> age.applyAsLong(stack) > most))
+                  .members()
+                  .count()
+          <= all.count()) {
+        return policy.threshold().median(most, all);
+      }
+    }
+    return null;
   }
 }

@@ -10,7 +10,6 @@ import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
-import dev.usagetelemetry.collector.suppression.Overlaps;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -68,10 +67,10 @@ class CrossesTest {
       var nodes =
           Relation.of(
               connection,
-              "SELECT i < 55 AS flag, if(i < 50, 2, 1) AS version FROM range(100) t(i)");
+              "SELECT i < 55 AS flag, if(i < 50, 2, 1) AS version, NULL::INTEGER AS _slot, 1 AS _share FROM range(100) t(i)");
       var divisions = List.of(VERSION, FLAG);
       var policy = new PublicationPolicy(new Threshold(minGroup), null, List.of(field), false);
-      return new Crosses(policy, divisions, Overlaps.of(nodes, divisions, "1")).charts();
+      return new Crosses(policy, divisions, nodes).charts();
     }
   }
 }

@@ -1,0 +1,72 @@
+package dev.usagetelemetry.collector.figures.days;
+
+import static java.util.stream.Collectors.toMap;
+
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.Messages;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.suppression.Headcount;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes that reported on each day: all of them, by their version, and by their Java. One query
+ * counts all three, since finding each message's installation is most of its cost. They are too
+ * exact to be shown.
+ */
+public final class DailyNodes {
+
+  private static final String JAVA = "environment.javaVersion";
+
+  private static final String SQL =
+      """
+      SELECT day, grouping(version) = 0, grouping(java) = 0, coalesce(version, java), %s
+      FROM (SELECT day, version, %s::VARCHAR AS java, _slot, _share FROM messages)
+      GROUP BY GROUPING SETS ((day), (day, version), (day, java))
+      """;
+
+  /** The nodes of a day whose messages have the same text; null if they lack the field. */
+  public record Group(LocalDate day, @Nullable String value, Headcount nodes) {}
+
+  private record NodesByDay(
+      LocalDate day, boolean isVersion, boolean isJava, @Nullable String value, Headcount nodes)
+      implements Days.Daily {}
+
+  private final List<NodesByDay> rows;
+
+  public DailyNodes(Product product, Messages messages) throws SQLException {
+    var java =
+        product.fields().stream().anyMatch(field -> field.column().equals(JAVA))
+            ? DuckDb.quoteIdentifier(JAVA)
+            : "NULL";
+    this.rows =
+        messages.daily(
+            NodesByDay.class, messages.shown(), List.of(SQL.formatted(Headcount.sql("1"), java)));
+  }
+
+  /** A day without a message is missing. */
+  public Map<LocalDate, Headcount> all() {
+    return groups(row -> !row.isVersion && !row.isJava).stream()
+        .collect(toMap(Group::day, Group::nodes));
+  }
+
+  public List<Group> byVersion() {
+    return groups(NodesByDay::isVersion);
+  }
+
+  public List<Group> byJava() {
+    return groups(NodesByDay::isJava);
+  }
+
+  private List<Group> groups(Predicate<NodesByDay> which) {
+    return rows.stream()
+        .filter(which)
+        .map(row -> new Group(row.day, row.value, row.nodes))
+        .toList();
+  }
+}

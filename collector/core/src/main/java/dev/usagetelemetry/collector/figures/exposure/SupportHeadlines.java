@@ -1,0 +1,114 @@
+package dev.usagetelemetry.collector.figures.exposure;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.exposure.Stacks.Stack;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.suppression.Partition;
+import java.time.LocalDate;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** How many active installations run a version, or a component, without support. */
+public final class SupportHeadlines {
+
+  /** The id of the headline about the product's own versions. */
+  public static final String OWN = "versions.unsupported";
+
+  public static final String WITH_COMPONENTS = "versions.unsupported_with_components";
+
+  private static final int SOON = 90;
+
+  private final Stacks stacks;
+  private final Among among;
+  private final LocalDate day;
+  private final PublicationPolicy policy;
+
+  public SupportHeadlines(Stacks stacks, Reporters reporters) {
+    this.stacks = stacks;
+    this.among = reporters.active().among();
+    this.day = reporters.messages().span().to();
+    this.policy = reporters.policy();
+  }
+
+  /** Empty if no version is known to be without support, now or soon. */
+  public Optional<Headline> own() {
+    var threshold = policy.threshold();
+    var now = partition(among, stack -> own(stack, day));
+    var ended = now.get(Risk.YES).inWholePercent();
+    var unknown = now.get(Risk.UNKNOWN).inWholePercent();
+    var soon =
+        partition(among, stack -> own(stack, day.plusDays(SOON))).get(Risk.YES).inWholePercent();
+    if (soon.isNobody()) {
+      return Optional.empty();
+    }
+    var doubt = unknown.isNobody() ? "" : ". Support is unknown for " + Words.share(unknown);
+    if (ended.isNobody() && !unknown.isNobody()) {
+      // 0% would also be said of those of whom nothing is known.
+      return Optional.of(
+          Headline.of(
+              "versions.ending",
+              soon,
+              among,
+              "run a version whose support ends within %s days%s".formatted(SOON, doubt)));
+    }
+    var young =
+        stacks.shortLived(
+            among, stacks.where(stack -> own(stack, day) == Support.ENDED), new BitSet());
+    var beside =
+        young.count() == 0
+            ? ""
+            : " (short-lived ones among them: %s)"
+                .formatted(
+                    Objects.toString(threshold.roundedPartOf(ended, young), threshold.fewerThan()));
+    var words =
+        "run a version without support%s. It will be %s in %s days if nobody updates%s"
+            .formatted(beside, Words.share(soon), SOON, doubt);
+    return Optional.of(Headline.of(OWN, ended, among, words));
+  }
+
+  /** Empty if the components change nothing, so that the product's own versions tell it all. */
+  public Optional<Headline> withComponents() {
+    return nodes()
+        .map(
+            any ->
+                Headline.of(
+                    WITH_COMPONENTS,
+                    partition(among, this::whole).get(Risk.YES),
+                    among,
+                    "run a version or a component without support"));
+  }
+
+  /** The answer of {@link #withComponents} in nodes, for all products together. */
+  public Optional<Risk> nodes() {
+    return stacks.all().stream().allMatch(stack -> whole(stack) == own(stack, day))
+        ? Optional.empty()
+        : Optional.of(new Risk(partition(Among.NODES, this::whole)));
+  }
+
+  private Partition partition(Among unit, Function<Stack, Support> support) {
+    var groups =
+        Stream.of(Support.ENDED, Support.UNKNOWN, Support.SUPPORTED)
+            .map(each -> stacks.where(stack -> support.apply(stack) == each))
+            .toList();
+    return policy.threshold().partition(stacks.worstFirst(unit, groups));
+  }
+
+  private Support own(Stack stack, LocalDate on) {
+    return policy.release(stacks.product(), requireNonNullElse(stack.version(), "")).supportOn(on);
+  }
+
+  private Support whole(Stack stack) {
+    return stack.versions().entrySet().stream()
+        .map(part -> policy.release(part.getKey(), part.getValue()).supportOn(day))
+        .reduce(own(stack, day), Support::around);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.usagetelemetry.collector.population;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.identity.MessageView;
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.PackedDays;
+import dev.usagetelemetry.collector.store.Relation;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The days of a product in their Parquet files. It opens only those that a query needs. */
+public final class PackedMessages implements Days {
+
+  /** Many queries read the last day. Up to this size of its file, they read a copy in memory. */
+  private static final long SMALL_BYTES = 500_000;
+
+  private final Connection connection;
+  private final Product product;
+  private final NavigableMap<LocalDate, Path> files;
+  private final Map<List<Path>, Relation> views = new HashMap<>();
+
+  /** For at least one file. */
+  public PackedMessages(
+      Connection connection, Product product, NavigableMap<LocalDate, Path> files) {
+    this.connection = connection;
+    this.product = product;
+    this.files = files;
+  }
+
+  /** Files by the days that they are named after. */
+  public static NavigableMap<LocalDate, Path> byDay(List<Path> files) {
+    var days = new TreeMap<LocalDate, Path>();
+    files.forEach(
+        file ->
+            days.put(
+                LocalDate.parse(String.valueOf(file.getFileName()).replace(".parquet", "")), file));
+    return days;
+  }
+
+  /**
+   * The view of these days, of which those before today are over.
+   *
+   * @param source these days, or a cache around them
+   */
+  public Messages until(LocalDate today, Days source) throws SQLException {
+    var last = requireNonNullElse(files.lowerKey(today), files.lastKey());
+    return new Messages(
+        product,
+        source,
+        new DaySpan(files.firstKey(), last),
+        new DaySpan(files.firstKey(), files.lastKey()),
+        today);
+  }
+
+  /** It has a column for each field of the product, so the same SQL fits any days. */
+  @Override
+  public Relation during(DaySpan span) throws SQLException {
+    var wanted = List.copyOf(in(span).values());
+    if (wanted.isEmpty()) {
+      return during(DaySpan.day(files.lastKey())).where("false");
+    }
+    var view = views.get(wanted);
+    if (view == null) {
+      view = withAllFields(MessageView.of(connection, product, wanted));
+      // Queries count days from the first one, and somebody may have renamed an older file.
+      view =
+          view.where(
+              "day BETWEEN DATE '%s' AND DATE '%s'"
+                  .formatted(in(span).firstKey(), in(span).lastKey()));
+      if (wanted.size() == 1
+          && wanted.get(0).toFile().length() < SMALL_BYTES
+          && product.fields().size() <= DuckDb.MANY_COLUMNS) {
+        view = view.materialized();
+      }
+      views.put(wanted, view);
+    }
+    return view;
+  }
+
+  private Relation withAllFields(Relation view) throws SQLException {
+    var stored = view.columns();
+    var missing =
+        product.fields().stream()
+            .filter(field -> !field.isNode() && !stored.contains(field.column()))
+            .map(
+                field ->
+                    ", NULL::%s AS %s"
+                        .formatted(
+                            PackedDays.typeOf(field), DuckDb.quoteIdentifier(field.column())))
+            .collect(Collectors.joining());
+    return missing.isEmpty() ? view : view.derive("SELECT *%s FROM %s".formatted(missing, view));
+  }
+
+  private NavigableMap<LocalDate, Path> in(DaySpan span) {
+    return files.subMap(span.from(), true, span.to(), true);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.usagetelemetry.collector.population;
+
+import dev.usagetelemetry.collector.identity.Links;
+import dev.usagetelemetry.collector.identity.NodeIdentity;
+import dev.usagetelemetry.collector.store.Relation;
+import java.sql.SQLException;
+import java.time.LocalDate;
+
+/**
+ * The linked nodes and their installations, in a period in which ids stay the same.
+ *
+ * @param installations a row for each, with a bit for each day of the period in {@code days}, the
+ *     days on which a node had been up for a day in {@code old_days}, whether a node is {@code
+ *     older} than the ids, and its {@code weight}
+ * @param nodes a row for each, with what {@link Messages} adds to its messages
+ * @param hasUnlinkedIds whether a message that is not linked may have ids, and so gossip
+ */
+record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
+
+  /**
+   * The one row without a member stands for all messages that are not linked. A node that names no
+   * other id is its share of an installation.
+   */
+  private static final String NODES =
+      """
+      SELECT *, %8$s AS installation, if(root IS NULL, share, stands::DOUBLE) AS weight FROM (
+        SELECT CASE WHEN %1$s THEN %12$s END AS member, any_value(%11$s) AS own_id,
+          bit_or(day_bit) AS days, bit_or(if(%2$s, 0::HUGEINT, day_bit)) AS old_days,
+          coalesce(bool_or(uptime // 86400 > nth), false) AS older,
+          min(day) AS first_day, max(day) AS last_day,
+          max(CASE WHEN day <= DATE '%3$s' THEN day END) AS last_closed_day,
+          max(%4$s)::DOUBLE AS share, bool_or(%5$s) AS stands, bool_or(%6$s) AS has_id
+        FROM (SELECT *, (day - DATE '%7$s')::INTEGER AS nth, 1::HUGEINT << nth AS day_bit FROM %9$s)
+        GROUP BY 1)
+      LEFT JOIN %10$s ON id = own_id
+      """;
+
+  private static final String INSTALLATIONS =
+      """
+      SELECT *, CASE WHEN weight = 1 THEN (row_number() OVER (ORDER BY installation) %% %s)::INTEGER END AS slot
+      FROM (
+        SELECT installation, bit_or(days) AS days, bit_or(old_days) AS old_days, bool_or(older) AS older,
+          max(last_closed_day) AS last_closed_day, count(*) AS nodes,
+          if(count(*) > 1, 1, max(weight)) AS weight
+        FROM %s WHERE member IS NOT NULL GROUP BY 1)
+      """;
+
+  private static final String MEMBERS =
+      """
+      SELECT member AS _member, installation AS _key, slot AS _slot,
+        i.weight AS _own_weight, i.weight / nodes AS _own_share, nodes AS _size,
+        i.old_days = 0 AND bit_count(i.days) = 1 AS _was_brief,
+        first_day AS _first_day, last_day AS _last_day,
+        (n.old_days & n.days & -n.days) = 0 AS _began,
+        CASE WHEN last_day >= coalesce(i.last_closed_day, last_day) THEN last_day END AS _current_day
+      FROM %s n JOIN %s i USING (installation)
+      """;
+
+  /**
+   * Reads the messages of one period.
+   *
+   * @param lastClosed the last day that is over
+   */
+  static Roster of(Relation stored, DaySpan period, LocalDate lastClosed, NodeIdentity identity)
+      throws SQLException {
+    var messages = identity.hasLastingIds() ? stored : stored.where("false");
+
+    var nodes =
+        messages
+            .derive(
+                NODES.formatted(
+                    identity.isLinked(),
+                    Messages.IS_YOUNG,
+                    lastClosed,
+                    identity.withoutGossip().share().most(),
+                    identity.standsForCluster(),
+                    NodeIdentity.HAS_ID,
+                    period.from(),
+                    Links.key("coalesce(root, own_id), DATE '%s'".formatted(period.from())),
+                    messages,
+                    Links.of(messages, identity),
+                    Links.key("node"),
+                    Messages.NODE))
+            .materialized();
+    var installations = nodes.derive(INSTALLATIONS.formatted(Messages.SLOTS, nodes)).materialized();
+    var roster =
+        new Roster(
+            installations,
+            nodes.derive(MEMBERS.formatted(nodes, installations)).materialized(),
+            !identity.hasLastingIds() || !nodes.where("member IS NULL AND has_id").isEmpty());
+    nodes.drop();
+    return roster;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.count;
+import static dev.usagetelemetry.collector.oracle.Verdict.installations;
+import static dev.usagetelemetry.collector.oracle.Verdict.number;
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Judges the sentences that claim a change. */
+final class ChangeChecks {
+
+  private static final Pattern VANISHED =
+      Pattern.compile("About ([\\d,]+) nodes were never seen again after version (\\S+), .* usual");
+  private static final Pattern SHARE =
+      Pattern.compile(
+          "(.*): (\\d+)(?: to (\\d+))?% of the nodes, (?:up|down) from (\\d+)(?: to (\\d+))?%");
+  private static final Pattern TYPICAL =
+      Pattern.compile("([\\d,]+) installations on a typical day, (?:up|down) from ([\\d,]+)");
+  private static final Pattern FALLEN =
+      Pattern.compile(
+          "World(?: (\\S+))?: (?:([\\d,]+) nodes|no group of nodes is left) on \\S+, after ([\\d,]+) a week before");
+
+  private static final Pattern COLLAPSED =
+      Pattern.compile(
+          "World: fewer than \\d+ installations on \\S+, after ([\\d,]+) a week before");
+
+  private final Oracle oracle;
+  private final World world;
+  private final Verdict verdict;
+
+  ChangeChecks(Oracle oracle) {
+    this.oracle = oracle;
+    this.world = oracle.world;
+    this.verdict = oracle.verdict;
+  }
+
+  void sentence(JsonNode sentence) {
+    var vanished = VANISHED.matcher(sentence.asString());
+    var share = SHARE.matcher(sentence.asString());
+    var typical = TYPICAL.matcher(sentence.asString());
+    if (vanished.matches()) {
+      vanished(vanished.group(2), number(vanished.group(1)));
+    } else if (share.matches()) {
+      var before =
+          IntStream.of(28, 35, 30)
+              .mapToObj(ago -> world.on(world.last().minusDays(ago)))
+              .filter(day -> !day.isEmpty())
+              .findFirst()
+              .orElseThrow();
+      share(share.group(1), share.group(2), share.group(3), oracle.everybody);
+      share(share.group(1), share.group(4), share.group(5), before);
+    } else if (typical.matches()) {
+      typical(world.last(), number(typical.group(1)));
+      typical(world.last().minusDays(30), number(typical.group(2)));
+    } else {
+      verdict.unknown(sentence);
+    }
+  }
+
+  /** It misses those that left in the last week of their ids. */
+  private void vanished(String version, JsonNode nodes) {
+    verdict.require(version.equals(world.badRelease()), "a healthy release is blamed", version);
+    var last = new HashMap<Integer, Message>();
+    world.lately(60).forEach(each -> last.put(each.server().number(), each));
+    verdict.between(
+        "vanished after " + version,
+        nodes,
+        1,
+        verdict.halfStep()
+            + count(
+                List.copyOf(last.values()),
+                each ->
+                    each.version().equals(version)
+                        && each.day().isBefore(world.last().minusDays(6))));
+  }
+
+  private void share(String group, String percent, @Nullable String atMost, List<Message> nodes) {
+    for (var chart : oracle.product.path("charts")) {
+      var field = text(chart, "id");
+      var title = field.equals("version") ? "Version " : text(chart, "title") + " ";
+      if (text(chart, "kind").equals("BARS") && group.startsWith(title)) {
+        var who = Message.inGroup(field, group.substring(title.length()));
+        verdict.share(
+            group,
+            number(percent),
+            atMost == null ? chart.path("no range") : number(atMost),
+            Range.exactly(count(nodes, who)),
+            Range.exactly(nodes.size()));
+        verdict.enough(group, number(percent), world.seeming(nodes, who));
+        return;
+      }
+    }
+    verdict.unknown(group);
+  }
+
+  /** It is one of that week's figures in the chart. */
+  private void typical(LocalDate until, JsonNode installations) {
+    var week = until.minusDays(6).datesUntil(until.plusDays(1)).map(String::valueOf).toList();
+    verdict.require(
+        oracle
+            .chart("installations")
+            .path("rows")
+            .valueStream()
+            .anyMatch(
+                row ->
+                    week.contains(row.get(0).asString())
+                        && row.get(1).asLong(0) == installations.asLong()),
+        "a typical day until " + until,
+        installations);
+  }
+
+  /** A product that has lost nearly all its installations raises one, however few are left. */
+  void alerts(List<String> lines) {
+    lines.forEach(this::alert);
+    var before =
+        Verdict.installations(world.on(world.last().minusDays(7)), each -> !each.isYoung());
+    if (Published.OTHER_JAR.isEmpty()
+        && before >= 5 * world.minGroup() + 50
+        && oracle.everybody.size() < before / 10) {
+      verdict.require(
+          lines.stream().anyMatch(line -> line.startsWith("World: ")),
+          "an alert is missing",
+          lines);
+    }
+  }
+
+  private void alert(String line) {
+    var fallen = FALLEN.matcher(line);
+    var collapsed = COLLAPSED.matcher(line);
+    if (collapsed.matches()) {
+      verdict.require(
+          Verdict.installations(oracle.everybody, each -> !each.isYoung())
+              < world.minGroup() + (world.hasIds() ? 0 : 2),
+          "a false alert",
+          line);
+      typical(world.last().minusDays(7), number(collapsed.group(1)));
+    } else if (fallen.matches()) {
+      Predicate<Message> who =
+          each -> fallen.group(1) == null || each.version().equals(fallen.group(1));
+      var before = count(world.on(world.last().minusDays(7)), who);
+      verdict.exact(line, number(fallen.group(3)), before);
+      if (fallen.group(2) != null) {
+        verdict.exact(line, number(fallen.group(2)), count(oracle.everybody, who));
+      }
+      verdict.require(
+          count(oracle.everybody, who) <= before * (fallen.group(1) == null ? 0.8 : 0.2),
+          "a false alert",
+          line);
+    } else {
+      verdict.require(
+          line.equals("World: no node has reported since " + world.lastShown()),
+          "a false alert",
+          line);
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+
+import dev.usagetelemetry.collector.oracle.Active.Unit;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.LongNode;
+
+/**
+ * Reads the figures as somebody would who wants to learn about one customer: it looks at what each
+ * number stands for, subtracts numbers from their totals and from each other, and looks for gaps.
+ * Nothing that it finds may be about fewer installations than the smallest group.
+ */
+final class CuriousReader {
+
+  private record Bar(String name, Predicate<Message> who, JsonNode nodes) {}
+
+  private final Oracle oracle;
+  private final World world;
+  private final Verdict verdict;
+
+  CuriousReader(Oracle oracle) {
+    this.oracle = oracle;
+    this.world = oracle.world;
+    this.verdict = oracle.verdict;
+  }
+
+  void read() {
+    if (world.hidesNothing()) {
+      return;
+    }
+    verdict.enough(
+        "the nodes", oracle.product.path("nodes"), world.seeming(oracle.everybody, each -> true));
+    var bars = new ArrayList<List<Bar>>();
+    for (var chart : oracle.product.path("charts")) {
+      var id = text(chart, "id");
+      if (text(chart, "kind").equals("BARS") && !id.equals(Component.FIELD)) {
+        bars.add(bars(chart));
+      } else if (id.equals("nodes")) {
+        oracle.eachDay(
+            chart,
+            (day, series, shown) ->
+                verdict.enough(
+                    "nodes on " + day, shown, world.seeming(world.on(day), each -> true)));
+      } else if (id.startsWith("daily:")) {
+        lines(
+            chart,
+            (day, series) ->
+                each -> each.uses(id.equals("daily:commands") ? "commands." + series : series));
+      }
+    }
+    lines(
+        oracle.chart("versions"),
+        (day, series) -> GroupChecks.line("version", oracle.chart("versions"), day, series));
+    for (var chart : oracle.product.path("trends")) {
+      lines(
+          chart,
+          (day, series) ->
+              GroupChecks.line(text(chart, "id").replace("trend:", ""), chart, day, series));
+    }
+    subtractCharts(bars);
+    subtractFromTheTotal();
+  }
+
+  /** Each bar stands for enough, and the bars leave no rest. */
+  private List<Bar> bars(JsonNode chart) {
+    var field = text(chart, "id");
+    var bars = new ArrayList<Bar>();
+    for (var row : chart.path("rows")) {
+      var label = row.get(0).asString();
+      var bar =
+          new Bar(
+              field + " " + label, Oracle.group(field, label, Oracle.labels(chart)), row.get(1));
+      verdict.enough(bar.name, bar.nodes, oracle.active.bar(Unit.INSTALLATIONS, bar.who).most());
+      if (!label.equals("other")) {
+        bars.add(bar);
+      }
+    }
+    verdict.require(
+        GroupChecks.total(chart) == GroupChecks.total(oracle.chart("version")),
+        "a rest beside the bars of",
+        field);
+    return bars;
+  }
+
+  /** A reader may know that all nodes of one bar are in a bar of another chart. */
+  private void subtractCharts(List<List<Bar>> charts) {
+    if (oracle.active.all(Unit.NODES).least() != oracle.active.all(Unit.NODES).most()) {
+      return;
+    }
+    var nodes = oracle.active.lastingNodes();
+    var bars = charts.stream().flatMap(List::stream).toList();
+    var members = bars.stream().map(bar -> nodes.stream().filter(bar.who).toList()).toList();
+    for (var inner = 0; inner < bars.size(); inner++) {
+      for (var outer = 0; outer < bars.size(); outer++) {
+        if (members.get(inner).stream().allMatch(bars.get(outer).who)) {
+          verdict.enough(
+              bars.get(outer).name + " minus " + bars.get(inner).name,
+              LongNode.valueOf(bars.get(outer).nodes.asLong() - bars.get(inner).nodes.asLong()),
+              Verdict.installations(members.get(outer), bars.get(inner).who.negate()));
+        }
+      }
+    }
+  }
+
+  /** Where a hidden group is left over, the rest must not follow its size. */
+  private void subtractFromTheTotal() {
+    var headlines = oracle.product.path("headlines");
+    var total =
+        oracle.unit == Unit.NODES
+            ? GroupChecks.total(oracle.chart("version"))
+            : Stream.of("installations", "tests")
+                .mapToLong(id -> Oracle.find(headlines, "id", id).path("number").asLong(0))
+                .sum();
+    var states =
+        oracle
+            .product
+            .at("/exposure/groups")
+            .valueStream()
+            .filter(group -> group.path("severity").isNull())
+            .toList();
+    var shown = states.stream().filter(group -> group.path("count").asLong(0) > 0).toList();
+    for (var group : states) {
+      var count = group.path("count").asLong(0);
+      verdict.require(count <= total, "a part exceeds the total of " + total, group);
+      if (oracle.unit == Unit.INSTALLATIONS
+          && states.stream().anyMatch(each -> each.path("fewerThan").isNumber())
+          && shown.contains(group)) {
+        verdict.require(
+            count % world.minGroup() == 0 || count == total - world.minGroup() / 2,
+            "an exact count beside a hidden one",
+            group);
+      }
+    }
+    for (var feature : oracle.product.path("deprecations")) {
+      var week = feature.at("/periods/0");
+      verdict.require(
+          total == 0 || week.path("reporting").asLong(0) <= total,
+          "a part exceeds the total of " + total,
+          week);
+      verdict.require(
+          week.path("users").asLong(0) <= week.path("reporting").asLong(0),
+          "more users than report",
+          week);
+    }
+  }
+
+  /**
+   * Each point stands for enough, and no gap among zeros names a day on which somebody was there.
+   */
+  private void lines(JsonNode chart, BiFunction<LocalDate, String, Predicate<Message>> line) {
+    for (var at = 1; at < chart.path("columns").size(); at++) {
+      var series = chart.path("columns").get(at).asString();
+      var column = at;
+      var hasZero =
+          chart
+              .path("rows")
+              .valueStream()
+              .anyMatch(row -> row.get(column).asLong(1) == 0 && row.get(column).isNumber());
+      for (var row : chart.path("rows")) {
+        var day = LocalDate.parse(row.get(0).asString());
+        var what = "%s %s on %s".formatted(text(chart, "id"), series, day);
+        var nodes = world.on(day);
+        var who = line.apply(day, series);
+        var shown = row.get(at);
+        verdict.enough(what, shown, world.seeming(nodes, who));
+        var isDayShown =
+            oracle
+                .chart("nodes")
+                .path("rows")
+                .valueStream()
+                .anyMatch(each -> each.get(0).equals(row.get(0)) && each.get(1).isNumber());
+        verdict.require(
+            !hasZero || shown.isNumber() || !isDayShown || nodes.stream().noneMatch(who),
+            "a gap among zeros",
+            what);
+        if (shown.isNumber() && !text(chart, "id").startsWith("daily:")) {
+          verdict.require(shown.asLong() <= nodes.size(), "a part exceeds its whole", what);
+          // Rounding hides a rest of a few nodes, but not the many nodes of one customer.
+          var rest = Verdict.count(nodes, who.negate());
+          verdict.enough(
+              "the rest of " + what,
+              LongNode.valueOf(
+                  rest < world.minGroup() && text(chart, "id").startsWith("trend:")
+                      ? 0
+                      : (long) rest),
+              world.seeming(nodes, who.negate()));
+        }
+      }
+    }
+  }
+}

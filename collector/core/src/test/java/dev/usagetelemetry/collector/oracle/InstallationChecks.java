@@ -1,0 +1,149 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.installations;
+import static dev.usagetelemetry.collector.oracle.Verdict.shares;
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+import static java.util.stream.Collectors.groupingBy;
+
+import java.time.LocalDate;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.LongNode;
+
+/** Judges the numbers of installations, which are estimates unless the same ids cover all days. */
+final class InstallationChecks {
+
+  /** Of an estimate, besides the square root of the number. */
+  private static final double ERROR = 0.05;
+
+  private final Oracle oracle;
+  private final World world;
+  private final Verdict verdict;
+  private final Predicate<Message> isShortLived;
+
+  InstallationChecks(Oracle oracle) {
+    this.oracle = oracle;
+    this.world = oracle.world;
+    this.verdict = oracle.verdict;
+    this.isShortLived = world.isShortLived(world.last());
+  }
+
+  /** Together with the short-lived ones, they are all that are active. */
+  void headline(JsonNode headline) {
+    verdict.require(!headline.has("atMost"), "a range in spite of exact sizes", headline);
+    verdict.require(
+        world.hasIds() || text(headline, "words").contains("starts"),
+        "a label that hides what is counted",
+        headline);
+    var all = oracle.active.all(Active.Unit.INSTALLATIONS);
+    var lasting = oracle.active.lasting(Active.Unit.INSTALLATIONS);
+    var tests =
+        Oracle.find(oracle.product.path("headlines"), "id", "tests").path("number").asLong(0);
+    var shown = headline.path("number");
+    verdict.fewerThan("installations", shown, headline.path("fewerThan"), all);
+    if (!shown.isNumber()) {
+      return;
+    }
+    // With the ids of a week, no day's tests count beside those of the busiest one.
+    var isExact =
+        oracle.active.isLinked && !world.hidesNothing() && lasting.least() == lasting.most();
+    verdict.within(
+        "installations and tests",
+        LongNode.valueOf(shown.asLong() + tests),
+        isExact ? Range.exactly(all.truth()) : all);
+    verdict.enough("installations", shown, all.most());
+    var areApart =
+        !world.withTests()
+            && Math.min(lasting.truth(), all.truth() - lasting.truth()) >= world.minGroup();
+    if (tests > 0 || (areApart && oracle.active.isLinked && lasting.least() == lasting.most())) {
+      verdict.within(
+          "installations without tests",
+          shown,
+          world.hasIds() ? lasting : new Range(lasting.least(), lasting.truth(), all.most()));
+    }
+    oracle.measure(
+        "installations in percent",
+        100 * (shown.asDouble() / (tests > 0 ? lasting : all).truth() - 1));
+  }
+
+  /** Without ids, it is between those that were up for a day and all starts. */
+  void day(LocalDate day, String series, JsonNode shown) {
+    var nodes = world.on(day);
+    if (world.hasIds()) {
+      span(series, day, day, shown);
+    } else {
+      verdict.between(
+          "installations on " + day,
+          shown,
+          Math.floor(shares(nodes, each -> !each.isYoung())),
+          Math.ceil(shares(nodes, each -> true)));
+    }
+  }
+
+  void spans(JsonNode chart) {
+    var isMonths = text(chart, "id").endsWith("months");
+    for (var row : chart.path("rows")) {
+      var from = LocalDate.parse(row.get(0).asString() + (isMonths ? "-01" : ""));
+      var to = (isMonths ? from.plusMonths(1) : from.plusWeeks(1)).minusDays(1);
+      for (var at = 1; at < row.size(); at++) {
+        span(chart.path("columns").get(at).asString(), from, to, row.get(at));
+      }
+    }
+  }
+
+  private void span(String series, LocalDate from, LocalDate to, JsonNode shown) {
+    var messages = world.during(from, to);
+    var all = installations(messages, each -> true);
+    var lasting = installations(messages, isShortLived.negate());
+    var what = "%s from %s to %s".formatted(series, from, to);
+    var tests =
+        messages.stream().filter(isShortLived).collect(groupingBy(Message::day)).values().stream()
+            .mapToDouble(day -> installations(day, each -> true))
+            .max()
+            .orElse(0);
+    // A few short-lived ones are part of a day's installations, so that nobody can subtract them.
+    var isMerged = from.equals(to) && (Math.min(lasting, tests) < world.minGroup() && lasting > 0);
+    var truth =
+        series.equals("with tests") || (from.equals(to) && world.withTests()) || isMerged
+            ? lasting + tests
+            : lasting;
+    var clocks = installations(messages, Message::hasWrongClock);
+    switch (series) {
+      case "at least" -> verdict.between(what, shown, 0, all);
+      case "at most" ->
+          verdict.between(
+              what, shown, all - Math.sqrt(all) / 2, Math.ceil(shares(messages, each -> true)));
+      case "installations", "with tests" -> {
+        if (from.toEpochDay() / 90 != to.toEpochDay() / 90) {
+          estimate(
+              series + " across a change of ids",
+              shown,
+              lasting,
+              lasting + tests + 2 * clocks,
+              from);
+        } else if (clocks > 0) {
+          verdict.between(what, shown, lasting - clocks, lasting + tests + 3 * clocks);
+        } else {
+          verdict.exact(what, shown, truth);
+        }
+      }
+      default -> verdict.unknown(series);
+    }
+  }
+
+  static double least(double truth) {
+    return truth * (1 - ERROR) - Math.sqrt(truth);
+  }
+
+  private void estimate(String kind, JsonNode shown, double from, double to, LocalDate day) {
+    verdict.between(kind + ", " + day, shown, least(from), to * (1 + ERROR) + Math.sqrt(to));
+    if (shown.isNumber()) {
+      verdict.measure(
+          "a week or month across a change of ids in percent, "
+              + (from < 100 ? "10 to 99" : from < 500 ? "100 to 499" : "500 or more"),
+          from < 10
+              ? 0
+              : 100 * Math.max(0, Math.max(from - shown.asDouble(), shown.asDouble() - to)) / from);
+    }
+  }
+}

@@ -1,0 +1,232 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.installations;
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Holds each figure of a product against plain counts of its world. What it does not know is a
+ * fault.
+ */
+final class Oracle {
+
+  final World world;
+  final Verdict verdict;
+  final JsonNode product;
+  final List<Message> everybody;
+  final Predicate<Message> isShortLived;
+
+  final Active active;
+
+  /** What the shares count. */
+  final Active.Unit unit;
+
+  private Oracle(World world, Verdict verdict, JsonNode product) {
+    this.world = world;
+    this.verdict = verdict;
+    this.product = product;
+    this.everybody = world.on(world.last());
+    this.isShortLived = world.isShortLived(world.lastShown());
+    this.active = new Active(world);
+    this.unit = Active.Unit.of(product.at("/deprecations/0/among").asString());
+  }
+
+  /** Notes an error for the manual, by the kind and the size of the fleet. */
+  void measure(String figure, double error) {
+    var size = active.all(Active.Unit.INSTALLATIONS).truth();
+    var ids = active.isLinked ? "ids" : world.hasIds() ? "new ids" : "no ids";
+    verdict.measure(
+        String.join(
+            ", ", figure, ids, size < 100 ? "10 to 99" : size < 500 ? "100 to 499" : "500 or more"),
+        size < 10 ? 0 : error);
+  }
+
+  /** Judges a share of the active installations, and what stands in place of a hidden one. */
+  void share(
+      String what,
+      JsonNode percent,
+      JsonNode figure,
+      String atMost,
+      Function<Active.Unit, Range> part) {
+    verdict.share(what, percent, figure.path(atMost), part.apply(unit), active.all(unit));
+    var installations = part.apply(Active.Unit.INSTALLATIONS);
+    verdict.enough(what, percent, installations.most());
+    // Without ids, a node is known to be only a part of an installation.
+    verdict.fewerThan(
+        what,
+        percent,
+        figure.path("fewerThan"),
+        new Range(
+            unit == Active.Unit.NODES ? 0 : installations.least(),
+            installations.truth(),
+            installations.most()));
+  }
+
+  static Verdict judge(World world, Published published) {
+    var verdict = new Verdict(world.minGroup());
+    var figures = published.figures();
+    var product = figures.at("/products/0");
+    verdict.keys(figures, "made minGroup fleet products inventory notes services");
+    for (var note : figures.path("notes")) {
+      verdict.require(
+          Set.of("RELEASES_DIFFER", "EARLIER_OPT_IN")
+                  .contains(text(note, "cause").toUpperCase(Locale.ROOT))
+              && Releases.lacks(Releases.OLDEST, text(note, "field")),
+          "a note without a cause",
+          note);
+    }
+    var mostOnADay =
+        world.days().keySet().stream()
+            .mapToDouble(day -> Verdict.installations(world.on(day), each -> !each.isYoung()))
+            .max()
+            .orElse(0);
+    verdict.require(
+        product.isObject() || mostOnADay < world.minGroup() + (world.hasIds() ? 0 : 2),
+        "the product is missing",
+        mostOnADay);
+    if (product.isObject()) {
+      var oracle = new Oracle(world, verdict, product);
+      oracle.judgeProduct();
+      new ServiceChecks(world, verdict).judge(published);
+      new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
+      product
+          .path("deprecations")
+          .forEach(feature -> new UseChecks(oracle).deprecated(feature, published.page()));
+      new ChangeChecks(oracle).alerts(published.alerts());
+      new CuriousReader(oracle).read();
+    }
+    new OtherOutputs(figures, verdict).judge(published);
+    return verdict;
+  }
+
+  private void judgeProduct() {
+    verdict.keys(
+        product,
+        "id name day nodes tests headlines changes charts crosses uses totals versions sections tallies deprecations exposure counted today trends");
+    verdict.require(
+        text(product, "day").equals(world.last().toString()), "the day", product.path("day"));
+    verdict.require(
+        text(product, "counted").equals(world.hasIds() ? "servers" : "starts"),
+        "what is counted",
+        product.path("counted"));
+    verdict.exact("nodes", product.path("nodes"), everybody.size());
+    var tests = active.tests(Active.Unit.NODES, each -> true);
+    verdict.between(
+        "short-lived nodes",
+        product.path("tests"),
+        0,
+        tests.most() + active.doubt(Active.Unit.NODES) + verdict.halfStep());
+    verdict.require(
+        !world.hasIds() || unit == Active.Unit.INSTALLATIONS, "the unit in spite of ids", unit);
+    var groups = new GroupChecks(this);
+    var risks = new RiskChecks(this);
+    var uses = new UseChecks(this);
+    var installations = new InstallationChecks(this);
+    for (var headline : product.path("headlines")) {
+      verdict.keys(headline, "id number atMost fewerThan unit words");
+      switch (text(headline, "id")) {
+        case "installations" -> installations.headline(headline);
+        case "tests" ->
+            verdict.enough(
+                "tests",
+                headline.path("number"),
+                active.tests(Active.Unit.INSTALLATIONS, each -> true).most()
+                    + active.doubt(Active.Unit.INSTALLATIONS));
+        case "versions.latest" -> groups.latest(headline);
+        case "versions.age" -> groups.age(headline);
+        case "versions.unsupported" -> risks.unsupported(headline);
+        case "versions.unsupported_with_components" ->
+            new ComponentChecks(this).unsupported(headline);
+        case "versions.affected" -> risks.affected(headline);
+        default -> verdict.unknown(headline);
+      }
+    }
+    for (var chart : product.path("charts")) {
+      verdict.keys(chart, "id title words kind columns rows installations labels");
+      switch (text(chart, "id")) {
+        case "nodes" ->
+            eachDay(
+                chart,
+                (day, series, shown) ->
+                    verdict.exact("nodes on " + day, shown, world.on(day).size()));
+        case "versions" -> groups.overTime("version", chart);
+        case "versions.spread" -> groups.spread(chart);
+        case "advisories.spread" -> eachDay(chart, risks::fix);
+        case "installations" -> eachDay(chart, installations::day);
+        case "installations.weeks", "installations.months" -> installations.spans(chart);
+        case "uses:all" -> uses.chart(chart, "");
+        case "uses-of:commands" -> uses.chart(chart, "commands.");
+        case "daily:deliveries" -> eachDay(chart, uses::rate);
+        case "daily:commands" ->
+            eachDay(chart, (day, token, shown) -> uses.rate(day, "commands." + token, shown));
+        case "components" -> new ComponentChecks(this).chart(chart);
+        case "jobs" -> groups.tally(chart);
+        default -> groups.bars(chart);
+      }
+    }
+    product
+        .path("trends")
+        .forEach(chart -> groups.overTime(text(chart, "id").replace("trend:", ""), chart));
+    product.path("crosses").forEach(groups::cross);
+    product.path("totals").forEach(groups::sums);
+    product.path("uses").forEach(uses::use);
+    product.path("tallies").forEach(uses::unused);
+    product.path("changes").forEach(new ChangeChecks(this)::sentence);
+    risks.exposure(product.path("exposure"));
+    groups.mostUsedVersion();
+  }
+
+  /** Judges one number of a chart over time. */
+  interface DayCheck {
+    void judge(LocalDate day, String series, JsonNode shown);
+  }
+
+  /** No day is skipped, and one without a message, or one that must not be shown, has no figure. */
+  void eachDay(JsonNode chart, DayCheck check) {
+    var day = LocalDate.parse(chart.at("/rows/0/0").asString());
+    for (var row : chart.path("rows")) {
+      verdict.require(row.get(0).asString().equals(day.toString()), "a skipped day before", row);
+      for (var at = 1; at < row.size(); at++) {
+        if (row.get(at).isNumber()) {
+          verdict.require(!world.on(day).isEmpty(), "a figure in a gap", row);
+          check.judge(day, chart.path("columns").get(at).asString(), row.get(at));
+        }
+      }
+      day = day.plusDays(1);
+    }
+  }
+
+  JsonNode chart(String id) {
+    return find(product.path("charts"), "id", id);
+  }
+
+  /** Missing if there is none. */
+  static JsonNode find(JsonNode several, String key, String value) {
+    return several
+        .valueStream()
+        .filter(each -> text(each, key).equals(value))
+        .findAny()
+        .orElse(several.path(-1));
+  }
+
+  static List<String> labels(JsonNode chart) {
+    return chart.path("rows").valueStream().map(row -> row.get(0).asString()).toList();
+  }
+
+  /** "Other" has those who are in none of the groups beside it. */
+  static Predicate<Message> group(String field, String label, List<String> beside) {
+    return label.equals("other")
+        ? beside.stream()
+            .map(each -> Message.inGroup(field, each))
+            .reduce(each -> false, Predicate::or)
+            .negate()
+        : Message.inGroup(field, label);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.KnownComponents;
+import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.alert.Rule;
+import dev.usagetelemetry.collector.figures.Exports;
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.page.Publication;
+import dev.usagetelemetry.collector.query.Query;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What the collector makes of a world. The truth is counted without any of its code.
+ *
+ * @param rows of the tables of {@code query}, each with the name of its table in {@code table}
+ */
+record Published(
+    JsonNode figures, String page, String metrics, List<JsonNode> rows, List<String> alerts) {
+
+  /** The jar of another release, to run in place of this build. It takes today from the clock. */
+  static final String OTHER_JAR = System.getProperty("oracle.jar", "");
+
+  private static final String CROSSED = "configuration.insecure";
+  private static final Map<Boolean, Products> PRODUCTS = new ConcurrentHashMap<>();
+
+  static Published of(World world, Path folder) throws Exception {
+    var data = folder.resolve("data");
+    var page = folder.resolve("page");
+    if (!world.isPosted()) {
+      WorldFiles.write(world, data.resolve("world"));
+    }
+    var schemas = Releases.schemas(world.hasIds(), folder);
+    var list = Files.write(folder.resolve("versions.txt"), world.releases().list());
+    var osv = Files.writeString(folder.resolve("osv.json"), Releases.ADVISORIES);
+    if (!OTHER_JAR.isEmpty()) {
+      var process =
+          new ProcessBuilder(
+              "java",
+              "-XX:TieredStopAtLevel=1",
+              "-jar",
+              OTHER_JAR,
+              "publish",
+              "--data=" + data,
+              "--to=" + page,
+              "--schema=" + schemas.get(schemas.size() - 1),
+              "--versions=" + list,
+              "--advisories=world=" + osv,
+              "--min-group=" + world.minGroup());
+      assertThat(process.inheritIO().start().waitFor()).isZero();
+      return read(page, List.of(), List.of());
+    }
+    if (!PRODUCTS.containsKey(world.hasIds())) {
+      PRODUCTS.put(world.hasIds(), KnownComponents.with(schemas));
+    }
+    var products = PRODUCTS.get(world.hasIds());
+    var sources =
+        List.of(
+            new Advisories.Source("world", osv),
+            new Advisories.Source(
+                null, Files.writeString(folder.resolve("export.json"), Component.EXPORT)));
+    var policy =
+        new PublicationPolicy(
+            new Threshold(world.minGroup()),
+            ReleasedVersions.in(List.of(list), products),
+            Advisories.in(sources, products, Instant.EPOCH, warning -> {}),
+            List.of(CROSSED),
+            world.withTests(),
+            world.hidesNothing());
+    var stored = DataFolder.in(data);
+    if (world.isPosted()) {
+      WorldFiles.post(world, stored, products);
+    }
+    var figures =
+        new Archive(stored, products)
+            .read(
+                world.today(),
+                null,
+                files -> new FiguresMaker(stored, products, policy).make(files, world.today()));
+    Publication.write(figures, products, page);
+    var sql =
+        Exports.TABLES.stream()
+            .map(
+                table ->
+                    "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
+                        .formatted(table.name()))
+            .collect(Collectors.joining(" UNION ALL "));
+    var rows =
+        new Query(stored.scratch(), products, files -> figures, policy.threshold())
+            .answer(sql, Map.of(), world.today())
+            .rows();
+    return read(
+        page,
+        rows.stream().map(row -> JsonMapper.shared().readTree((String) row.get(0))).toList(),
+        Stream.of("dip", "version").flatMap(rule -> Rule.of(rule).met(figures).stream()).toList());
+  }
+
+  private static Published read(Path page, List<JsonNode> rows, List<String> alerts)
+      throws IOException {
+    return new Published(
+        JsonMapper.shared().readTree(page.resolve("figures.json")),
+        Files.readString(page.resolve("index.html")),
+        Files.readString(page.resolve("figures.txt")),
+        rows,
+        alerts);
+  }
+}

@@ -1,0 +1,341 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.count;
+import static dev.usagetelemetry.collector.oracle.Verdict.number;
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
+
+import dev.usagetelemetry.collector.oracle.Active.Unit;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Judges exposure, support and the inventory. An installation has a risk if any of its nodes has.
+ */
+final class RiskChecks {
+
+  private static final String JAVA = "environment.javaVersion";
+  private static final String INSECURE = "configuration.insecure";
+  private static final List<String> WORST_FIRST =
+      List.of("critical", "high", "medium", "low", "none", "unknown");
+  private static final Pattern SUPPORT =
+      Pattern.compile(
+          "(?:of the nodes |installations )?run a version without support"
+              + "(?: \\(short-lived ones among them: (?:fewer than \\d+|([\\d,]+))\\))?\\."
+              + " It will be (?:(\\d+)(?: to (\\d+))?%|fewer than (\\d+) installations) in 90 days if nobody updates");
+
+  private final Oracle oracle;
+  private final World world;
+  private final Verdict verdict;
+  private final Active active;
+  private final ComponentChecks components;
+
+  RiskChecks(Oracle oracle) {
+    this.oracle = oracle;
+    this.world = oracle.world;
+    this.verdict = oracle.verdict;
+    this.active = oracle.active;
+    this.components = new ComponentChecks(oracle);
+  }
+
+  void exposure(JsonNode exposure) {
+    if (exposure.isMissingNode()) {
+      verdict.require(
+          active.all(Unit.INSTALLATIONS).least() < world.minGroup(),
+          "exposure is missing",
+          exposure);
+      return;
+    }
+    verdict.keys(exposure, "among groups advisories");
+    verdict.require(
+        Unit.of(text(exposure, "among")) == oracle.unit, "two units", exposure.path("among"));
+    var sum = 0.0;
+    var isWhole = true;
+    for (var group : exposure.path("groups")) {
+      group(group);
+      if (group.path("severity").isNull()) {
+        sum += group.path("percent").asDouble(0);
+        isWhole &= group.path("percent").isNumber() && !group.has("percentAtMost");
+      } else {
+        verdict.require(
+            group.path("count").asLong(0) <= exposure.at("/groups/0/count").asLong(0),
+            "a part exceeds its whole",
+            group);
+      }
+    }
+    verdict.require(isWhole ? Math.abs(sum - 100) < 1e-6 : sum < 105, "exposure adds up to", sum);
+    for (var advisory : exposure.path("advisories")) {
+      verdict.keys(advisory, "id severity count percent percentAtMost fixed summary affects");
+      components.affects(advisory);
+      share(
+          text(advisory, "id"),
+          advisory,
+          unit -> active.risk(unit, each -> each.isAffectedBy(text(advisory, "id"))),
+          2);
+    }
+    warns("versions.affected", each -> !each.severity().isEmpty());
+    warns("versions.unsupported_with_components", components::lacksSupportOnlyInside);
+    warns("versions.unsupported", hasEndedIn(0));
+  }
+
+  private void group(JsonNode group) {
+    verdict.keys(group, "state severity count percent percentAtMost fewerThan shortLived");
+    var state = text(group, "state");
+    var severity = text(group, "severity");
+    Predicate<Message> who =
+        each ->
+            state.equals(each.exposure())
+                && (severity.isEmpty() || severity.equals(each.severity()));
+    Predicate<Message> worse =
+        each ->
+            switch (state) {
+              case "affected" ->
+                  !each.severity().isEmpty()
+                      && WORST_FIRST.indexOf(each.severity()) < WORST_FIRST.indexOf(severity);
+              case "unknown" -> each.exposure().equals("affected");
+              default -> !each.exposure().equals("unaffected");
+            };
+    var isRisk = state.equals("affected") && (severity.isEmpty() || severity.equals("critical"));
+    share(
+        (state + " " + severity).strip(),
+        group,
+        unit -> isRisk ? active.risk(unit, who) : active.group(unit, who, worse),
+        severity.isEmpty() ? 1 : 2);
+    verdict.between(
+        "short-lived " + state,
+        group.path("shortLived"),
+        0,
+        Math.min(
+            group.path("count").asDouble(0),
+            active.tests(oracle.unit, who).most()
+                + active.doubt(oracle.unit)
+                + verdict.halfStep()
+                + 1));
+    if (isRisk && severity.isEmpty() && group.path("percent").isNumber()) {
+      var truth = 100 * active.risk(oracle.unit, who).truth() / active.all(oracle.unit).truth();
+      var from = group.path("percent").asDouble();
+      oracle.measure(
+          "exposure in points",
+          Math.max(0, Math.max(from - truth, truth - group.path("percentAtMost").asDouble(from))));
+    }
+  }
+
+  private void warns(String headline, Predicate<Message> who) {
+    verdict.require(
+        active.risk(Unit.INSTALLATIONS, who).least() == 0
+            || Oracle.find(oracle.product.path("headlines"), "id", headline).isObject(),
+        "a warning is missing",
+        headline);
+  }
+
+  private void share(String what, JsonNode group, Function<Unit, Range> part, int halfSteps) {
+    var truth = part.apply(oracle.unit);
+    var percent = group.path("percent");
+    // Beside a hidden group with many nodes, a count of nodes is a lower bound.
+    var isBound = oracle.unit == Unit.NODES && !world.hidesNothing();
+    verdict.rounded(
+        what,
+        group.path("count"),
+        isBound ? new Range(Math.signum(truth.least()), truth.truth(), truth.most()) : truth,
+        halfSteps);
+    oracle.share(what + " in percent", percent, group, "percentAtMost", part);
+    verdict.require(
+        world.hidesNothing() || !percent.isFloatingPointNumber(),
+        "a decimal from a rounded count",
+        percent);
+  }
+
+  void affected(JsonNode headline) {
+    var group = oracle.product.at("/exposure/groups/0");
+    verdict.require(
+        headline.path("number").equals(group.path("percent"))
+            && headline.path("atMost").equals(group.path("percentAtMost"))
+            && headline.path("fewerThan").asInt(0) == group.path("fewerThan").asInt(0),
+        "another figure than in the table",
+        headline);
+  }
+
+  void fix(LocalDate day, String advisory, JsonNode percent) {
+    var nodes = world.on(day);
+    Predicate<Message> who = each -> Releases.AFFECTED.get(advisory).contains(each.version());
+    verdict.share(
+        advisory + " on " + day,
+        percent,
+        percent.path("no range"),
+        Range.exactly(count(nodes, who)),
+        Range.exactly(nodes.size()));
+    verdict.enough(advisory + " on " + day, percent, world.seeming(nodes, who));
+  }
+
+  void unsupported(JsonNode headline) {
+    oracle.share(
+        "without support",
+        headline.path("number"),
+        headline,
+        "atMost",
+        unit -> active.risk(unit, hasEndedIn(0)));
+    var words = SUPPORT.matcher(text(headline, "words"));
+    if (!words.matches()) {
+      verdict.unknown(headline);
+      return;
+    }
+    var sentence = JsonMapper.shared().createObjectNode();
+    Map.of("shortLived", 1, "number", 2, "atMost", 3, "fewerThan", 4)
+        .forEach(
+            (key, group) ->
+                Optional.ofNullable(words.group(group))
+                    .ifPresent(digits -> sentence.set(key, number(digits))));
+    verdict.between(
+        "short-lived without support",
+        sentence.path("shortLived"),
+        1,
+        active.tests(oracle.unit, hasEndedIn(0)).most()
+            + active.doubt(oracle.unit)
+            + verdict.halfStep()
+            + 1);
+    oracle.share(
+        "soon without support",
+        sentence.path("number"),
+        sentence,
+        "atMost",
+        unit -> active.risk(unit, hasEndedIn(90)));
+  }
+
+  private Predicate<Message> hasEndedIn(int days) {
+    return each ->
+        !world.releases().supportEnds(each.version()).isAfter(world.last().plusDays(days));
+  }
+
+  private Range nodes(Predicate<Message> who) {
+    return active.bar(Unit.NODES, who);
+  }
+
+  void inventory(JsonNode inventory, JsonNode fleet) {
+    if (inventory.isNull()) {
+      verdict.require(
+          active.all(Unit.INSTALLATIONS).least() < world.minGroup(),
+          "the inventory is missing",
+          inventory);
+      return;
+    }
+    verdict.keys(inventory, "day nodes unrecognized answers versions java");
+    var all = inventory.path("nodes").asInt();
+    verdict.exact(
+        "all nodes", inventory.path("nodes"), (double) GroupChecks.total(oracle.chart("version")));
+    verdict.exact("unrecognized nodes", inventory.path("unrecognized"), 0);
+    inventory.path("answers").forEach(this::answer);
+    verdict.require(
+        Oracle.find(inventory.path("answers"), "question", "exposed").isObject(),
+        "an answer is missing",
+        "exposed");
+    var versions =
+        inventory
+            .path("versions")
+            .valueStream()
+            .filter(item -> !item.hasNonNull("inside"))
+            .map(item -> text(item, "version"))
+            .toList();
+    for (var item : inventory.path("versions")) {
+      verdict.keys(
+          item,
+          "product name inside version java nodes insecure securityUnknown support supportEnds");
+      if (item.hasNonNull("inside")) {
+        components.item(item);
+        continue;
+      }
+      var who =
+          Oracle.group("version", text(item, "version"), versions)
+              .and(world.hidesNothing() ? Message.inGroup(JAVA, text(item, "java")) : each -> true);
+      verdict.within("the inventory's " + item, item.path("nodes"), nodes(who));
+      verdict.within(
+          "insecure " + item, item.path("insecure"), nodes(who.and(each -> each.uses(INSECURE))));
+      verdict.within(
+          "unknown " + item,
+          item.path("securityUnknown"),
+          nodes(who.and(each -> each.value(INSECURE) == null)));
+    }
+    var rest = all;
+    for (var java : inventory.path("java")) {
+      rest -= java.path("nodes").asInt();
+      if (text(java, "version").matches("\\d+")) {
+        verdict.within(
+            "the inventory's Java",
+            java.path("nodes"),
+            nodes(Message.inGroup(JAVA, text(java, "version"))));
+      }
+    }
+    verdict.require(rest == 0, "nodes on no Java", rest);
+    fleet.path("rows").forEach(this::row);
+  }
+
+  /** The truth is between "yes" and its sum with the unknown ones, apart from rounding. */
+  private void answer(JsonNode answer) {
+    verdict.keys(answer, "question yes no unknown fewerThan");
+    Map<String, Predicate<Message>> questions =
+        Map.of(
+            "exposed", each -> each.exposure().equals("affected"),
+            "insecure", each -> each.uses(INSECURE),
+            "unsupported", components::lacksSupport,
+            "unsupported_component", Message::hasEndedComponent,
+            "unsupported_java", each -> each.number(JAVA) == 8);
+    var question = text(answer, "question");
+    var who = requireNonNull(questions.get(question), answer::toString);
+    var off = List.of("exposed", "unsupported").contains(question) ? verdict.halfStep() : 0;
+    var yes = nodes(who);
+    var unknown = answer.path("unknown").asInt();
+    verdict.between(
+        "yes in " + answer, answer.path("yes"), Math.signum(yes.least()), yes.most() + off);
+    verdict.require(
+        answer.path("yes").asInt(0) + unknown + 2 * off >= yes.least(),
+        "a yes is missing from " + yes,
+        answer);
+    verdict.between("no in " + answer, answer.path("no"), 0, nodes(who.negate()).most() + off);
+    verdict.enough(
+        "yes in " + answer, answer.path("yes"), active.bar(Unit.INSTALLATIONS, who).most());
+    verdict.enough(
+        "no in " + answer, answer.path("no"), active.bar(Unit.INSTALLATIONS, who.negate()).most());
+    verdict.require(
+        !answer.has("fewerThan")
+            || (yes.most() > 0 && yes.least() < answer.path("fewerThan").asInt()),
+        "too few in",
+        answer);
+  }
+
+  private void row(JsonNode row) {
+    var lately =
+        world.during(world.last(), world.today()).stream()
+            .map(each -> each.server().number())
+            .collect(toSet());
+    var silent =
+        world.lately(8).stream()
+            .filter(each -> !lately.contains(each.server().number()) || each.hasWrongClock())
+            .map(each -> each.server().number())
+            .distinct()
+            .count();
+    verdict.require(row.size() == 11, "the oracle does not know", row);
+    verdict.within("the row's nodes", row.get(1), nodes(each -> true));
+    var versions =
+        Releases.AGES.keySet().stream()
+            .map(version -> nodes(each -> each.version().equals(version)))
+            .toList();
+    verdict.between(
+        "the row's versions",
+        row.get(2),
+        (double) versions.stream().filter(each -> each.least() > 0).count(),
+        (double) versions.stream().filter(each -> each.most() > 0).count());
+    verdict.within("the row's insecure nodes", row.get(4), nodes(each -> each.uses(INSECURE)));
+    verdict.within("up 90 days", row.get(5), nodes(each -> each.uptime() >= 90 * Server.DAY));
+    verdict.between("stopped reporting", row.get(6), 0, (double) silent);
+    verdict.within("security unknown", row.get(7), nodes(each -> each.value(INSECURE) == null));
+    verdict.within("out of support", row.get(8), nodes(components::lacksSupport));
+    verdict.exact("support unknown", row.get(9), 0);
+  }
+}

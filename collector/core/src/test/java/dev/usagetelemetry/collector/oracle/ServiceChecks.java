@@ -1,0 +1,255 @@
+package dev.usagetelemetry.collector.oracle;
+
+import static dev.usagetelemetry.collector.oracle.Verdict.text;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The services of one's own fleet. Every random world has labels, which no other page may show. */
+final class ServiceChecks {
+  static final String NO_LABEL = "(no label)";
+
+  private static final String JAVA = "environment.javaVersion";
+  private static final List<String> WORST_FIRST =
+      List.of("CVE-2026-1", "CVE-2026-3", "CVE-2026-2", "");
+
+  private final World world;
+  private final Verdict verdict;
+
+  /** The messages of the processes that may still run, by their label. */
+  private final Map<String, List<Message>> running = new TreeMap<>();
+
+  ServiceChecks(World world, Verdict verdict) {
+    this.world = world;
+    this.verdict = verdict;
+    var latest = new HashMap<List<Long>, Message>();
+    world
+        .lately(7)
+        .forEach(
+            each ->
+                latest.put(
+                    List.of(
+                        (long) each.server().number(),
+                        world.hasIds() ? each.period() : each.time()),
+                    each));
+    latest.values().stream()
+        .collect(groupingBy(Message::service))
+        .forEach(
+            (label, all) -> {
+              var last = Collections.max(all, Comparator.comparingLong(Message::time));
+              var now =
+                  last.day().equals(world.today())
+                      ? last.time()
+                      : (last.day().toEpochDay() + 1) * Server.DAY - 1;
+              running.put(
+                  label,
+                  all.stream()
+                      .filter(
+                          each ->
+                              label.isEmpty()
+                                  ? !each.day().isBefore(world.last())
+                                  : each.time() + Server.DAY > now)
+                      .toList());
+            });
+    running.values().removeIf(List::isEmpty);
+  }
+
+  void judge(Published published) {
+    var services = published.figures().path("services");
+    if (!world.hidesNothing() || !Published.OTHER_JAR.isEmpty()) {
+      verdict.require(
+          services.isMissingNode()
+              && !(published.page() + published.metrics() + published.rows()).contains("service-"),
+          "a label is shown",
+          services);
+      return;
+    }
+    verdict.keys(services, "count exposed unsupported unlabeled list unlisted");
+    var labeled =
+        running.values().stream().filter(each -> !each.get(0).service().isEmpty()).toList();
+    same("services", services.path("count").asInt(-1), labeled.size());
+    same("unlisted rows", services.path("unlisted").asInt(-1), 0);
+    var unlabeled = running.getOrDefault("", List.of());
+    verdict.between(
+        "nodes without a label",
+        services.path("unlabeled"),
+        Math.max(
+            Verdict.count(unlabeled, each -> each.day().equals(world.last())),
+            Verdict.count(unlabeled, each -> each.day().equals(world.today()))),
+        unlabeled.size());
+    answer(
+        services.path("exposed"),
+        labeled.stream().map(ServiceChecks::advisories).toList(),
+        "0",
+        "");
+    answer(
+        services.path("unsupported"),
+        labeled.stream().map(ServiceChecks::support).toList(),
+        "supported",
+        "unknown");
+    var order =
+        services
+            .path("list")
+            .valueStream()
+            .map(each -> WORST_FIRST.indexOf(text(each.path("risk"), "worst")))
+            .toList();
+    same("the order of services", order, order.stream().sorted().toList());
+    var rows = rows();
+    same(
+        "the rows of services",
+        services.path("list").valueStream().flatMap(this::rows).sorted().toList(),
+        rows);
+    same(
+        "the table of services",
+        published.rows().stream()
+            .filter(row -> text(row, "table").equals("services"))
+            .map(
+                row ->
+                    cells(
+                        row,
+                        "service version components java last_day advisory_ids advisories severity support"))
+            .sorted()
+            .toList(),
+        rows);
+  }
+
+  private void answer(JsonNode shown, List<String> answers, String no, String unknown) {
+    verdict.keys(shown, "yes no unknown");
+    var others = Collections.frequency(answers, no);
+    var unknowns = Collections.frequency(answers, unknown);
+    var yes = answers.size() - others - unknowns;
+    same(
+        "an answer about services",
+        cells(shown, "yes no unknown"),
+        (yes == 0 && (unknowns > 0 || others == 0) ? "" : yes) + "|" + others + "|" + unknowns);
+  }
+
+  private Stream<String> rows(JsonNode service) {
+    verdict.keys(service, "name risk stacks");
+    same(
+        "the worst advisory",
+        text(service.path("risk"), "worst"),
+        affecting(running.getOrDefault(text(service, "name"), List.of())).findFirst().orElse(""));
+    same(
+        "the risk of " + service.path("name"),
+        risk(service),
+        risk(running.getOrDefault(text(service, "name"), List.of())));
+    return service
+        .path("stacks")
+        .valueStream()
+        .map(
+            stack -> {
+              verdict.keys(stack, "product components java risk advisoryIds lastDay");
+              verdict.keys(stack.path("product"), "id name version support");
+              var components =
+                  stack
+                      .path("components")
+                      .valueStream()
+                      .map(each -> text(each, "id") + " " + text(each, "version"))
+                      .collect(joining(", "));
+              var name = text(service, "name");
+              return String.join(
+                  "|",
+                  name.isEmpty() ? NO_LABEL : name,
+                  text(stack.path("product"), "version"),
+                  components,
+                  cells(stack, "java/version lastDay"),
+                  stack
+                      .path("advisoryIds")
+                      .valueStream()
+                      .map(JsonNode::asString)
+                      .collect(joining(" ")),
+                  risk(stack));
+            });
+  }
+
+  private List<String> rows() {
+    return running.values().stream()
+        .flatMap(List::stream)
+        .collect(groupingBy(ServiceChecks::stack))
+        .entrySet()
+        .stream()
+        .map(
+            each ->
+                each.getKey()
+                    + "|"
+                    + Collections.max(each.getValue(), Comparator.comparingLong(Message::time))
+                        .day()
+                    + "|"
+                    + affecting(each.getValue()).collect(joining(" "))
+                    + "|"
+                    + risk(each.getValue()))
+        .sorted()
+        .toList();
+  }
+
+  private static String stack(Message message) {
+    return String.join(
+        "|",
+        message.service().isEmpty() ? NO_LABEL : message.service(),
+        message.version(),
+        message.components().stream()
+            .map(each -> each.id + " " + each.version)
+            .sorted()
+            .collect(joining(", ")),
+        String.valueOf(message.value(JAVA)));
+  }
+
+  private String risk(JsonNode owner) {
+    verdict.keys(owner.path("risk"), "advisories severity worst support");
+    return cells(owner.path("risk"), "advisories severity support");
+  }
+
+  private static String risk(List<Message> nodes) {
+    var worst = affecting(nodes).findFirst().orElse("");
+    return String.join(
+        "|",
+        advisories(nodes),
+        List.of("critical", "high", "low", "").get(WORST_FIRST.indexOf(worst)),
+        support(nodes));
+  }
+
+  private static Stream<String> affecting(List<Message> nodes) {
+    return WORST_FIRST.stream()
+        .filter(id -> !id.isEmpty() && nodes.stream().anyMatch(each -> each.isAffectedBy(id)));
+  }
+
+  /** Their number; empty if it is unknown. */
+  private static String advisories(List<Message> nodes) {
+    var count = affecting(nodes).count();
+    return count == 0 && nodes.stream().anyMatch(each -> each.exposure().equals("unknown"))
+        ? ""
+        : String.valueOf(count);
+  }
+
+  private static String support(List<Message> nodes) {
+    if (nodes.stream()
+        .anyMatch(
+            each ->
+                each.version().equals(Releases.OLDEST)
+                    || each.hasEndedComponent()
+                    || each.number(JAVA) == 8)) {
+      return "ended";
+    }
+    return nodes.stream().allMatch(each -> each.number(JAVA) == 17) ? "supported" : "unknown";
+  }
+
+  private static String cells(JsonNode object, String keys) {
+    return Stream.of(keys.split(" "))
+        .map(key -> object.at("/" + key))
+        .map(cell -> cell.isNull() ? "" : cell.asString(""))
+        .collect(joining("|"));
+  }
+
+  private void same(String what, Object shown, Object truth) {
+    verdict.require(shown.equals(truth), what + " should be " + truth, shown);
+  }
+}

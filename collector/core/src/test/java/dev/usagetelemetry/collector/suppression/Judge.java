@@ -1,0 +1,504 @@
+package dev.usagetelemetry.collector.suppression;
+
+import static dev.usagetelemetry.collector.suppression.RandomFleet.LAST;
+import static dev.usagetelemetry.collector.suppression.RandomFleet.STATE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.usagetelemetry.collector.suppression.RandomFleet.Report;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Counts the installations of a {@link RandomFleet} that a published figure stands for, and fails
+ * if they are too few. It uses no code of the collector. A figure that it does not know fails too.
+ */
+final class Judge {
+
+  private static final Pattern RANGE =
+      Pattern.compile("(\\d+)(?: to (\\d+))?(?: days)?( or more)?");
+  private static final Pattern VANISHED =
+      Pattern.compile(
+          "About (\\d+) nodes were never seen again after version (\\S+), (?:(where \\d+ would be)|far more than) usual");
+  private static final Pattern SHARE =
+      Pattern.compile(".*: (\\d+)( to \\d+)?% of the nodes, \\w+ from (\\d+)( to \\d+)?%");
+  private static final Pattern AVERAGE =
+      Pattern.compile("(\\d+) installations on a typical day, \\w+ from (\\d+)");
+
+  private final RandomFleet fleet;
+  private final int minGroup;
+  private final JsonNode product;
+
+  /** Who counts in the sums of uses. */
+  private final Predicate<Report> isInUse;
+
+  /**
+   * Nobody in these fleets leaves within the last week, so the active ones report on the last day.
+   */
+  private final Predicate<Report> isCharted = on(LAST);
+
+  /**
+   * A judge of the figures of one run.
+   *
+   * @param product as figures.json has it
+   */
+  Judge(RandomFleet fleet, int minGroup, boolean withTests, JsonNode product) {
+    this.product = product;
+
+    this.fleet = fleet;
+    this.minGroup = minGroup;
+    var tests = count(on(LAST).and(Report::isTest));
+    var keepsTests = withTests || fleet.days().size() == 1 || tests == count(on(LAST));
+    this.isInUse = report -> keepsTests || !report.isTest();
+    if (product.path("tests").asLong(0) > 0) {
+      enough("short-lived nodes", tests);
+    }
+  }
+
+  /** All active installations, as the headlines have them. */
+  long total() {
+    return product
+        .path("headlines")
+        .valueStream()
+        .filter(each -> List.of("installations", "tests").contains(each.path("id").asString()))
+        .mapToLong(each -> each.path("number").asLong(0))
+        .sum();
+  }
+
+  /** The most installations that any day had. */
+  long mostOnADay() {
+    return fleet.days().stream().mapToLong(day -> count(on(day))).max().orElse(0);
+  }
+
+  void product(long nodes) {
+    trend("nodes", "nodes", LAST, nodes);
+  }
+
+  void headline(String id, long number) {
+    switch (id) {
+      case "installations", "installations.at_most" ->
+          enough(id, Math.min(number, count(isCharted)));
+      case "tests" -> enough(id, Math.min(number, count(Report::isTest)));
+      case "versions.latest" -> share(id, number, running(RandomFleet.VERSIONS.subList(1, 5)));
+      case "versions.unsupported" -> share(id, number, running(RandomFleet.VERSIONS.subList(0, 1)));
+      case "versions.ending" -> share(id, number, running(RandomFleet.VERSIONS));
+      case "versions.latest.at_most",
+          "versions.unsupported.at_most",
+          "versions.ending.at_most",
+          "versions.affected.at_most" ->
+          assertThat(number).isBetween(2L, 99L);
+      case "installations.fewer_than",
+          "versions.latest.fewer_than",
+          "versions.unsupported.fewer_than",
+          "versions.ending.fewer_than",
+          "versions.affected.fewer_than" ->
+          assertThat(number).isEqualTo(minGroup);
+      case "versions.affected" ->
+          enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
+      case "versions.age" -> enough(id, count(isCharted));
+      default -> fail("unknown headline " + id);
+    }
+  }
+
+  void trend(String chart, String series, LocalDate day, long number) {
+    var what = chart + " " + series + " on " + day;
+    switch (chart) {
+      case "nodes" -> exactly(what, number, on(day));
+      case "versions" -> {
+        var who = on(day).and(among("version", series, versionsOn(day).keySet()));
+        exactly(what, number, who);
+        noneOrEnough("all but " + what, count(on(day).and(who.negate())));
+      }
+      case "installations" -> enough(what, Math.min(number, count(on(day))));
+      case "installations.weeks" ->
+          enough(what, Math.min(number, count(during(day, day.plusWeeks(1)))));
+      case "installations.months" ->
+          enough(what, Math.min(number, count(during(day, day.plusMonths(1)))));
+      case "daily:deliveries", "daily:backups", "sum:queues.count" ->
+          sum(chart.substring(chart.indexOf(':') + 1), number, on(day).and(isInUse));
+      case "daily:logins" -> sum("logins." + series, number, on(day).and(isInUse));
+      case "advisories.spread" ->
+          share(
+              what,
+              number,
+              on(day)
+                  .and(
+                      version(
+                          ExposureOutputs.VERSIONS.get(
+                              series + (series.endsWith("1") ? " critical" : " low")))));
+      default -> fail("unknown chart " + chart);
+    }
+  }
+
+  /**
+   * Those with one of some versions. The count is exact only if whole bars show it, or if nobody is
+   * left. Beside a small rest, it is the same whatever the size of that rest.
+   */
+  void exposed(List<String> versions, long number, long whole) {
+    if (number > 0) {
+      var who = running(versions);
+      enough("those that run " + versions, Math.min(number, count(who)));
+      var rest =
+          count(
+              isCharted
+                  .and(who.negate())
+                  .and(
+                      whole == all()
+                          ? any -> true
+                          : version(ExposureOutputs.VERSIONS.get("affected"))));
+      var areBars =
+          bars("version").keySet().stream()
+              .map(bar -> isCharted.and(among("version", bar, bars("version").keySet())))
+              .allMatch(bar -> count(bar.and(who)) == 0 || count(bar.and(who.negate())) == 0);
+      assertThat(areBars || isRounded(number, whole, rest))
+          .as("%d that run %s are rounded", number, versions)
+          .isTrue();
+    }
+  }
+
+  /** The nodes with one of some versions. They do not give away the many nodes of a small rest. */
+  void exposedNodes(List<String> versions, long number) {
+    if (number > 0) {
+      enough("the nodes that run " + versions, count(running(versions)));
+      var rest = isCharted.and(running(versions).negate());
+      if (count(rest) < minGroup && nodes(rest) > 0) {
+        assertThat(
+                number == minGroup
+                    || number == nodes(isCharted) - minGroup / 2
+                    || (nodes(isCharted) + 1 - number) % minGroup == 0)
+            .as("%d of %d do not follow the rest", number, nodes(isCharted))
+            .isTrue();
+      }
+    }
+  }
+
+  /** Some of a whole that is shown, with a rest of so many installations. */
+  private boolean isRounded(long number, long whole, long rest) {
+    // Beside the many nodes of a small rest, it is a lower bound: whole steps below the least that
+    // the whole can be.
+    var isBound =
+        rest > 0
+            && rest < 2L * minGroup
+            && LongStream.of(1, 1 - minGroup / 2, 2 + minGroup / 2)
+                .anyMatch(least -> (whole + least - number) % minGroup == 0);
+    return number % minGroup == 0
+        || number == whole - minGroup / 2
+        || (number == whole && rest == 0)
+        || (isBound && countsNodes());
+  }
+
+  /** Some of the installations or nodes of some days, of which a reader sees a whole. */
+  void rounded(
+      String what,
+      long number,
+      long whole,
+      Predicate<Report> who,
+      Predicate<Report> ofWhole,
+      LocalDate first,
+      LocalDate last) {
+    if (number > 0) {
+      var days = during(first, last.plusDays(1));
+      enough(what, Math.min(number, count(days.and(who))));
+      assertThat(isRounded(number, whole, count(days.and(ofWhole).and(who.negate()))))
+          .as("%s is rounded: %d of %d", what, number, whole)
+          .isTrue();
+    }
+  }
+
+  int minGroup() {
+    return minGroup;
+  }
+
+  private static Predicate<Report> running(List<String> versions) {
+    return on(LAST).and(version(versions));
+  }
+
+  private static Predicate<Report> version(List<String> versions) {
+    return report ->
+        versions.contains(String.valueOf(report.values().getOrDefault("version", "absent")));
+  }
+
+  /** "Other" has those who are in none of the groups beside it. */
+  private static Predicate<Report> among(String field, String value, Set<String> beside) {
+    return value.equals("other")
+        ? beside.stream()
+            .filter(each -> !each.equals("other"))
+            .map(each -> having(field, each))
+            .reduce(any -> false, Predicate::or)
+            .negate()
+        : having(field, value);
+  }
+
+  /** A point on the curve of a release. */
+  void spread(String version, long days) {
+    var day = RandomFleet.released(version).plusDays(days);
+    enough(version + " on " + day, count(on(day).and(having("version", version))));
+  }
+
+  void group(String field, String value, long nodes) {
+    var what = field + " " + value;
+    var members = isCharted.and(among(field, value, bars(field).keySet()));
+    if (List.of("clients", "jobs").contains(field)) {
+      noneOrEnough(what, Math.min(nodes, count(members)));
+    } else {
+      exactly(what, nodes, members);
+      noneOrEnough("all but " + what, count(isCharted.and(members.negate())));
+    }
+  }
+
+  void installations(String field, String value, long installations) {
+    enough(
+        "installations of " + field + " " + value,
+        Math.min(installations, count(isCharted.and(having(field, value)))));
+  }
+
+  void cross(String field, String value, String by, String byValue, long nodes) {
+    var truth = count(isCharted.and(having(field, value)).and(having(by, byValue)));
+    enough(String.join(" ", field, value, by, byValue), Math.min(nodes, truth));
+  }
+
+  /**
+   * Their number follows neither from that of the others, nor from that of those who lack the
+   * field.
+   */
+  void users(String field, long users) {
+    var who = isCharted.and(report -> report.number(field) > 0);
+    if (users > 0) {
+      enough("users of " + field, Math.min(users, count(who)));
+      var reporting = count(isCharted.and(report -> report.value(field) != null));
+      var wholes =
+          reporting == count(isCharted)
+              ? LongStream.of(all())
+              : LongStream.of(
+                  all() - minGroup / 2, Math.round((double) users / minGroup + 0.25) * minGroup);
+      assertThat(wholes.anyMatch(whole -> isRounded(users, whole, reporting - count(who))))
+          .as("%d users of %s are rounded", users, field)
+          .isTrue();
+    }
+  }
+
+  /** All that are active, in the unit of the shares. */
+  long all() {
+    return countsNodes() ? product.path("nodes").asLong() : total();
+  }
+
+  private boolean countsNodes() {
+    return product.at("/deprecations/0/among").asString().equals("nodes");
+  }
+
+  void usesPerDay(String field, long uses, boolean isUpperEnd) {
+    sum(field, uses, on(LAST).and(isInUse).and(report -> !isUpperEnd || isCoarse(report)));
+  }
+
+  /** What a total is summed over. */
+  enum Over {
+    NODES,
+    /** The upper end differs from the lower one by the coarse nodes. */
+    COARSE_NODES,
+    INSTALLATIONS
+  }
+
+  void total(String field, String version, Over over, long total) {
+    Predicate<Report> contributes =
+        switch (over) {
+          case NODES -> report -> true;
+          case COARSE_NODES -> Judge::isCoarse;
+          case INSTALLATIONS -> report -> !report.has(STATE, "Client");
+        };
+    sum(version.isEmpty() ? field : field + "/" + version, total, isCharted.and(contributes));
+  }
+
+  void change(String sentence) {
+    var words = sentence.replaceAll("(?<=\\d),(?=\\d{3})", "");
+    var vanished = VANISHED.matcher(words);
+    var share = SHARE.matcher(words);
+    var average = AVERAGE.matcher(words);
+    if (vanished.matches()) {
+      var runsIt = having("version", vanished.group(2));
+      enough(words, Math.min(Long.parseLong(vanished.group(1)), gone(runsIt)));
+      if (vanished.group(3) != null) {
+        noneOrEnough("the nodes behind: " + words, gone(runsIt.negate()));
+      }
+    } else if (share.matches()) {
+      enough(words, count(on(LAST.minusDays(30))));
+    } else if (average.matches()) {
+      enough(words, Math.min(Long.parseLong(average.group(1)), Long.parseLong(average.group(2))));
+    } else {
+      fail("unknown sentence: " + words);
+    }
+  }
+
+  /**
+   * A count of the inventory. It must be the sum of some bars of a product's chart, or else a
+   * reader could subtract the two.
+   *
+   * @param bars the nodes of each value that it claims to count
+   */
+  void inventory(String field, Map<String, Long> bars, long nodes) {
+    var what = "the inventory's " + field + " " + bars.keySet();
+    assertThat(nodes).as(what).isEqualTo(bars.values().stream().mapToLong(Long::longValue).sum());
+    noneOrEnough(what, nodes);
+    bars.forEach((value, count) -> enough(what, count));
+  }
+
+  /** The mere name of a value tells that somebody has it. */
+  void names(String output, String field, List<String> values) {
+    for (var value : values) {
+      if (output.contains(value)) {
+        var largest =
+            fleet.days().stream().mapToLong(day -> count(on(day).and(having(field, value)))).max();
+        enough("the name " + value, largest.orElse(0));
+      }
+    }
+  }
+
+  /** Servers that have been silent for a week. A client has no lasting id. */
+  private long gone(Predicate<Report> which) {
+    var servers =
+        which.and(report -> report.values().containsKey("version") && !report.has(STATE, "Client"));
+    return count(servers) - count(servers.and(since(LAST.minusDays(6))));
+  }
+
+  private void share(String what, long percent, Predicate<Report> who) {
+    if (percent > 0) {
+      enough(what, count(who));
+    }
+  }
+
+  static long wholePercent(long part, long all) {
+    return part == 0
+        ? 0
+        : part >= all ? 100 : Math.max(1, Math.min(99, Math.round(100.0 * part / all)));
+  }
+
+  /** The nodes of each value in a chart of the last day. */
+  Map<String, Long> bars(String field) {
+    var bars = new HashMap<String, Long>();
+    chart(field).path("rows").forEach(row -> bars.put(row.get(0).asString(), row.get(1).asLong()));
+    return bars;
+  }
+
+  /** A day in the chart of versions over time. */
+  Map<String, Long> versionsOn(LocalDate day) {
+    var chart = chart("versions");
+    var groups = new HashMap<String, Long>();
+    for (var row : chart.path("rows")) {
+      for (var at = 1; at < row.size(); at++) {
+        if (row.get(0).asString().equals(day.toString()) && row.get(at).isNumber()) {
+          groups.put(chart.path("columns").get(at).asString(), row.get(at).asLong());
+        }
+      }
+    }
+    return groups;
+  }
+
+  private JsonNode chart(String id) {
+    return product
+        .path("charts")
+        .valueStream()
+        .filter(chart -> chart.path("id").asString().equals(id))
+        .findAny()
+        .orElse(product.path("no such chart"));
+  }
+
+  /** A point in the trend of a field. */
+  void fieldTrend(String field, String series, LocalDate day, long nodes) {
+    Predicate<Report> who =
+        List.of("jobs", "logins").contains(field)
+            ? report -> report.number(field + "." + series) > 0
+            : having(field, series);
+    rounded(
+        field + " " + series + " on " + day,
+        nodes,
+        nodes(on(day)),
+        who,
+        any -> !series.equals("other"),
+        day,
+        day);
+  }
+
+  private void sum(String field, long sum, Predicate<Report> among) {
+    enough("the sum of " + field, count(among.and(report -> sum == 0 || report.number(field) > 0)));
+  }
+
+  private static boolean isCoarse(Report report) {
+    return !report.values().containsKey("environment.javaVersion");
+  }
+
+  /** Any node may be in "other". */
+  private static Predicate<Report> having(String field, String value) {
+    var range = RANGE.matcher(value);
+    var isRange = range.matches();
+    return report -> {
+      if (field.equals("clients")) {
+        return report.number("clients/" + value) > 0;
+      }
+      if (field.equals("jobs")) {
+        return report.number("jobs." + value) > 0;
+      } else if (field.equals("components")) {
+        return report.values().containsKey("components/" + value);
+      } else if (field.equals("version") && value.endsWith(".x")) {
+        return report.values().get(field) instanceof String version
+            && RandomFleet.line(version).equals(value);
+      }
+      var actual = field.equals("gossip") ? report.members().size() : report.value(field);
+      if (value.equals("other")) {
+        return true;
+      } else if (actual instanceof Integer number && isRange) {
+        var to = range.group(range.group(2) == null ? 1 : 2);
+        return number >= Integer.parseInt(range.group(1))
+            && (range.group(3) != null || number <= Integer.parseInt(to));
+      } else if (actual instanceof Boolean flag) {
+        return value.equals(flag ? "yes" : "no");
+      }
+      return value.equals(actual == null ? "absent" : actual);
+    };
+  }
+
+  private static Predicate<Report> on(LocalDate day) {
+    return report -> report.day().equals(day);
+  }
+
+  private static Predicate<Report> since(LocalDate day) {
+    return report -> !report.day().isBefore(day);
+  }
+
+  private static Predicate<Report> during(LocalDate first, LocalDate end) {
+    return since(first).and(since(end).negate());
+  }
+
+  /** The installations that have such a node. */
+  private long count(Predicate<Report> which) {
+    return fleet.reports().stream()
+        .filter(which)
+        .mapToInt(report -> report.members().get(0))
+        .distinct()
+        .count();
+  }
+
+  private long nodes(Predicate<Report> which) {
+    return fleet.reports().stream().filter(which).mapToInt(Report::node).distinct().count();
+  }
+
+  private void exactly(String what, long published, Predicate<Report> who) {
+    assertThat(published).as(what).isEqualTo(nodes(who));
+    enough(what, count(who));
+  }
+
+  private void noneOrEnough(String what, long nodes) {
+    if (nodes != 0) {
+      enough(what, nodes);
+    }
+  }
+
+  private void enough(String what, long nodes) {
+    assertThat(nodes).as("installations of %s", what).isGreaterThanOrEqualTo(minGroup);
+  }
+}

@@ -1,0 +1,132 @@
+package dev.usagetelemetry.collector.suppression;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.KnownComponents;
+import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.page.Publication;
+import dev.usagetelemetry.collector.query.Query;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * For random fleets and a random {@code --min-group}, no figure in any output stands for fewer
+ * installations than that.
+ */
+class SmallGroupsTest {
+
+  private static final List<String> CROSSED = List.of("configuration.webSocketTls", "queues.count");
+
+  @TempDir Path folder;
+
+  /** In 3, few nodes vanish after other versions. In 15, few servers are behind a sum. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 15})
+  void no_figure_stands_for_a_small_group(int seed) throws Exception {
+    // Random's first numbers hardly differ between seeds that are close.
+    var random = new Random(new SplittableRandom(seed).nextLong());
+    var groupSize = 2 + random.nextInt(24);
+    var fleet = new RandomFleet(random, groupSize);
+    var schema = RandomFleet.schema(folder);
+    var products = KnownComponents.with(List.of(schema));
+    var product = new JobMq(folder.resolve("data"), schema);
+    for (var day : fleet.days()) {
+      product.store(day, fleet.messages(day));
+    }
+    var records = Files.writeString(folder.resolve("osv.json"), ExposureOutputs.RECORDS);
+    var advisories = Osv.read("job-mq", records, products, warning -> {});
+    for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
+      var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
+      var policy =
+          PublicationPolicy.of(
+                  new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0)
+              .with(advisories);
+      var figures = product.figures(policy, JobMq.TODAY);
+      Publication.write(figures, products, folder);
+      var query = new Query(folder, products, files -> figures, policy.threshold());
+      judge(fleet, minGroup, policy, query.answer(Outputs.QUERY, Map.of(), JobMq.TODAY).rows());
+    }
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void nor_with_many_more_seeds(int seed) throws Exception {
+    no_figure_stands_for_a_small_group(seed);
+  }
+
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, 24);
+  }
+
+  private void judge(
+      RandomFleet fleet, int minGroup, PublicationPolicy policy, List<List<Object>> tables)
+      throws Exception {
+    var json = Files.readString(folder.resolve("figures.json"));
+    var page = Files.readString(folder.resolve("index.html"));
+    var metrics = Files.readString(folder.resolve("figures.txt"));
+    var shown = JsonMapper.shared().readTree(json).at("/products/0");
+    var judge = new Judge(fleet, minGroup, policy.withTests(), shown);
+    var inventory = new InventoryOutputs(judge, policy.versions() != null);
+    var outputs = new Outputs(judge, shown, inventory);
+
+    // A client alone is no installation, and up to a tenth of them are clients.
+    assertThat(
+            shown.isObject()
+                ? judge.mostOnADay() >= minGroup
+                : judge.mostOnADay() < minGroup * 1.2 + 1)
+        .as("the product is shown: %s", shown.isObject())
+        .isTrue();
+    assertThat(tables.isEmpty()).isEqualTo(!shown.isObject());
+    if (shown.isObject()) {
+      outputs.json(shown);
+      JsonMapper.shared()
+          .readTree(json)
+          .optional("inventory")
+          .filter(JsonNode::isObject)
+          .ifPresent(inventory::json);
+    }
+    outputs.page(page, json);
+    outputs.metrics(metrics);
+    for (var row : tables) {
+      outputs.table((String) row.get(0), JsonMapper.shared().readTree((String) row.get(1)));
+    }
+    var all = page + metrics + tables;
+    assertThat(all).doesNotContain(RandomFleet.COMPONENT_VERSIONS);
+    judge.names(all, "clients", RandomFleet.CLIENTS);
+    // A headline may name any version of the vendor's list, whoever runs it.
+    if (policy.versions() == null) {
+      judge.names(all, "version", RandomFleet.VERSIONS);
+    }
+  }
+
+  /**
+   * The oldest release has no support any more, nor has Java 8. Of one, only the line is listed.
+   */
+  private Path releases() throws Exception {
+    var lines =
+        new ArrayList<>(List.of("java 8 2014-03-18 2020-01-01", "java 17 2021-09-14 2040-01-01"));
+    for (var version : RandomFleet.VERSIONS) {
+      var day = RandomFleet.released(version);
+      var listed =
+          version.equals(RandomFleet.VERSIONS.get(1)) ? RandomFleet.line(version) : version;
+      lines.add("job-mq %s %s %s".formatted(listed, day, day.plusWeeks(4)));
+    }
+    return Files.write(folder.resolve("versions.txt"), lines);
+  }
+}
