@@ -38,7 +38,7 @@ class PrometheusIT {
   void every_panel_has_data_after_the_first_scrapes() throws Exception {
     var data = temporary.resolve("data");
     var schema = "--schema=" + JobMq.SCHEMA;
-    RunningCollector.command("fleet", "--nodes=600", "--days=" + DAYS, schema, "--to=" + data);
+    RunningCollector.command("fleet", "--nodes=2400", "--days=" + DAYS, schema, "--to=" + data);
     try (var collector =
         RunningCollector.start(List.of(Access.PASSWORD + "=s3cret"), data, schema)) {
       var prometheus = start(collector);
