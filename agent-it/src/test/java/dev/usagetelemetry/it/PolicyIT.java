@@ -144,6 +144,7 @@ class PolicyIT {
       textBlock =
           """
           mount --bind -o ro volume volume                              | volume         | true
+          chmod 666 volume/policy; mount --bind -o ro volume volume     | volume         | false
           mount --bind volume volume                                    | volume         | false
           mkdir 'my etc'; mount --bind -o ro volume 'my etc'            | my etc         | false
           mkdir -m 750 pod; mv volume pod; mkdir 'my etc'; mount --bind -o ro pod/volume 'my etc' | my etc | true

@@ -54,7 +54,8 @@ public final class FileWriters {
    * In a sticky folder such as /tmp, everybody may create a file, but only its owner replace it.
    */
   private static boolean isReplaceable(Path file, Mounts mounts) throws IOException {
-    if (isWritableByOthers(file, mounts)) {
+    // Not even on a read-only mount: such a file can be changed from outside the container.
+    if ((mode(file) & WRITABLE_BY_OTHERS) != 0) {
       return true;
     }
     var child = file;
@@ -69,8 +70,8 @@ public final class FileWriters {
   }
 
   /**
-   * Permissions give nothing on a read-only mount, such as a ConfigMap's folder with its mode 777,
-   * unless others can also reach the file through a mount that can be written.
+   * A folder's permissions give nothing on a read-only mount, such as a ConfigMap's mode 777,
+   * unless others can also reach the folder through a mount that can be written.
    */
   private static boolean isWritableByOthers(Path path, Mounts mounts) throws IOException {
     if ((mode(path) & WRITABLE_BY_OTHERS) == 0) {

@@ -64,7 +64,7 @@ public final class Starters {
   }
 
   /** Such as {@code com.hazelcast.} or {@code org.eclipse.jetty.}. */
-  private static String projectOf(String className) {
+  static String projectOf(String className) {
     var from = Math.max(prefixOf(className, FOUNDATIONS).length(), className.indexOf('.') + 1);
     var end = className.indexOf('.', from);
     return end < 0 ? className : className.substring(0, end + 1);

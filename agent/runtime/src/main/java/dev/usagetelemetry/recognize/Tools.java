@@ -1,8 +1,5 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.model.ProfileHeader;
-import java.util.List;
-
 /**
  * Knows what listens on a port without being a server: the JVM's own services, other agents, build
  * tools with their daemons, compilers, shells and IDEs. A setting of a base image reaches them all.
@@ -85,7 +82,7 @@ public final class Tools {
    *
    * @param command of the launcher: a class, {@code MODULE/CLASS} or a jar, then the arguments
    */
-  static boolean isTool(String command) {
+  public static boolean isTool(String command) {
     var jar = command.indexOf(".jar");
     var blank = command.indexOf(' ');
     // The path of a jar may have blanks, and the name of a class never has a separator before them.
@@ -94,15 +91,6 @@ public final class Tools {
     var program = isPath ? command.substring(0, jar + ".jar".length()) : first;
     var name = Math.max(program.lastIndexOf('/'), program.lastIndexOf('\\')) + 1;
     return beginsWithAny(TOOLS, program.substring(name));
-  }
-
-  /**
-   * The same for a JVM without a port. A known product's own code is then one of its tools, such as
-   * Kafka's console consumer: the product's servers listen.
-   */
-  public static boolean isTool(String command, List<ProfileHeader> products) {
-    var mainClass = command.split(" ", 2)[0];
-    return isTool(command) || products.stream().anyMatch(product -> product.owns(mainClass));
   }
 
   private static boolean beginsWithAny(String[] beginnings, String name) {

@@ -147,7 +147,6 @@ public final class TelemetryLoop implements Runnable {
     var ids = sender.ids();
     var longest = ids.isPresent() ? ids.get().longest() : Ids.NONE;
     if (!disclosed || longest.outlasts(disclosedIds)) {
-      disclosed = false;
       disclosedIds = longest;
       disclose(ids);
     }
@@ -217,6 +216,8 @@ public final class TelemetryLoop implements Runnable {
     try {
       discloseIfDue();
     } catch (Throwable failure) {
+      // What was disclosed may no longer be true.
+      disclosed = false;
       failed(failure, true);
     }
   }

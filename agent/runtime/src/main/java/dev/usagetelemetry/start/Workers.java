@@ -1,7 +1,7 @@
 package dev.usagetelemetry.start;
 
 import dev.usagetelemetry.instrument.Privileged;
-import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.recognize.ProductTools;
 import dev.usagetelemetry.recognize.Tools;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
@@ -48,8 +48,10 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
 
   /** A tool inherits the label of the container that somebody runs it in. */
   static boolean includeThisProcess(Settings settings) throws IOException {
+    var command = System.getProperty("sun.java.command", "");
     return mayCount(settings)
         && settings.service().isPresent()
-        && !Tools.isTool(System.getProperty("sun.java.command", ""), Profiles.builtInHeaders());
+        && !Tools.isTool(command)
+        && !ProductTools.include(command, System.getProperty("java.class.path", ""));
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Connector {
 
   /** How proxies such as nginx answer if they end the handshake first, and refuse afterward. */
-  private static final List<Integer> WITHOUT_CERTIFICATE = List.of(400, 401, 403, 496);
+  private static final List<Integer> WITHOUT_CERTIFICATE = List.of(400, 403, 496);
 
   private final Endpoint endpoint;
   private final ProxySettings proxies;

@@ -77,7 +77,7 @@ public final class AgentContext {
   }
 
   /** Whether a profile adds its sections to the messages of the server that it runs in. */
-  boolean addsSections(Profile profile) {
+  boolean addsSections(ProfileHeader profile) {
     return profile.rank() == Profile.Rank.COMPONENT
         && (Brand.includes(settings.brandedFor(), profile.id())
             || profiles.customIds().contains(profile.id()));

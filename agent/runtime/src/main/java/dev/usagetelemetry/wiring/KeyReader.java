@@ -30,6 +30,9 @@ final class KeyReader {
   IdLifetime lifetime() {
     try {
       var profile = context.profiles().forSwitch(server.profile());
+      if (profile.pseudonymKey().isEmpty()) {
+        return IdLifetime.PROCESS;
+      }
       var readings = new ServerReaders(context, server).readings(profile, false);
       return reader.read("pseudonymKey", new Reading(readings, profile.pseudonymKey()));
     } catch (IOException | ReadingFailed unknown) {

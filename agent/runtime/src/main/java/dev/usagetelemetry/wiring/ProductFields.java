@@ -30,7 +30,7 @@ final class ProductFields implements OptIn.Fields {
 
   /** None if somebody has overwritten the jar; then nobody can name them any more. */
   FieldSet all() {
-    return with(context::addsSections);
+    return with(component -> context.addsSections(component.header()));
   }
 
   /** The same if a vendor's jar had the sections of all components, as up to 1.0.0-rc.2. */

@@ -5,7 +5,6 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
-import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
 import dev.usagetelemetry.recognize.HookStates;
@@ -103,7 +102,7 @@ public final class Reporting implements MessageSender {
     for (var other : context.servers().values()) {
       if (other != server && other.isRunning()) {
         var ofOther = context.profiles().header(other.profile());
-        if (ofOther.rank() == Profile.Rank.COMPONENT && ofOther.ids() != Ids.NONE) {
+        if (ofOther.ids() != Ids.NONE && context.addsSections(ofOther)) {
           return true;
         }
       }

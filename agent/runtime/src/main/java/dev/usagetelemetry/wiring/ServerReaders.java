@@ -127,7 +127,7 @@ final class ServerReaders {
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {
             for (var readings : readers.ofEachCopy(profile, occasion, deployments)) {
-              embedded.add(new Embedded(profile, readings, context.addsSections(profile)));
+              embedded.add(new Embedded(profile, readings, context.addsSections(profile.header())));
             }
           }
         } catch (IOException gone) {
@@ -151,7 +151,7 @@ final class ServerReaders {
 
   private boolean isNeeded(Profile other, Occasion occasion) {
     return occasion == Occasion.DEPRECATIONS
-        ? context.addsSections(other) && hasMarks(other)
+        ? context.addsSections(other.header()) && hasMarks(other)
         : other.rank() != Profile.Rank.UNKNOWN;
   }
 }
