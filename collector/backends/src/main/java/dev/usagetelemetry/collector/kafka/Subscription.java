@@ -47,6 +47,11 @@ final class Subscription implements AutoCloseable {
   /** Between two looks at the end of the topic. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
+  /** A write costs about as much for one message as for hundreds, so a trickle may gather. */
+  private static final Duration GATHERING = Duration.ofMillis(250);
+
+  private static final int FEW = 50;
+
   /** The end of each partition, at a {@link System#nanoTime}. */
   private record Goal(Map<TopicPartition, Long> ends, long at) {}
 
@@ -127,6 +132,9 @@ final class Subscription implements AutoCloseable {
       isStoring = true;
       store(records, topicId);
       isStoring = false;
+      if (records.count() < FEW) {
+        Thread.sleep(GATHERING.toMillis());
+      }
     }
     if (System.nanoTime() - lookedAt >= PAUSE.toNanos()) {
       lookedAt = System.nanoTime();
