@@ -212,6 +212,16 @@ final class Judge {
     }
   }
 
+  /**
+   * A limit on the nodes of a few installations is whole steps, or all nodes, and never their
+   * number.
+   */
+  void limitOfNodes(long limit) {
+    assertThat(limit % minGroup == 0 || limit == nodes(isCharted))
+        .as("the limit %d", limit)
+        .isTrue();
+  }
+
   int minGroup() {
     return minGroup;
   }
@@ -310,7 +320,8 @@ final class Judge {
         switch (over) {
           case NODES -> report -> true;
           case COARSE_NODES -> Judge::isCoarse;
-          case INSTALLATIONS -> report -> !report.has(STATE, "Client");
+          case INSTALLATIONS ->
+              report -> !report.has(STATE, "Client") || report.members().size() > 1;
         };
     sum(version.isEmpty() ? field : field + "/" + version, total, isCharted.and(contributes));
   }

@@ -275,7 +275,7 @@ final class Outputs {
       case "deprecated_time_counted_percent" -> deprecations.period("timeCounted", labels, number);
       case "fleet_nodes" ->
           inventory.answer(text(labels, "question"), text(labels, "answer"), number);
-      case "fleet_nodes_fewer_than" -> assertThat(number).isEqualTo(judge.minGroup());
+      case "fleet_nodes_fewer_than" -> judge.limitOfNodes(number);
       case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
       case "fleet_java_nodes" -> inventory.java(text(labels, "java"), number);
       default -> fail("unknown metric " + name);
