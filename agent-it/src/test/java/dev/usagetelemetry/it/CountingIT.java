@@ -24,6 +24,8 @@ class CountingIT {
       assertThat(AgentTool.in(directory).succeed("preview %s", broker.pidOfJvm()))
           .contains("\"deliveries\"");
       broker.awaitOnConsole("done: million");
+      // One message may be under way, and the message after that has the last calls.
+      receiver.awaitNext(message -> true);
       receiver.awaitNext(message -> true);
       var last = receiver.awaitNext(message -> true);
 
