@@ -31,6 +31,9 @@ class ReleasedDaysIT {
   /** a9317359 counted tests as installations if a product has no ids, and the tests of a month. */
   private static final Set<String> WRONG = Set.of("tomcat installations", "kafka tests");
 
+  /** In this release's days, all active nodes are in the last day, so its bars stay exact. */
+  private static final String SAME_NODES = "1.1.0";
+
   @TempDir Path temporary;
 
   static List<Path> releases() throws IOException {
@@ -61,17 +64,19 @@ class ReleasedDaysIT {
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
       assertThat(now.path("day")).isEqualTo(product.path("day"));
       for (var headline : unchanged(product, "headlines")) {
-        assertThat(sameId(now.path("headlines"), headline).path("number").isNumber())
-            .as("%s", headline)
-            .isTrue();
+        var number = sameId(now.path("headlines"), headline).path("number");
+        if (headline.path("id").asString().equals("versions.latest")) {
+          // This share is of all active installations, which the release did not count.
+          assertThat(number.asInt(-1)).as("%s", headline).isBetween(1, 100);
+        } else {
+          assertThat(number).as("%s", headline).isEqualTo(headline.path("number"));
+        }
       }
       for (var chart : unchanged(product, "charts")) {
         var rows = sameId(now.path("charts"), chart).path("rows");
-        if (List.of("BARS", "SHARES").contains(chart.path("kind").asString())) {
-          // They count the active installations, of which the release had only the last day.
-          assertThat(labels(rows))
-              .as("%s", chart.path("title"))
-              .containsAll(labels(chart.path("rows")));
+        if (!release.endsWith(SAME_NODES)
+            && List.of("BARS", "SHARES").contains(chart.path("kind").asString())) {
+          assertNoBarHasShrunk(chart, rows);
         } else {
           assertThat(rows).as("%s", chart.path("title")).isEqualTo(chart.path("rows"));
         }
@@ -118,11 +123,16 @@ class ReleasedDaysIT {
     }
   }
 
-  private static List<String> labels(JsonNode rows) {
-    return rows.valueStream()
-        .map(row -> row.get(0).asString())
-        .filter(label -> !label.equals("other"))
-        .toList();
+  /** The active nodes include all that a release counted, so a bar can only grow. */
+  private static void assertNoBarHasShrunk(JsonNode released, JsonNode rows) {
+    for (var bar : released.path("rows")) {
+      if (!bar.get(0).asString().equals("other")) {
+        assertThat(rows.valueStream().filter(row -> row.get(0).equals(bar.get(0))).toList())
+            .as("%s: %s", released.path("title"), bar)
+            .singleElement()
+            .matches(row -> row.get(1).asLong(-1) >= bar.get(1).asLong(0), "has not shrunk");
+      }
+    }
   }
 
   private static String name(JsonNode product, JsonNode figure) {
