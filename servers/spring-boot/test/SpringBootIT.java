@@ -52,6 +52,10 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
     assertThat(used.at("/components/hikaricp").asString()).isEqualTo(server.versionOf("HikariCP"));
     assertThat(used.at("/configuration/springVersion").asString())
         .isEqualTo(server.versionOf("spring-core"));
+    assertThat(used.at("/libraries/Jackson").asString())
+        .isEqualTo(server.versionOf("jackson-databind"));
+    assertThat(used.at("/libraries/Logback").asString())
+        .isEqualTo(server.versionOf("logback-core"));
     server.user().send("GET", "/give-back");
     node.awaitNext("{hikariPools: {activeConnectionCount: 0}}");
   }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.capture;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What was read from a server for one field of a profile. Its texts are still the server's own, and
@@ -110,15 +111,20 @@ public sealed interface Reading {
     }
   }
 
-  /** The versions of things, with the vocabulary of their names. */
-  record Versions(List<Named> versions, Vocabulary vocabulary) implements Reading {
+  /**
+   * The versions of things, with the vocabulary of their names.
+   *
+   * @param libraries the tokens for which the profile names packages
+   */
+  record Versions(List<Named> versions, Vocabulary vocabulary, Set<String> libraries)
+      implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
       return visitor.versions(this);
     }
   }
 
-  /** One of these things. */
+  /** One of these things. Its version is empty if it has none. */
   record Named(String name, String version) {}
 
   /** The members of a cluster, with the vocabulary of their states. */

@@ -103,7 +103,8 @@ final class TypedReadings {
 
     @Override
     public Reading versions(FieldKind.Versions kind) {
-      return new Reading.Versions(versionsOf(elements(value), kind), kind.vocabulary());
+      return new Reading.Versions(
+          versionsOf(elements(value), kind), kind.vocabulary(), kind.packages().keySet());
     }
 
     @Override
@@ -150,12 +151,14 @@ final class TypedReadings {
     for (var each : all) {
       var name = readings.first(as.name(), each);
       var version = readings.first(as.version(), each, true);
-      if (name != null && version != null) {
-        versions.add(new Reading.Named(Comparing.text(name), Comparing.text(version)));
+      if (name != null) {
+        versions.add(
+            new Reading.Named(
+                Comparing.text(name), version == null ? "" : Comparing.text(version)));
       }
     }
     if (versions.isEmpty() && !all.isEmpty()) {
-      throw new ReadingFailed("had no element with a name and a version");
+      throw new ReadingFailed("had no element with a name");
     }
     return versions;
   }

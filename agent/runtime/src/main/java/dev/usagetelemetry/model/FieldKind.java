@@ -6,6 +6,7 @@ import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.FieldType.Listing;
 import dev.usagetelemetry.model.FieldType.Plain;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Declares the types that a profile can give a field. To add one, add its record here and its key
@@ -123,8 +124,13 @@ public sealed interface FieldKind {
     }
   }
 
-  /** The version with which a text begins. */
-  record Version() implements FieldKind {
+  /**
+   * The version with which a text begins.
+   *
+   * @param packages the URLs of the packages that have this version; empty unless it is that of a
+   *     {@link Library}
+   */
+  record Version(List<String> packages) implements FieldKind {
     @Override
     public String key() {
       return "version";
@@ -235,8 +241,16 @@ public sealed interface FieldKind {
     }
   }
 
-  /** The version of each element whose name is listed. */
-  record Versions(List<Expr> name, List<Expr> version, Vocabulary vocabulary)
+  /**
+   * The version of each element whose name is listed.
+   *
+   * @param packages the URLs of the packages of each token that is a {@link Library}
+   */
+  record Versions(
+      List<Expr> name,
+      List<Expr> version,
+      Vocabulary vocabulary,
+      Map<String, List<String>> packages)
       implements OfElements {
     @Override
     public String key() {

@@ -50,6 +50,14 @@ public sealed interface FieldType {
     /** One of the tokens for each pseudonym. */
     MEMBERS;
 
+    /** Whether a token that is missing in a value says that the server has no such thing. */
+    public boolean hasTokensAsKeys() {
+      return switch (this) {
+        case TALLY, USE_TALLY, VERSIONS -> true;
+        case TOKEN, MEMBERS -> false;
+      };
+    }
+
     /** This type with these tokens, in their order. */
     public Listed of(Collection<String> tokens) {
       return new Listed(this, List.copyOf(tokens));

@@ -170,7 +170,9 @@ public record Profile(
     complete.put(
         "version",
         new Field(
-            new FieldKind.Version(), new Field.Alternatives(List.copyOf(expressions)), about));
+            new FieldKind.Version(List.of()),
+            new Field.Alternatives(List.copyOf(expressions)),
+            about));
     message.forEach(complete::putIfAbsent);
     return with(header, complete);
   }

@@ -66,6 +66,7 @@ final class FieldReader {
           "of",
           "else",
           "deprecated",
+          "packages",
           "about");
 
   private final Set<String> names;
@@ -89,7 +90,14 @@ final class FieldReader {
         throw entry.getValue().error("\"" + key + "\" is set by the agent itself");
       }
       var value = entry.getValue();
-      message.put(key, isField(value) ? field(value, counters) : section(value, counters));
+      var read = isField(value) ? field(value, counters) : section(value, counters);
+      if (key.equals("version")
+          && read instanceof Field own
+          && own.kind() instanceof FieldKind.Version version
+          && !version.packages().isEmpty()) {
+        throw value.error("the product's own \"packages\" belong at the top of the profile");
+      }
+      message.put(key, read);
     }
     return message;
   }
@@ -160,6 +168,10 @@ final class FieldReader {
         && !(kind instanceof FieldKind.Whole || kind instanceof FieldKind.Count)) {
       throw json.error("\"unit\" works only with a number or a count");
     }
+    if (keys.get("packages") != null
+        && !(kind instanceof FieldKind.Version || kind instanceof FieldKind.Versions)) {
+      throw json.error("\"packages\" works only with a version or a list of versions");
+    }
     var span = counters.spanOf(kind, source.expressions(), written);
     var marks = keys.get("deprecated");
     List<Deprecation> deprecations =
@@ -189,7 +201,7 @@ final class FieldReader {
       case "number" -> plain(keys, new FieldKind.Whole());
       case "count" -> plain(keys, new FieldKind.Count());
       case "flag" -> plain(keys, new FieldKind.Flag());
-      case "version" -> plain(keys, new FieldKind.Version());
+      case "version" -> plain(keys, version(keys));
       case "id" -> new FieldKind.Id(zero(keys));
       case "token" ->
           new FieldKind.Token(VocabularyReader.read(keys, keys.require("token"), false));
@@ -198,19 +210,30 @@ final class FieldReader {
           keys.get("of") instanceof Jsonc.Str of && of.text().equals("version")
               ? withoutElse(keys, new FieldKind.VersionTally())
               : new FieldKind.Tally(VocabularyReader.read(keys, keys.require("tally"), false));
-      case "versions" ->
-          withoutElse(
-              keys,
-              new FieldKind.Versions(
-                  expressions(keys.require("token")),
-                  expressions(keys.require("version")),
-                  VocabularyReader.read(keys, keys.require("token"), false)));
+      case "versions" -> withoutElse(keys, versions(keys));
       default ->
           new FieldKind.Members(
               expressions(keys.require("id")),
               source(keys.require("state")),
               VocabularyReader.read(keys, keys.require("state"), true));
     };
+  }
+
+  private static FieldKind version(Keys keys) throws ProfileException {
+    var packages = keys.get("packages");
+    return new FieldKind.Version(packages == null ? List.of() : PackageReader.urls(packages));
+  }
+
+  private FieldKind versions(Keys keys) throws ProfileException {
+    var name = expressions(keys.require("token"));
+    var version = expressions(keys.require("version"));
+    var tokens = VocabularyReader.read(keys, keys.require("token"), false);
+    var packages = keys.get("packages");
+    return new FieldKind.Versions(
+        name,
+        version,
+        tokens,
+        packages == null ? Map.of() : PackageReader.byToken(packages, tokens));
   }
 
   private static FieldKind plain(Keys keys, FieldKind kind) throws ProfileException {

@@ -132,7 +132,7 @@ public final class ProfileReader {
             keys.isTrue("logReachesConsole"));
     return new Profile(
         header,
-        keys.get("packages") == null ? List.of() : packages(keys),
+        keys.get("packages") == null ? List.of() : PackageReader.urls(keys.require("packages")),
         CountedTexts.addTo(hooks, message),
         lets,
         pseudonymKey,
@@ -290,18 +290,6 @@ public final class ProfileReader {
       throw json.error("an environment variable has capital letters, digits and underscores");
     }
     return name;
-  }
-
-  private static List<String> packages(Keys keys) throws ProfileException {
-    // No constant, since a start would then compile it.
-    var url =
-        Pattern.compile(
-            "pkg:(maven/[\\w.-]+/|(?!maven/)[a-z][a-z0-9.-]*/([\\w.%~-]+/){0,9})([\\w.%~-]+\\*?|\\*)");
-    return names(
-        keys,
-        "packages",
-        url,
-        "a package URL without a version, such as pkg:maven/com.example/server");
   }
 
   private static List<String> parts(Keys keys) throws ProfileException {

@@ -114,6 +114,24 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
+   * What a yes to another set covers if a list may leave only as a whole: not the lists that have
+   * gained a token. A collector that expects whole lists would take a withheld token for unused.
+   */
+  public Coverage coveredInWholeListsBy(FieldSet consented) {
+    var coverage = coveredBy(consented);
+    var whole = new TreeSet<>(coverage.fields());
+    fields.forEach(
+        (key, sent) -> {
+          if (sent.type() instanceof FieldType.Listed listed
+              && listed.listing().hasTokensAsKeys()
+              && !listed.tokens().stream().allMatch(token -> coverage.covers(key, token))) {
+            whole.remove(key);
+          }
+        });
+    return new Coverage(whole, coverage.tokens());
+  }
+
+  /**
    * The set that a jar had before every message got further fields, if it has this name. A jar has
    * a history only if {@code brand} was told the one before it.
    */

@@ -88,7 +88,7 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
 
   @Override
   public Optional<MessagePart> versions(Reading.Versions reading) {
-    return Optional.of(versionByToken(reading.versions(), reading.vocabulary()));
+    return Optional.of(versionByToken(reading));
   }
 
   @Override
@@ -127,17 +127,33 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     return new MessagePart.Tally(counts);
   }
 
-  /** If two names have the same token, the first with a version counts. */
-  private static MessagePart versionByToken(List<Reading.Named> all, Vocabulary vocabulary) {
+  /**
+   * A name that is missing in the list is not there, so one without a readable version has the
+   * mask. If two names have the same token, the first with a version counts. But a library in two
+   * versions has the mask, since one version would clear the other.
+   */
+  private static MessagePart versionByToken(Reading.Versions reading) {
     Map<String, Value.Version> versions = new TreeMap<>();
-    for (var each : all) {
-      var token = tokenFor(each.name(), vocabulary);
-      if (token != null) {
-        VersionLists.find(each.version())
-            .ifPresent(version -> versions.putIfAbsent(token.name(), new Value.Version(version)));
+    for (var each : reading.versions()) {
+      var token = tokenFor(each.name(), reading.vocabulary());
+      if (token != null && reading.libraries().contains(token.name())) {
+        // The profile vouches for a library's four numbers, as in Jackson 2.13.4.2.
+        versions.merge(
+            token.name(),
+            orMask(VersionText.find(each.version())),
+            (first, next) -> first.equals(next) ? first : Value.Version.MASK);
+      } else if (token != null) {
+        versions.merge(
+            token.name(),
+            orMask(VersionLists.find(each.version())),
+            (first, next) -> first.equals(Value.Version.MASK) ? next : first);
       }
     }
     return new MessagePart.Versions(versions);
+  }
+
+  private static Value.Version orMask(Optional<String> version) {
+    return version.map(Value.Version::new).orElse(Value.Version.MASK);
   }
 
   /** If two members have the same id, the first one counts. */

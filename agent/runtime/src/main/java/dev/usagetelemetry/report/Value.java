@@ -63,6 +63,13 @@ public sealed interface Value extends MessagePart {
    *     {@code 2091bb932}
    */
   record Version(String text) implements Value {
+
+    /**
+     * Stands for the version of something that runs, if that version is not known. It fits every
+     * released schema, and no collector takes it for a release.
+     */
+    static final Version MASK = new Version("0.0.0");
+
     /**
      * Checks the shape.
      *

@@ -46,6 +46,11 @@ public final class Brand {
     return !Typed.word(consent).isEmpty() && !Key.isLike(consent, "opt-out");
   }
 
+  /** Whether the jar itself requires an opt-in. Its schemas say so too. */
+  public static boolean asksFirst(Map<String, String> brand) {
+    return requiresOptIn(brand.getOrDefault(Key.CONSENT, ""));
+  }
+
   /** The ids of the profiles that the brand is for; empty: for all. */
   public static List<String> productsOf(Map<String, String> brand) {
     String ids = brand.getOrDefault(PROFILES_OF_THE_BRAND, "").replace(" ", "");

@@ -5,6 +5,8 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.Coverage;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.report.ReleasedFields;
+import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.Brand;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +63,17 @@ final class ProductFields implements OptIn.Fields {
         .or(() -> ReleasedFields.find(profile, earlier))
         .or(() -> fields.before(earlier))
         .or(() -> ofEarlierJar(earlier))
-        .map(fields::coveredBy)
+        .map(jarAsksFirst() ? fields::coveredBy : fields::coveredInWholeListsBy)
         .orElse(Coverage.NONE);
+  }
+
+  /** The schema of such a jar tells its collector that a list may lack the newer tokens. */
+  private static boolean jarAsksFirst() {
+    try {
+      return Brand.asksFirst(Brand.read());
+    } catch (BadSetting unreadableJar) {
+      return false;
+    }
   }
 
   /** A vendor who has not changed the profile has had no reason for {@code brand --since}. */

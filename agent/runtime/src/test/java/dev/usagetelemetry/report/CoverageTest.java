@@ -72,6 +72,23 @@ class CoverageTest {
     assertThat(both.and(Coverage.NONE).covers("x")).isFalse();
   }
 
+  @Test
+  void where_lists_leave_only_whole_one_that_has_grown_is_withheld_even_without_its_new_token() {
+    var earlier =
+        FieldSet.of(
+            "\tgrown=uses of each of Put\tplugins=version of each of Ldap\tshrunk=count of each of Get, Put"
+                + "\tstore=one of Disk");
+    var today =
+        FieldSet.of(
+            "\tgrown=uses of each of Get, Put\tplugins=version of each of Ldap, Saml"
+                + "\tshrunk=count of each of Put\tstore=one of Cloud, Disk");
+
+    var yes = today.coveredInWholeListsBy(earlier);
+
+    assertThat(yes.fields()).containsExactly("shrunk", "store");
+    assertThat(yes.covers("store", "Cloud")).isFalse();
+  }
+
   private static Coverage yes(String earlier, String today) {
     return FieldSet.of("\tx=" + today).coveredBy(FieldSet.of("\tx=" + earlier));
   }

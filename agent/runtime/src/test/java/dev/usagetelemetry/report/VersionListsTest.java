@@ -43,7 +43,8 @@ class VersionListsTest {
   void only_versions_and_listed_names_leave() {
     assertThat(json(THINGS, Precision.EXACT))
         .contains(
-            "\"clients\":{\"5.3.1\":2,\"5.3.1-SNAPSHOT\":1}", "\"plugins\":{\"Kafka\":\"5.3.1\"}");
+            "\"clients\":{\"5.3.1\":2,\"5.3.1-SNAPSHOT\":1}",
+            "\"plugins\":{\"Audit\":\"0.0.0\",\"Kafka\":\"5.3.1\"}");
   }
 
   @Test

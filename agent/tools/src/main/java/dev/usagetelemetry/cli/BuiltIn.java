@@ -5,6 +5,7 @@ import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** The profiles that come with the agent. */
@@ -48,8 +49,17 @@ public final class BuiltIn {
 
   /** The ids that this jar is branded for; empty if it is for all. */
   public static List<String> named() {
+    return Brand.productsOf(brand());
+  }
+
+  /** Whether this jar sends only after an opt-in, whatever an operator sets. */
+  public static boolean asksFirst() {
+    return Brand.asksFirst(brand());
+  }
+
+  private static Map<String, String> brand() {
     try {
-      return Brand.productsOf(Brand.read());
+      return Brand.read();
     } catch (BadSetting damaged) {
       throw new Command.Failed(String.valueOf(damaged.getMessage()), damaged);
     }

@@ -6,6 +6,7 @@ import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Plain;
+import dev.usagetelemetry.model.Library;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.report.CommonField;
@@ -47,6 +48,8 @@ public final class MessageSchema {
     schema.properties.set("components", schema(Plain.COMPONENTS));
     schema.properties.set(CommonField.RECEIPT, schema(Plain.RANDOM_ID));
     profile.leaders().ifPresent(schema::mark);
+    Library.in(profile.message()).forEach(schema::mark);
+    components.forEach(each -> Library.in(each.additionsTo(profile)).forEach(schema::mark));
     var document = object();
     document.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     document.put("title", "Usage telemetry of " + profile.product());
@@ -57,10 +60,9 @@ public final class MessageSchema {
     }
     // A collector may know the schema under another name than the one in the requests.
     note(document, "profile=" + profile.id());
-    if (!profile.packages().isEmpty()) {
-      var urls = document.withObjectProperty("$defs").putObject("packages").putArray("const");
-      profile.packages().forEach(urls::add);
-    }
+    // Only a jar that asks first sends a list without the tokens that an opt-in does not cover.
+    define(document, "consent", BuiltIn.asksFirst() ? "opt-in" : "opt-out");
+    definePackages(document, profile.packages());
     closed(document, schema.properties);
     return printed(document);
   }
@@ -100,6 +102,19 @@ public final class MessageSchema {
     note(
         properties.withObject("/cluster/properties/nodeState"),
         "leaders=" + leaders.name().toLowerCase(Locale.ROOT));
+  }
+
+  private void mark(Library library) {
+    definePackages(
+        properties.withObject("/" + library.key().replace(".", "/properties/")),
+        library.packages());
+  }
+
+  private static void definePackages(ObjectNode schema, List<String> packages) {
+    if (!packages.isEmpty()) {
+      var urls = schema.withObjectProperty("$defs").putObject("packages").putArray("const");
+      packages.forEach(urls::add);
+    }
   }
 
   private void add(Entry entry) {

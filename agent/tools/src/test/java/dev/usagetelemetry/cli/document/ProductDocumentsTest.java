@@ -163,6 +163,19 @@ class ProductDocumentsTest {
   }
 
   @Test
+  void the_schema_has_the_packages_of_a_library_at_its_version() {
+    var schema = JsonMapper.shared().readTree(MessageSchema.of(NamedProfile.read("spring-boot")));
+
+    assertThat(schema.at("/properties/libraries/properties/SnakeYAML/$defs/packages/const"))
+        .hasToString("[\"pkg:maven/org.yaml/snakeyaml\"]");
+    assertThat(
+            schema
+                .at("/properties/configuration/properties/springVersion/$defs/packages/const")
+                .toString())
+        .contains("pkg:maven/org.springframework/spring-*");
+  }
+
+  @Test
   void the_schema_of_every_built_in_profile_contains_its_fields() {
     for (var id : BuiltIn.ids()) {
       var profile = NamedProfile.read(id);

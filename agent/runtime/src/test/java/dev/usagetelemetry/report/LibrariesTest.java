@@ -1,0 +1,126 @@
+package dev.usagetelemetry.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Library;
+import dev.usagetelemetry.model.Precision;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.report.Reporter.Occasion;
+import java.time.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Versions for which a profile names packages. */
+class LibrariesTest {
+
+  private static final String MESSAGE =
+      """
+      "message": {
+        "configuration": { "engineVersion": { "version": "server[0].version()", "packages": "pkg:maven/a/engine" } },
+        "store": { "version": { "version": "server[1].version()", "packages": "pkg:maven/a/store" } },
+        "plugins": {
+          "versions": "server", "token": "it.name()", "version": "it.version()", "of": ["Json", "Mail"]
+          , "packages": { "Json": ["pkg:maven/a/json", "pkg:maven/a/json-*"] }
+        }
+      }
+      """;
+
+  private static final Profile PROFILE = OneServer.profile(MESSAGE);
+
+  private record Plugin(String name, @Nullable String version) {}
+
+  @Test
+  void a_library_is_named_after_its_token_its_field_or_its_section() {
+    assertThat(Library.in(PROFILE.message()))
+        .containsExactly(
+            new Library("configuration.engineVersion", "Engine", List.of("pkg:maven/a/engine")),
+            new Library("store.version", "Store", List.of("pkg:maven/a/store")),
+            new Library("plugins.Json", "Json", List.of("pkg:maven/a/json", "pkg:maven/a/json-*")));
+  }
+
+  @Test
+  void packages_change_no_set_of_fields() {
+    var without = OneServer.profile(MESSAGE.replaceAll(", \"packages\": (\"[^\"]*\"|\\{.*})", ""));
+
+    assertThat(Library.in(without.message())).isEmpty();
+    assertThat(FieldSet.of(PROFILE, List.of(), Precision.EXACT, Ids.PERIOD))
+        .isEqualTo(FieldSet.of(without, List.of(), Precision.EXACT, Ids.PERIOD));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "x": { "flag": "server", "packages": "pkg:maven/a/b" }                                               | works only with a version
+          "x": { "version": "server", "packages": "a:b" }                                                      | is a package URL
+          "version": { "version": "server", "packages": "pkg:maven/a/b" }                                      | at the top of the profile
+          "x": { "versions": "server", "token": "it", "version": "it", "of": "A", "packages": "pkg:maven/a/b" } | for each token
+          "x": { "versions": "server", "token": "it", "version": "it", "of": "A", "packages": { "B": "pkg:maven/a/b" } } | "B" is not a token of this list
+          """)
+  void packages_in_a_wrong_place_are_refused_with_the_reason(String field, String reason) {
+    assertThatThrownBy(() -> OneServer.profile("\"message\": {" + field + "}"))
+        .hasMessageContaining(reason);
+  }
+
+  @Test
+  void a_listed_name_without_a_version_has_the_mask() {
+    assertThat(json(new Plugin("Json", null), new Plugin("Mail", null)))
+        .contains("plugins:{Json:0.0.0,Mail:0.0.0}");
+  }
+
+  @Test
+  void only_a_library_may_have_four_numbers() {
+    assertThat(json(new Plugin("Json", "2.13.4.2"), new Plugin("Mail", "10.0.0.7")))
+        .contains("plugins:{Json:2.13.4.2,Mail:0.0.0}");
+  }
+
+  @Test
+  void a_library_that_runs_in_two_versions_has_the_mask() {
+    var first = new Plugin("Json", "2.20.1");
+
+    assertThat(json(first, first)).contains("plugins:{Json:2.20.1}");
+    assertThat(json(first, new Plugin("Json", "3.1.4"), first)).contains("plugins:{Json:0.0.0}");
+    assertThat(json(first, new Plugin("Json", null))).contains("plugins:{Json:0.0.0}");
+  }
+
+  /** The name is the one that release 1.1.0 gave. */
+  @Test
+  void a_yes_to_the_released_fields_of_spring_boot_does_not_cover_its_libraries() throws Exception {
+    var profiles = Profiles.read(List.of());
+    var now =
+        FieldSet.of(
+            profiles.get("spring-boot"), profiles.components(), Precision.EXACT, Ids.PERIOD);
+
+    var covered =
+        now.coveredBy(ReleasedFields.find("spring-boot", "6c553efc53a35a83").orElseThrow());
+
+    assertThat(now.fields().keySet())
+        .filteredOn(key -> !covered.covers(key))
+        .containsExactly("libraries");
+  }
+
+  private static String json(Plugin... plugins) {
+    var message = reporter(plugins).report(Occasion.MESSAGE).message();
+    return MessageJson.compact(message).replace("\"", "");
+  }
+
+  private static Reporter reporter(Plugin... plugins) {
+    return new Reporter(
+        PROFILE,
+        occasion -> OneServer.readings(PROFILE, plugins),
+        occasion -> List.of(),
+        () -> -1,
+        Clock.systemUTC(),
+        new Detail(Precision.EXACT, Ids.PERIOD, "", false),
+        SwallowedErrors.discarding());
+  }
+}

@@ -1,0 +1,144 @@
+package dev.usagetelemetry.it.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.OldJava;
+import dev.usagetelemetry.it.artifact.ShadedJar;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.assertion.PrintedSchema;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The libraries that an application has loaded. The versions are those in the names of its jars.
+ */
+class SpringBootLibrariesIT {
+
+  private static final String STARTER = "org.springframework.boot:spring-boot-starter";
+
+  /** The name that release 1.1.0 gave to the fields of Spring Boot. */
+  private static final String RELEASED_FIELDS = "6c553efc53a35a83";
+
+  @TempDir Path directory;
+
+  @Test
+  void it_names_log4j_and_snakeyaml_where_they_run() throws IOException {
+    configureInYaml();
+
+    assertLibraries(
+        message(Built.jdk(), withLog4j() + "/*", ""),
+        "{Jackson:2.12.5,Log4j:2.14.1,SnakeYAML:1.28.0}");
+  }
+
+  @Test
+  void the_api_of_log4j_and_a_jar_that_is_never_used_are_no_libraries() throws IOException {
+    var jars = Artifacts.folder("shop-spring-boot-2.5.15-WORKER", STARTER + ":2.5.15");
+    assertThat(jars)
+        .isDirectoryContaining("glob:**/log4j-api-*.jar")
+        .isDirectoryContaining("glob:**/snakeyaml-*.jar");
+
+    assertLibraries(message(Built.jdk(), jars + "/*", ""), "{Logback:1.2.12}");
+  }
+
+  @Test
+  void an_application_without_any_of_them_sends_an_empty_list() throws IOException {
+    var jars =
+        Artifacts.classPath(
+            "spring-boot-bare-3.4.5", "org.springframework.boot:spring-boot-autoconfigure:3.4.5");
+
+    assertLibraries(message(Built.jdk(), jars, ""), "{}");
+  }
+
+  @Test
+  void the_oldest_spring_boot_has_a_jackson_with_four_numbers() throws IOException {
+    var jars =
+        Artifacts.classPath("shop-spring-boot-1.5.22.RELEASE-WEB", STARTER + "-web:1.5.22.RELEASE");
+
+    assertLibraries(message(OldJava.jdk(8), jars, ""), "{Jackson:2.8.11.3,Logback:1.1.11}");
+  }
+
+  @Test
+  void of_jackson_2_and_3_together_neither_speaks_for_the_other() throws IOException {
+    var jars =
+        Artifacts.classPath(
+            "spring-boot-two-jacksons-4.1.2",
+            STARTER + "-web:4.1.2",
+            "com.fasterxml.jackson.core:jackson-databind:2.20.1");
+
+    assertThat(message(Built.jdk(), jars, "").at("/libraries/Jackson").asString())
+        .isEqualTo("0.0.0");
+  }
+
+  @Test
+  void in_one_shaded_jar_a_library_has_its_own_version_or_the_mask() throws IOException {
+    configureInYaml();
+    var jar = ShadedJar.of(withLog4j(), directory.resolve("shop.jar"));
+    try (var files = FileSystems.newFileSystem(jar)) {
+      Files.delete(files.getPath("META-INF/maven/org.yaml/snakeyaml/pom.properties"));
+    }
+
+    assertLibraries(
+        message(Built.jdk(), jar.toString(), ""), "{Jackson:2.12.5,Log4j:2.14.1,SnakeYAML:0.0.0}");
+  }
+
+  @Test
+  void an_opt_in_to_the_released_fields_does_not_cover_the_libraries() throws IOException {
+    var message =
+        message(Built.jdk(), withLog4j() + "/*", ",consent=opt-in,optin=" + RELEASED_FIELDS);
+
+    assertThat(message.at("/configuration/springVersion").asString()).isEqualTo("5.3.12");
+    assertThat(message.has("libraries")).isFalse();
+  }
+
+  private static Path withLog4j() throws IOException {
+    return Artifacts.folder(
+        "spring-boot-log4j-2.5.6",
+        STARTER + "-web:2.5.6",
+        STARTER + "-log4j2:2.5.6",
+        "-" + STARTER + "-logging");
+  }
+
+  private void configureInYaml() throws IOException {
+    Files.writeString(directory.resolve("application.yml"), "migration: 0\n");
+  }
+
+  private static void assertLibraries(JsonNode message, String expected) {
+    assertThat(message.path("libraries").toString().replace("\"", "")).isEqualTo(expected);
+  }
+
+  /** The second message, which would name a library that reading the first one has loaded. */
+  private JsonNode message(Path jdk, String jars, String settings) throws IOException {
+    var classes =
+        ClientSources.compile(
+            jdk, jars, "spring-boot/OldApplication.java", directory.resolve("classes"));
+    try (var receiver = new Receiver();
+        var process =
+            new JavaCommand(directory)
+                .on(jdk)
+                .option("-Xmx200m")
+                .main(classes + File.pathSeparator + jars, "planted.OldApplication")
+                .argument("--server.address=127.0.0.1", "--server.port=0")
+                .agent(QuickSettings.reportingTo(receiver) + settings)
+                .start()) {
+      process.awaitOnConsole("It runs");
+      receiver.awaitNext("{}");
+      var message = receiver.awaitNext("{}");
+      PrintedSchema.of("spring-boot").assertValid(receiver.bodies());
+      assertThat(OurLines.complaints(process.console()))
+          .noneMatch(line -> line.contains("left out"));
+      return message;
+    }
+  }
+}
