@@ -75,7 +75,7 @@ class SpringBootLibrariesIT {
         Artifacts.classPath(
             "spring-boot-two-jacksons-4.1.2",
             STARTER + "-web:4.1.2",
-            "com.fasterxml.jackson.core:jackson-databind:2.20.1");
+            "com.fasterxml.jackson.core:jackson-databind:2.21.0");
 
     assertThat(message(Built.jdk(), jars, "").at("/libraries/Jackson").asString())
         .isEqualTo("0.0.0");
@@ -83,14 +83,14 @@ class SpringBootLibrariesIT {
 
   @Test
   void in_one_shaded_jar_a_library_has_its_own_version_or_the_mask() throws IOException {
-    configureInYaml();
     var jar = ShadedJar.of(withLog4j(), directory.resolve("shop.jar"));
     try (var files = FileSystems.newFileSystem(jar)) {
-      Files.delete(files.getPath("META-INF/maven/org.yaml/snakeyaml/pom.properties"));
+      Files.delete(
+          files.getPath(
+              "META-INF/maven/com.fasterxml.jackson.core/jackson-databind/pom.properties"));
     }
 
-    assertLibraries(
-        message(Built.jdk(), jar.toString(), ""), "{Jackson:2.12.5,Log4j:2.14.1,SnakeYAML:0.0.0}");
+    assertLibraries(message(Built.jdk(), jar.toString(), ""), "{Jackson:0.0.0,Log4j:2.14.1}");
   }
 
   @Test

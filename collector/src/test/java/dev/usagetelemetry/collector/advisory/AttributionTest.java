@@ -37,7 +37,7 @@ class AttributionTest {
   @ParameterizedTest
   @CsvSource({
     "org.apache.kafka:kafka_2.13, kafka",
-    "org.apache.kafka:kafka-clients, kafka-connect",
+    "org.apache.kafka:kafka-clients, kafka kafka-connect",
     "com.typesafe.akka:akka-stream-kafka, ''",
     "org.apache.activemq:artemis-server, artemis",
     "org.apache.activemq:activemq-client, activemq",
