@@ -27,3 +27,27 @@ groups:
       - alert: CollectorStoreIsBehind
         expr: telemetry_store_behind_seconds > 60
         for: 5m
+  # These rules read /figures.txt, which Prometheus scrapes as another job.
+  - name: usage-telemetry-fleet
+    rules:
+      # It fires for a day for each service and advisory, and at first for all that are known.
+      - alert: ServiceHasANewAdvisory
+        expr: >-
+          usage_telemetry_service_advisory{severity=~"critical|high"}
+          unless last_over_time(usage_telemetry_service_advisory[7d] offset 1d)
+        annotations:
+          summary: "{{ $labels.service }} is affected by {{ $labels.advisory }} ({{ $labels.severity }})"
+      # A service is forgotten after a week, which ends this alert.
+      - alert: ServiceIsSilent
+        expr: time() - usage_telemetry_service_last_report_timestamp_seconds > 2 * 86400
+        annotations:
+          summary: "{{ $labels.service }} has not reported for {{ $value | humanizeDuration }}"
+      - alert: ServiceLosesSupport
+        expr: usage_telemetry_service_support_end_timestamp_seconds - time() < 90 * 86400
+        annotations:
+          summary: "A part of {{ $labels.service }} loses its support in {{ $value | humanizeDuration }}"
+      # The page allows a download 7 whole days after its own.
+      - alert: AdvisoriesAreStale
+        expr: time() - usage_telemetry_advisories_timestamp_seconds{source="download"} > 8 * 86400
+      - alert: EndsOfSupportAreStale
+        expr: time() - usage_telemetry_support_timestamp_seconds{source="download"} > 8 * 86400

@@ -80,8 +80,11 @@
     });
     openedBySearch.forEach(function (topic) { topic.open = false; });
     openedBySearch = words.length ? found.flatMap(reveal) : [];
+    // An advisory that is not found may be of something that was not checked.
+    var checked = section.querySelector('[data-checked]');
+    var scope = !found.length && checked ? '. ' + checked.textContent : '';
     section.classList.toggle('searching', words.length > 0);
-    document.getElementById('found').textContent = words.length ? (found.length || 'Nothing') + ' found in ' + product.name : '';
+    document.getElementById('found').textContent = words.length ? (found.length || 'Nothing') + ' found in ' + product.name + scope : '';
   }
 
   function address(id, name, words) {

@@ -20,7 +20,8 @@
       var text = cells(row).join(' ').toLowerCase();
       row.hidden = !words.every(function (word) { return text.includes(word); });
     });
-    services.querySelector('[role=status]').textContent = words.length ? (found().length || 'Nothing') + ' found' : '';
+    var status = services.querySelector('[role=status]');
+    status.textContent = !words.length ? '' : found().length ? found().length + ' found' : 'Nothing found. ' + status.dataset.scope;
   });
   services.querySelector('.controls').append(Charts.download('services.csv', 'text/csv', function () {
     return Charts.csv(cells(services.querySelector('thead tr')), found().map(cells));

@@ -83,6 +83,7 @@ final class News {
     var chosen = choice.of(schemas.get());
     var catalog = new Catalog(versions.get().orElse(null), advisories.get());
     var today = LocalDate.now(clock);
+    catalog.reportStale(today, ReleaseOptions::warn);
     return new State(
         schemas.get(),
         chosen,

@@ -63,8 +63,11 @@ final class ReleaseOptions {
   }
 
   Catalog read(Products products) throws IOException {
-    return Catalog.read(
-        versions, advisories, products, Clock.systemUTC().instant(), ReleaseOptions::warn);
+    var clock = Clock.systemUTC();
+    var catalog =
+        Catalog.read(versions, advisories, products, clock.instant(), ReleaseOptions::warn);
+    catalog.reportStale(LocalDate.now(clock), ReleaseOptions::warn);
+    return catalog;
   }
 
   /** The versions for a command that keeps running; empty without a list. */
@@ -93,8 +96,14 @@ final class ReleaseOptions {
         "advisories",
         advisories.stream().map(Source::path).distinct().toList(),
         metrics,
-        (before, warnings) ->
-            Advisories.in(advisories, products.get(), Clock.systemUTC().instant(), warnings));
+        (before, warnings) -> {
+          var now =
+              Advisories.in(advisories, products.get(), Clock.systemUTC().instant(), warnings);
+          if (before != null) {
+            now.requireNoneEmptiedSince(before);
+          }
+          return now;
+        });
   }
 
   static void warn(String line) {

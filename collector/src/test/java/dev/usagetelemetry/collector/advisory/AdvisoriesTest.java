@@ -73,7 +73,8 @@ class AdvisoriesTest {
           isOpen &= key != 1;
         }
         Collections.shuffle(events, random);
-        packages.add(Osv.affected("org.apache.tomcat.embed:part" + more, String.join(" ", events)));
+        packages.add(
+            Osv.affected("org.apache.tomcat.embed:tomcat-embed-" + more, String.join(" ", events)));
       }
       var json = Osv.with("A", "", packages.toArray(String[]::new));
       assertThat(among(read(json).get(0), versions))

@@ -133,8 +133,8 @@ class AttributionTest {
 
   @Test
   void an_export_says_which_records_and_which_products_it_cannot_match() throws IOException {
-    assertThat(Osv.export(records("com.acme:job-mq", ""), products, warnings::add).isEmpty())
-        .isTrue();
+    assertThat(Osv.export(records("com.acme:job-mq", ""), products, warnings::add).of("job-mq"))
+        .isEmpty();
     assertThat(warnings)
         .satisfiesExactly(
             line -> assertThat(line).contains("count only with --advisories PRODUCT=PATH"),

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.advisory;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.release.Support;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +46,9 @@ class CatalogTest {
           introduced=8.x last_affected=9.0.x         |           | 8.5.1 9.0.99    | 7.0.1 9.1.0
           introduced=3.0.0 fixed=soon                |           | 3.0.0 11.0.0    | 2.9.9
           introduced=9.4.0 fixed=9.3.5               |           | 9.3.6 9.4.0     | 9.5.0
+          introduced=9.0.0 fixed=9.2.9 introduced=9.4.0 fixed=9.3.4 | 9.1.0 | 9.3.6 | 9.2.9 9.5.0
+          introduced=0 fixed=8.0.1 introduced=9.4.0 fixed=9.3.4 introduced=9.6.0 fixed=9.6.2 | 7.0.0 9.6.1 | 9.4.0 | 9.5.0
+          introduced=2.0.0 fixed=1.5.0 introduced=1.0.0 fixed=2.5.0 | 1.2.0 2.1.0 | | 1.7.0
           introduced=0 fixed=10.1.20                 | 10.0 9    | 10.1 10 0.0.0.0 | 10.2 11
           introduced=10.1.5 fixed=10.1.20            | 10.1.5    | 10.1            | 10.0 10.1.0
           introduced=0 last_affected=2.0.0           | 2.0.0     | 2.0 1.0.0+build | 2.1
@@ -68,7 +71,9 @@ class CatalogTest {
     var late = Osv.affected(TOMCAT + "-util", "introduced=0 fixed=12.0.2");
 
     assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.51 12.0.1", Verdict.AFFECTED);
-    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.52", Verdict.UNAFFECTED);
+    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.52 11.0.1", Verdict.UNKNOWN);
+    assertVerdict(
+        catalog(Osv.with("A", "", early, listing(late, "12.0.0"))), "9.4.52", Verdict.UNAFFECTED);
     assertVerdict(
         catalog(Osv.with("A", "", early, listing(late, "9.4.1"))), "9.4.52", Verdict.AFFECTED);
   }
@@ -91,7 +96,7 @@ class CatalogTest {
 
   private static void assertVerdict(Catalog catalog, String versions, Verdict expected) {
     for (var version : versions == null ? new String[0] : versions.split(" ", -1)) {
-      assertThat(catalog.riskOf("tomcat", version, Map.of(), DAY).verdict())
+      assertThat(catalog.riskOf(List.of(new RunningVersion("tomcat", version)), DAY).verdict())
           .as(version)
           .isEqualTo(expected);
     }
@@ -103,7 +108,9 @@ class CatalogTest {
     "10.1.20, springBoot, 2.7.14, AFFECTED, 1, ENDED",
     "10.1.40, springBoot, 3.5.0, UNAFFECTED, 0, SUPPORTED",
     "10.1.40, springBoot, 3.5.0+build, UNKNOWN, 0, SUPPORTED",
-    "10.1.40, hikaricp, 5.0.1, UNAFFECTED, 0, SUPPORTED",
+    "10.1.40, springBootCopy2, 2.7.14, AFFECTED, 1, ENDED",
+    "10.1.40, springBoot, 0.0.0, UNKNOWN, 0, UNKNOWN",
+    "10.1.40, hikaricp, 5.0.1, UNKNOWN, 0, UNKNOWN",
     ", springBoot, 3.5.0, UNKNOWN, 0, UNKNOWN"
   })
   void a_node_has_the_risks_of_its_components_and_each_advisory_once(
@@ -116,7 +123,7 @@ class CatalogTest {
             Osv.affected(TOMCAT, "introduced=0 fixed=10.1.35"),
             Osv.affected("org.springframework.boot:spring-boot", "introduced=0 fixed=3.0.0"));
 
-    var risk = catalog(record).riskOf("tomcat", version, Map.of(key, inside), DAY);
+    var risk = catalog(record).riskOf(new Components(key, inside).inside("tomcat", version), DAY);
 
     assertThat(risk.verdict()).isEqualTo(verdict);
     assertThat(risk.advisories()).hasSize(advisories);

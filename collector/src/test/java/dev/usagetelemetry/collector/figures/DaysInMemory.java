@@ -25,7 +25,8 @@ public final class DaysInMemory {
     var whole =
         messages
             .derive(
-                "SELECT *, NULL::VARCHAR AS _service%s%s FROM %s".formatted(own, java, messages))
+                "SELECT *, NULL::VARCHAR AS _service, NULL::VARCHAR[] AS _unknown%s%s FROM %s"
+                    .formatted(own, java, messages))
             .materialized();
     return new Messages(
         product,

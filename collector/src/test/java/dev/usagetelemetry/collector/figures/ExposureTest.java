@@ -50,6 +50,9 @@ class ExposureTest {
             "affected LOW 2",
             "unaffected null 1",
             "unknown null 1");
+    assertThat(requireNonNull(figures.exposure()).groups())
+        .as("the node without a known version may have an advisory of any severity")
+        .noneMatch(group -> group.count() != null && group.count().isZero());
     assertThat(requireNonNull(figures.exposure()).advisories())
         .extracting(each -> each.id() + " " + each.count() + " " + each.fixed())
         .containsExactly("CVE-2026-1 1 3.7.0", "CVE-2026-2 3 3.9.1");
@@ -93,7 +96,7 @@ class ExposureTest {
 
   private static List<String> groups(ProductFigures figures) {
     return requireNonNull(figures.exposure()).groups().stream()
-        .filter(group -> !requireNonNull(group.count()).isZero())
+        .filter(group -> group.count() != null && !group.count().isZero())
         .map(group -> group.state().word() + " " + group.severity() + " " + group.count())
         .toList();
   }

@@ -94,10 +94,8 @@ class LossesOnThePageTest {
     assertThat(html).contains("TLS (earlier, as flag)");
     assertThat(notes())
         .contains("commands RELEASES_DIFFER")
-        .filteredOn(note -> !note.endsWith("RELEASES_DIFFER"))
-        .containsExactly("store EARLIER_OPT_IN", "commands EARLIER_OPT_IN");
-    assertThat(html.replaceFirst("(?s).*data-feature=\"commands.Xml\"(.*?)</li>.*", "$1"))
-        .contains("withholds the newer tokens");
+        .as("the product asks for no opt-in, so no token is withheld")
+        .allMatch(note -> note.endsWith("RELEASES_DIFFER"));
     assertThat(folder.resolve("page/what-we-collect/depot.html"))
         .content(UTF_8)
         .contains("one of Off, On", "true or false (earlier releases only)", "<code>size</code>");

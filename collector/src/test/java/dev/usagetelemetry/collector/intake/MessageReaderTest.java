@@ -88,7 +88,7 @@ class MessageReaderTest {
         BadInputs.GOOD
             .replaceFirst("\\{", "{\"secret\":{\"a\":[1]},")
             .replace("\"insecure\"", "\"hostName\":\"db1\",\"insecure\"");
-    assertThat(reader.read("kafka", text.getBytes(UTF_8)).body()).isEqualTo(BadInputs.GOOD);
+    assertLosesFields(text, 2);
     assertThat(dropped("kafka.secret")).isEqualTo(1);
     assertThat(dropped("kafka.configuration.hostName")).isEqualTo(1);
   }
@@ -161,7 +161,18 @@ class MessageReaderTest {
   @Test
   void aSenderCannotFillTheListOfUnknownValues() throws RefusedRequest {
     var text = BadInputs.GOOD.replaceFirst("\\{", "{\"_unknown\":[\"db1\"],");
-    assertThat(reader.read("kafka", text.getBytes(UTF_8)).body()).isEqualTo(BadInputs.GOOD);
+    assertLosesFields(text, 1);
+  }
+
+  /** Nothing is stored of such a field but four hexadecimal digits. */
+  private void assertLosesFields(String text, int fields) throws RefusedRequest {
+    var stored =
+        (ObjectNode)
+            JsonMapper.shared().readTree(reader.read("kafka", text.getBytes(UTF_8)).body());
+    assertThat(stored.remove("_unknown"))
+        .hasSize(fields)
+        .allMatch(mark -> mark.stringValue().matches("#[0-9a-f]{4}"));
+    assertThat(stored.toString()).isEqualTo(BadInputs.GOOD);
   }
 
   private double dropped(String name) {

@@ -119,7 +119,13 @@ class OwnFleetIT {
           .startsWith(
               "service,product,components,Java,support,advisories,last day\r\n"
                   + PLANTED
-                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,ended: Java,high: CVE-2026-1 (2 in all) CVE-2026-777,2");
+                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,ended: Java,\"high: CVE-2026-1 (2 in all) checked: Spring Boot, Apache Tomcat; not checked: ")
+          .contains("CVE-2026-777, low");
+      tab.evaluate("document.querySelector('#services input').select()");
+      tab.press("C", "V", "E", "-", "9");
+      tab.expect(
+          "document.querySelector('#services [role=status]').textContent",
+          "Nothing found. Checked for advisories: Apache Tomcat, Spring Boot, except where a row says \"not checked\". Java and other libraries are not checked.");
       try (var axe = getClass().getResourceAsStream("/axe.min.js")) {
         tab.evaluate(new String(axe.readAllBytes(), UTF_8));
       }

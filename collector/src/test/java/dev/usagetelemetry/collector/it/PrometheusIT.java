@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.intake.LabeledMessages;
+import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.server.Access;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.DayFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,7 +20,11 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The dashboard's queries have answers in a real Prometheus that has only just started, with the
- * manual's configuration and the page's password.
+ * manual's configuration and the page's password, and the rules for a fleet fire there.
  */
 @Tag("full")
 class PrometheusIT {
@@ -83,12 +93,133 @@ class PrometheusIT {
     }
   }
 
+  @Test
+  void a_team_is_told_of_a_new_advisory_a_silent_service_an_end_of_support_and_stale_files()
+      throws Exception {
+    var data = temporary.resolve("data");
+    var today = LocalDate.now(ZoneOffset.UTC);
+    report(data, today.minusDays(4), "silent", "11.0.9");
+    report(data, today, "shop", "10.1.20");
+    var osv = Files.createDirectory(temporary.resolve("osv"));
+    Files.writeString(osv.resolve("known.json"), record("CVE-2025-1"));
+    var support =
+        Files.writeString(
+            temporary.resolve("support.json"),
+            """
+            {"generated_at": "2025-02-03T00:00:00Z", "result": [{"name": "tomcat", "releases": [
+              {"name": "11.0", "eolFrom": "2099-01-01"}, {"name": "10.1", "eolFrom": "%s"}]}]}
+            """
+                .formatted(today.plusDays(30)));
+    try (var collector =
+        RunningCollector.start(
+            List.of(Access.PASSWORD + "=s3cret"),
+            data,
+            "--own-fleet",
+            "--advisories=" + osv,
+            "--versions=" + support)) {
+      var prometheus = start(collector);
+      try {
+        awaitAlerts(
+            "ServiceHasANewAdvisory shop CVE-2025-1",
+            "ServiceIsSilent silent",
+            "ServiceLosesSupport shop",
+            "AdvisoriesAreStale",
+            "EndsOfSupportAreStale");
+
+        Files.writeString(osv.resolve("new.json"), record("CVE-2025-2"));
+        awaitAlerts("ServiceHasANewAdvisory shop CVE-2025-2");
+
+        Files.delete(osv.resolve("known.json"));
+        Files.delete(osv.resolve("new.json"));
+        awaitAlerts("CollectorCannotReadAFile");
+        assertThat(alerts())
+            .contains("ServiceHasANewAdvisory shop CVE-2025-2")
+            .doesNotContain("ServiceIsSilent shop", "ServiceLosesSupport silent");
+        assertThat(collector.log()).contains("has no records any more", "download it again");
+      } finally {
+        prometheus.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  /** A running Prometheus would take two days to show this. */
+  @Test
+  void an_advisory_is_new_for_a_day() throws Exception {
+    Files.copy(Path.of("../docs/recipes/alerts.yml"), temporary.resolve("alerts.yml"));
+    var test =
+        Files.writeString(
+            temporary.resolve("test.yml"),
+            """
+            rule_files: [alerts.yml]
+            evaluation_interval: 5m
+            tests:
+              - interval: 5m
+                input_series:
+                  - series: usage_telemetry_service_advisory{service="shop",advisory="known",severity="high"}
+                    values: 1x700
+                  - series: usage_telemetry_service_advisory{service="shop",advisory="new",severity="high"}
+                    values: _x600 1x100
+                  - series: usage_telemetry_service_advisory{service="shop",advisory="minor",severity="low"}
+                    values: _x600 1x100
+                alert_rule_test:
+                  - eval_time: 55h
+                    alertname: ServiceHasANewAdvisory
+                    exp_alerts:
+                      - exp_labels: {service: shop, advisory: new, severity: high}
+                        exp_annotations: {summary: shop is affected by new (high)}
+            """);
+    var promtool =
+        new ProcessBuilder("promtool", "test", "rules", test.toString())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(promtool.getInputStream().readAllBytes(), UTF_8)).contains("SUCCESS");
+  }
+
+  private static void report(Path data, LocalDate day, String service, String version)
+      throws Exception {
+    var products = Products.with(BundledSchemas.read(), List.of());
+    var intake = new LabeledMessages(products, day.atStartOfDay().toInstant(ZoneOffset.UTC));
+    try (var store = DayFiles.withoutExpiry(DataFolder.in(data), products)) {
+      store.store(
+          day, List.of(intake.read("tomcat", service, "{\"version\":\"%s\"}".formatted(version))));
+    }
+  }
+
+  private static String record(String id) {
+    return Osv.with(
+        id,
+        "\"modified\": \"2025-02-03\", \"database_specific\": {\"severity\": \"high\"}",
+        Osv.affected("org.apache.tomcat:tomcat", "introduced=10.1.0 fixed=10.1.35"));
+  }
+
+  private void awaitAlerts(String... expected) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(alerts()).contains(expected));
+  }
+
+  /** The names of those that fire, each with its service and its advisory. */
+  private List<String> alerts() throws IOException {
+    return ask("ALERTS{alertstate='firing'}")
+        .valueStream()
+        .map(
+            alert ->
+                Stream.of("alertname", "service", "advisory")
+                    .map(label -> alert.path("metric").path(label).asString(""))
+                    .collect(Collectors.joining(" "))
+                    .strip())
+        .toList();
+  }
+
   private Process start(RunningCollector collector) throws IOException {
     try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = "127.0.0.1:" + free.getLocalPort();
     }
     Files.writeString(temporary.resolve("page-password"), "s3cret\n");
-    Files.copy(Path.of("../docs/recipes/alerts.yml"), temporary.resolve("alerts.yml"));
+    var rules = Files.readString(Path.of("../docs/recipes/alerts.yml"));
+    Files.writeString(temporary.resolve("alerts.yml"), rules.replace("for: 5m", "for: 0s"));
     var ofTheManual = yaml("running.md") + yaml("receiving.md").replace("scrape_configs:\n", "");
     var file =
         Files.writeString(

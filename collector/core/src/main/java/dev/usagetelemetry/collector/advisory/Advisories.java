@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.advisory;
 
+import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,14 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The known vulnerabilities of products and components. */
+/** The known vulnerabilities of products, components and libraries. */
 public final class Advisories {
 
   /** Of no product. */
-  public static final Advisories NONE = new Advisories(Map.of());
+  public static final Advisories NONE = new Advisories(Map.of(), List.of(), Set.of());
 
   /**
    * Where some records are.
@@ -29,8 +31,13 @@ public final class Advisories {
 
   private final Map<String, OfProduct> byProduct;
 
-  private Advisories(Map<String, OfProduct> byProduct) {
+  private final List<AsOf> ages;
+  private final Set<Path> emptySources;
+
+  private Advisories(Map<String, OfProduct> byProduct, List<AsOf> ages, Set<Path> emptySources) {
     this.byProduct = Map.copyOf(byProduct);
+    this.ages = ages;
+    this.emptySources = emptySources;
   }
 
   /**
@@ -46,14 +53,30 @@ public final class Advisories {
       return NONE;
     }
     var byProduct = new HashMap<String, OfProduct>();
-    Attribution.of(sources, products.withUnchosen(), warnings)
-        .forEach((id, records) -> byProduct.put(id, records.merged(id, now, warnings)));
-    return new Advisories(byProduct);
+    var read = Attribution.of(sources, products.withUnchosen(), now, warnings);
+    read.byProduct().forEach((id, records) -> byProduct.put(id, records.merged(id, now, warnings)));
+    return new Advisories(byProduct, read.ages(), read.empty());
   }
 
-  /** Whether nothing was given for any product. */
-  public boolean isEmpty() {
-    return byProduct.isEmpty();
+  /**
+   * A source may begin empty, but one that loses all its records is most likely a failed download.
+   */
+  public void requireNoneEmptiedSince(Advisories before) throws IOException {
+    for (var source : emptySources) {
+      if (!before.emptySources.contains(source)) {
+        throw new IOException(source + " has no records any more");
+      }
+    }
+  }
+
+  /** Whether there is any source, if only an empty one. */
+  public boolean areGiven() {
+    return !ages.isEmpty() || !emptySources.isEmpty();
+  }
+
+  /** How new they are; empty if there are none. */
+  public Optional<AsOf> asOf() {
+    return AsOf.oldest(ages);
   }
 
   /** Those of a product, the most severe first, and then the latest; empty if nothing was given. */

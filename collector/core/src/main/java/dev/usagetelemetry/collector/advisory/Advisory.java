@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * One vulnerability of a product, from all records that describe it.
  *
  * @param id the best-known one: that of its CVE, if it has one
+ * @param aliases all its other ids
+ * @param packages the URLs of those of the product that its records name
  * @param summary any text; may be empty
  * @param ranges the oldest first; none touches another
  * @param otherVersions that are listed as affected, and cannot be placed
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Advisory(
     String id,
+    List<String> aliases,
+    List<String> packages,
     Severity severity,
     String summary,
     @Nullable LocalDate published,
@@ -36,6 +40,14 @@ public record Advisory(
       Comparator.comparing(Advisory::severity)
           .thenComparing(LATEST_FIRST)
           .thenComparing(Advisory::id);
+
+  /** The names of its packages without their groups, such as {@code kafka-clients}. */
+  public List<String> artifacts() {
+    return packages.stream()
+        .map(url -> url.substring(url.lastIndexOf('/') + 1))
+        .distinct()
+        .toList();
+  }
 
   /** Whether it is known of every version if it is affected. */
   public boolean isComplete() {

@@ -48,9 +48,9 @@ final class Aliases {
     return groups;
   }
 
-  /** The id by which most people know what a group describes. */
-  static String bestKnown(List<OsvRecord> group) {
-    return group.stream().flatMap(Aliases::names).min(BEST_KNOWN_FIRST).orElseThrow();
+  /** All ids of what a group describes, the best-known one first. */
+  static List<String> ids(List<OsvRecord> group) {
+    return group.stream().flatMap(Aliases::names).distinct().sorted(BEST_KNOWN_FIRST).toList();
   }
 
   private static Stream<String> names(OsvRecord of) {

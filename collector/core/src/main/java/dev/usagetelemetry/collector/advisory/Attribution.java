@@ -2,11 +2,16 @@ package dev.usagetelemetry.collector.advisory;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,18 +31,46 @@ final class Attribution {
   }
 
   /**
-   * The records by the id of their product or component. One that no source names and no record is
-   * about is missing: nothing says that the sources would have its advisories.
+   * What some sources have.
+   *
+   * @param byProduct the records by the id of their product, component or library. An id is missing
+   *     if no record is about it and no empty list names it: the sources may not cover it
+   * @param empty the sources without any record
    */
-  static Map<String, ProductRecords> of(
-      List<Advisories.Source> sources, Products products, Consumer<String> warnings)
+  record Result(Map<String, ProductRecords> byProduct, List<AsOf> ages, Set<Path> empty) {}
+
+  static Result of(
+      List<Advisories.Source> sources, Products products, Instant now, Consumer<String> warnings)
       throws IOException {
     var attribution = new Attribution(products, warnings);
-    attribution.read(sources);
-    return attribution.byProduct;
+    var ages = new ArrayList<AsOf>();
+    var empty = new HashSet<Path>();
+    for (var contents : attribution.read(sources)) {
+      var path = contents.source().path();
+      var isDownload = attribution.isDownload(contents);
+      contents.day(now).ifPresent(day -> ages.add(new AsOf(path, day, isDownload)));
+      if (contents.records().isEmpty()) {
+        empty.add(path);
+      }
+    }
+    return new Result(attribution.byProduct, ages, empty);
   }
 
-  private void read(List<Advisories.Source> sources) throws IOException {
+  /** Records that the user keeps are only about the product that is named, or about added ones. */
+  private boolean isDownload(OsvFiles.Contents contents) {
+    var id = idOf(contents.source());
+    for (var each : contents.records()) {
+      var owners = each.packages().stream().flatMap(of -> packages.owners(of).stream()).toList();
+      if (id == null
+          ? owners.stream().noneMatch(products::isAdded)
+          : !owners.isEmpty() && !owners.contains(id)) {
+        return true;
+      }
+    }
+    return !contents.pages().isEmpty();
+  }
+
+  private List<OsvFiles.Contents> read(List<Advisories.Source> sources) throws IOException {
     var all = new ArrayList<OsvFiles.Contents>();
     var given = new TreeMap<String, List<OsvRecord>>();
     for (var source : sources) {
@@ -59,6 +92,9 @@ final class Attribution {
       if (contents.source().product() == null) {
         byProduct.values().forEach(own -> contents.records().forEach(own::update));
       }
+      if (contents.written() == null) {
+        markEmptied(contents.source());
+      }
       contents.pages().stream()
           .filter(unfinished::contains)
           .forEach(page -> markIncomplete(page, idOf(contents.source())));
@@ -74,6 +110,7 @@ final class Attribution {
           "These products get no advisories, since their schemas name no package: %s. Add \"packages\" to their profiles, or use --advisories PRODUCT=PATH"
               .formatted(Few.of(lacking)));
     }
+    return all;
   }
 
   private @Nullable String idOf(Advisories.Source source) {
@@ -108,25 +145,33 @@ final class Attribution {
       warnings.accept(
           "These records in %s name no package, and count only with --advisories PRODUCT=PATH: %s"
               .formatted(path, Few.of(unnamed)));
-    } else if (!isOfUse) {
+    } else if (!isOfUse && contents.written() != null) {
       warnings.accept("No record in %s is about a package of a known product".formatted(path));
     }
   }
 
   private void addTo(String id, List<OsvRecord> records) throws IOException {
     var all = records.stream().flatMap(each -> each.packages().stream()).collect(toSet());
-    var own = recordsOf(id);
     var taken = GivenPackages.of(id, products.nameOf(id), all, packages, warnings);
-    taken.forEach(own::own);
-    var areOfOthers =
-        records.stream()
-            .allMatch(
-                each -> each.packages().stream().anyMatch(of -> !packages.owners(of).isEmpty()));
-    if (taken.isEmpty() && !all.isEmpty() && (areOfOthers || !packages.areNamedBy(id))) {
-      // The wrong file must not clear a product.
-      own.markIncomplete();
+    if (taken.isEmpty() && !all.isEmpty()) {
+      // The wrong file must not clear a product, and neither may an export that lacks it.
+      recordsOf(id).markIncomplete();
     }
-    records.forEach(own::add);
+    taken.forEach(recordsOf(id)::own);
+    records.forEach(recordsOf(id)::add);
+  }
+
+  /** An empty folder may have had records of any product that it is for. */
+  private void markEmptied(Advisories.Source source) {
+    var id = idOf(source);
+    if (id == null) {
+      byProduct.values().forEach(ProductRecords::markIncomplete);
+    } else {
+      recordsOf(id).markIncomplete();
+    }
+    warnings.accept(
+        "%s has no records, so no version counts as unaffected. If there has never been an advisory, put a file there that has only []"
+            .formatted(source.path()));
   }
 
   /** A page that does not show what was asked for may be about any product. */

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.advisory;
 
-import static java.util.Objects.requireNonNullElse;
-
+import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
@@ -9,11 +8,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,33 +43,34 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
     return versions == null ? Release.unlisted(version) : versions.about(product, version);
   }
 
+  /** How new the ends of support are; empty if there are none. */
+  public Optional<AsOf> supportAsOf() {
+    return Optional.ofNullable(versions).flatMap(ReleasedVersions::asOf);
+  }
+
+  /** Names each download that should have been renewed by a day, with its file. */
+  public void reportStale(LocalDate today, Consumer<String> warnings) {
+    Stream.concat(advisories.asOf().stream(), supportAsOf().stream())
+        .filter(asOf -> asOf.isStale(today))
+        .map(asOf -> "%s is as of %s: download it again".formatted(asOf.source(), asOf.day()))
+        .forEach(warnings);
+  }
+
   /**
    * What holds for one node on a day.
    *
-   * @param components their versions, by their keys in a message
+   * @param parts its product first
    */
-  public NodeRisk riskOf(
-      String product, @Nullable String version, Map<String, String> components, LocalDate day) {
-    var parts = new ArrayList<>(List.of(part(product, version, day)));
-    var verdict = parts.get(0).verdict();
-    for (var component : new TreeMap<>(components).entrySet()) {
-      var part = part(Products.idOfComponent(component.getKey()), component.getValue(), day);
-      parts.add(part);
-      if (advisories.of(part.id()).isPresent()) {
-        verdict = verdict.and(part.verdict());
-      }
-    }
-    return new NodeRisk(List.copyOf(parts), verdict);
+  public NodeRisk riskOf(List<RunningVersion> parts, LocalDate day) {
+    return new NodeRisk(parts.stream().map(part -> riskOf(part, day)).toList());
   }
 
-  private NodeRisk.Part part(String id, @Nullable String version, LocalDate day) {
-    var text = requireNonNullElse(version, "");
-    var findings = new Findings(advisories, id, List.of(text));
-    var release = release(id, text);
+  private NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
+    var findings = new Findings(advisories, part.id(), List.of(part.version()));
+    var release = release(part.id(), part.version());
     return new NodeRisk.Part(
-        id,
-        version,
-        findings.verdict(text),
+        part,
+        findings.verdict(part.version()),
         findings.advisories(),
         release.supportOn(day),
         release.supportEnds());

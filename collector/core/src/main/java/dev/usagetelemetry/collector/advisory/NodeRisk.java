@@ -8,25 +8,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The advisories and the support of one node.
+ * The advisories and the support of one node. A part that could not be checked never lets the node
+ * count as unaffected, or as supported.
  *
- * @param parts its product, and then its components
- * @param verdict of them all, but for components whose advisories were not given
+ * @param parts its product, and then its components and libraries
  */
-public record NodeRisk(List<Part> parts, Verdict verdict) {
+public record NodeRisk(List<Part> parts) {
 
   /**
-   * A product or a component.
+   * What is known of one part.
    *
    * @param advisories that affect its version, the most severe first
    */
   public record Part(
-      String id,
-      @Nullable String version,
+      RunningVersion running,
       Verdict verdict,
       List<Advisory> advisories,
       Support support,
       @Nullable LocalDate supportEnds) {}
+
+  public Verdict verdict() {
+    return parts.stream().map(Part::verdict).reduce(Verdict::and).orElseThrow();
+  }
 
   /** Each id once, the most severe first. */
   public List<Advisory> advisories() {
@@ -44,6 +47,6 @@ public record NodeRisk(List<Part> parts, Verdict verdict) {
   }
 
   public Support support() {
-    return parts.stream().map(Part::support).reduce(Support::around).orElseThrow();
+    return parts.stream().map(Part::support).reduce(Support::and).orElseThrow();
   }
 }

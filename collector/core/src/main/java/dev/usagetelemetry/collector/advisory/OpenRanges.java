@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.advisory.OsvRecord.Affected;
 import dev.usagetelemetry.collector.advisory.VersionRange.End;
 import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
 import dev.usagetelemetry.version.PlacedVersion;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,8 +41,11 @@ final class OpenRanges {
     newestOfAll = newestMajor.values().stream().max(Comparator.naturalOrder()).orElse(null);
   }
 
-  /** The versions of the product that the entries of one record affect. */
-  List<VersionRange> closed(List<Affected> entries) {
+  /**
+   * The versions of the product that the entries of one record affect. An entry that lists no
+   * release does not show since when its package exists, so what is cut from it stays unclear.
+   */
+  OsvRange.Read closed(List<Affected> entries) {
     var fixes = new TreeMap<PlacedVersion, OsvPackage>();
     for (var entry : entries) {
       entry.ranges().stream()
@@ -49,12 +53,19 @@ final class OpenRanges {
           .filter(end -> end.kind() == Kind.FIXED)
           .forEach(end -> fixes.put(end.version(), entry.of()));
     }
-    return entries.stream()
-        .flatMap(
-            entry ->
-                entry.ranges().stream()
-                    .map(range -> withEnd(withStart(range, entry, fixes.firstEntry()), entry)))
-        .toList();
+    var affected = new ArrayList<VersionRange>();
+    var unclear = new ArrayList<VersionRange>();
+    for (var entry : entries) {
+      for (var range : entry.ranges()) {
+        var started = withStart(range, entry, fixes.firstEntry());
+        affected.add(withEnd(started, entry));
+        var start = started.introduced();
+        if (start != null && !started.equals(range) && entry.firstListed() == null) {
+          unclear.add(range.before(start));
+        }
+      }
+    }
+    return new OsvRange.Read(affected, unclear);
   }
 
   /**

@@ -1,10 +1,16 @@
 package dev.usagetelemetry.collector.advisory;
 
+import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -61,8 +68,29 @@ final class OsvFiles {
       Pattern.compile("\\s*+(\\[|\\{\\s*+\"(vulns|next_page_token)\")");
   private static final Pattern HIDDEN = Pattern.compile("(^|/)\\.[^./]");
 
-  /** What was found at a source. */
-  record Contents(Advisories.Source source, List<OsvRecord> records, List<ApiPage> pages) {}
+  /**
+   * What was found at a source.
+   *
+   * @param written the last day on which one of its files was; null for an empty folder, which may
+   *     be the work of a failed download. Only an empty list says that there are none
+   */
+  record Contents(
+      Advisories.Source source,
+      List<OsvRecord> records,
+      List<ApiPage> pages,
+      @Nullable LocalDate written) {
+
+    /** A copy of an old export is a new file, so its records tell its age. */
+    Optional<LocalDate> day(Instant now) {
+      return records.stream()
+          .filter(any -> pages.isEmpty())
+          .map(OsvRecord::modified)
+          .filter(time -> time.isAfter(Instant.MIN) && time.isBefore(now.plus(Duration.ofDays(1))))
+          .max(Comparator.naturalOrder())
+          .map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC))
+          .or(() -> Optional.ofNullable(written));
+    }
+  }
 
   private final Advisories.Source source;
   private final Predicate<OsvPackage> isWanted;
@@ -73,6 +101,7 @@ final class OsvFiles {
   private final Set<Path> folders = new HashSet<>();
   private final List<String> unread = new ArrayList<>();
   private boolean hasOtherFiles;
+  private @Nullable LocalDate written;
 
   private OsvFiles(Advisories.Source source, Predicate<OsvPackage> isWanted) {
     this.source = source;
@@ -94,7 +123,7 @@ final class OsvFiles {
       files.file(source.path(), false);
     }
     files.reportLosses(source.path(), warnings);
-    return new Contents(source, files.records, files.pages);
+    return new Contents(source, files.records, files.pages, files.written);
   }
 
   private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
@@ -158,13 +187,22 @@ final class OsvFiles {
           file,
           name -> !HIDDEN.matcher(name).find() && takes(name),
           (name, text) -> text(name, text, true));
+      if (!records.isEmpty()) {
+        noteWritten(file);
+      }
     } else if (endsWith(file.toString(), ".gz", ".tgz")) {
       throw new IOException(file + " is an archive, but no zip: unpack it first");
     } else if (endsWith(file.toString(), ".yaml", ".yml")) {
       throw new IOException(file + " is YAML: convert it to JSON");
     } else {
       text(file.toString(), TextFile.read(file), isOfAnExport);
+      noteWritten(file);
     }
+  }
+
+  private void noteWritten(Path file) throws IOException {
+    var day = AsOf.written(file);
+    written = written == null || day.isAfter(written) ? day : written;
   }
 
   private void text(String name, String text, boolean isOfAnExport) throws IOException {

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.advisory;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.advisory.VersionRange.End;
 import dev.usagetelemetry.collector.advisory.VersionRange.Kind;
 import dev.usagetelemetry.collector.release.VersionOrder;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -73,19 +76,49 @@ final class OsvRange {
     if (!beginsAtZero && events.stream().allMatch(each -> each.kind != null)) {
       return Read.UNREADABLE;
     }
+    var written = List.copyOf(events);
     events.sort(ORDER);
-    if (isReversed()) {
-      var between =
-          new VersionRange(
-              events.get(0).version, new End(events.get(1).version, Kind.LAST_AFFECTED));
-      return new Read(List.of(), List.of(between));
+    // The specification allows events in any order, so the sorted ones count if they make sense.
+    if (limits.isEmpty() && !alternate(events) && alternate(written) && hasReversedPair(written)) {
+      return pairwise(written);
     }
     return new Read(limited(ranges()), List.of());
   }
 
-  /** It ends before it begins. OSV's evaluation would make every later version affected. */
-  private boolean isReversed() {
-    return !beginsAtZero && limits.isEmpty() && events.size() == 2 && events.get(0).kind != null;
+  /** Whether each beginning is followed by an end. */
+  private boolean alternate(List<Event> some) {
+    return IntStream.range(0, some.size())
+        .allMatch(at -> (some.get(at).kind == null) == (at % 2 == firstBeginning()));
+  }
+
+  /** The place of the first beginning among the events, which lack a beginning at 0. */
+  private int firstBeginning() {
+    return beginsAtZero ? 1 : 0;
+  }
+
+  private boolean hasReversedPair(List<Event> written) {
+    return IntStream.iterate(firstBeginning(), at -> at + 1 < written.size(), at -> at + 2)
+        .anyMatch(at -> written.get(at + 1).version.isBefore(written.get(at).version));
+  }
+
+  /**
+   * A pair that ends before it begins is a mistake, by which OSV's evaluation would make every
+   * later version affected. Only the versions between its bounds are in doubt.
+   */
+  private Read pairwise(List<Event> written) {
+    var affected = new ArrayList<VersionRange>();
+    var unclear = new ArrayList<VersionRange>();
+    for (var at = -firstBeginning(); at < written.size(); at += 2) {
+      var start = at < 0 ? null : written.get(at).version;
+      var last = at + 1 < written.size() ? written.get(at + 1) : null;
+      var end = last == null ? null : new End(last.version, requireNonNull(last.kind));
+      if (start != null && end != null && end.version().isBefore(start)) {
+        unclear.add(new VersionRange(end.version(), new End(start, Kind.LAST_AFFECTED)));
+      } else {
+        affected.add(new VersionRange(start, end));
+      }
+    }
+    return new Read(affected, unclear);
   }
 
   /** False if the event is not understood. */

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells whose a package is, by the URLs that the products and components name. */
+/** Tells whose a package is, by the URLs that the products, components and libraries name. */
 final class Packages {
 
   private final Map<String, Set<String>> byUrl = new HashMap<>();
@@ -29,6 +29,7 @@ final class Packages {
       add(id, requireNonNull(builtIn.get(id)).packages());
       named.add(id);
     }
+    products.libraries().forEach(library -> add(library.id(), library.packages()));
     for (var product : products.all()) {
       var stock = builtIn.get(product.profile().orElse(product.id()));
       if (!product.packages().isEmpty()) {

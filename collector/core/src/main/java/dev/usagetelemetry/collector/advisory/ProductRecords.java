@@ -93,20 +93,30 @@ final class ProductRecords {
     var isComplete = false;
     var affected = new ArrayList<Affected>();
     var ranges = new ArrayList<VersionRange>();
+    var guessed = new ArrayList<VersionRange>();
     for (var each : group) {
       var own = ownEntries(each);
       var scored = own.stream().map(Affected::scored).reduce(each.scored(), Severity::orWorse);
       severity = severity.orWorse(each.rated() == Severity.UNKNOWN ? scored : each.rated());
       isComplete |= !own.isEmpty() && own.stream().allMatch(entry -> entry.unclear().isEmpty());
       affected.addAll(own);
-      ranges.addAll(open.closed(own));
+      var closed = open.closed(own);
+      ranges.addAll(closed.affected());
+      guessed.addAll(closed.unclear());
     }
     var unclear =
         affected.isEmpty()
             ? List.of(VersionRange.ALL)
             : affected.stream().flatMap(each -> each.unclear().stream()).toList();
+    var ids = Aliases.ids(group);
     return new Advisory(
-        Aliases.bestKnown(group),
+        ids.get(0),
+        ids.subList(1, ids.size()),
+        affected.stream()
+            .flatMap(each -> each.of().urls().stream().limit(1))
+            .distinct()
+            .sorted()
+            .toList(),
         severity,
         group.stream()
             .map(OsvRecord::summary)
@@ -122,6 +132,7 @@ final class ProductRecords {
         affected.stream()
             .flatMap(each -> each.otherVersions().stream())
             .collect(Collectors.toUnmodifiableSet()),
-        isComplete ? List.of() : VersionRange.joined(unclear));
+        VersionRange.joined(
+            isComplete ? guessed : Stream.concat(guessed.stream(), unclear.stream()).toList()));
   }
 }

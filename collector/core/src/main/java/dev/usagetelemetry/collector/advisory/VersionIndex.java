@@ -40,6 +40,11 @@ public final class VersionIndex {
     return positions.getOrDefault(version, -1);
   }
 
+  /** Whether one of the versions has a place in their order. */
+  public boolean isPlaced(String version) {
+    return position(version) < placed.size();
+  }
+
   /** The positions of the versions that can be placed. */
   BitSet placed() {
     var all = new BitSet();

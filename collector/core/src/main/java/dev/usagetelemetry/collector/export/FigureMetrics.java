@@ -4,8 +4,11 @@ import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Labels;
 import dev.usagetelemetry.collector.figures.chart.Metric;
+import dev.usagetelemetry.collector.release.AsOf;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The figures in Prometheus's text format: every number that the page shows for the last day. What
@@ -21,6 +24,12 @@ public final class FigureMetrics {
   private static final Metric DAY =
       new Metric("day_timestamp_seconds", "The beginning of the day that the figures are about");
 
+  private static final Metric ADVISORIES =
+      new Metric("advisories_timestamp_seconds", "The day as of which the advisories are known");
+
+  private static final Metric SUPPORT =
+      new Metric("support_timestamp_seconds", "The day as of which the ends of support are known");
+
   private final StringBuilder text = new StringBuilder();
 
   private FigureMetrics() {}
@@ -30,11 +39,10 @@ public final class FigureMetrics {
     var lines = new FigureMetrics();
     lines.declare(DAY);
     for (var product : figures.products()) {
-      lines.sample(
-          DAY,
-          Labels.of("product", product.id()),
-          product.day().atStartOfDay(ZoneOffset.UTC).toEpochSecond());
+      lines.sample(DAY, Labels.of("product", product.id()), seconds(product.day()));
     }
+    lines.age(ADVISORIES, figures.knowledge().advisories());
+    lines.age(SUPPORT, figures.knowledge().support());
     var export = Exports.of(figures);
     for (var metric : Exports.METRICS) {
       lines.declare(metric);
@@ -43,6 +51,18 @@ public final class FigureMetrics {
           .forEach(each -> lines.sample(metric, each.labels(), each.value().number()));
     }
     return lines.text.toString();
+  }
+
+  private void age(Metric metric, @Nullable AsOf asOf) {
+    declare(metric);
+    if (asOf != null) {
+      sample(
+          metric, Labels.of("source", asOf.isDownload() ? "download" : "own"), seconds(asOf.day()));
+    }
+  }
+
+  private static long seconds(LocalDate day) {
+    return day.atStartOfDay(ZoneOffset.UTC).toEpochSecond();
   }
 
   private void declare(Metric metric) {

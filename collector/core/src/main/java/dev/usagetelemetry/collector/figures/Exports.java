@@ -76,7 +76,8 @@ public final class Exports {
     var export = new Export();
     figures.products().forEach(product -> add(product, export));
     Optional.ofNullable(figures.inventory()).ifPresent(all -> InventoryExport.add(all, export));
-    Optional.ofNullable(figures.services()).ifPresent(all -> ServicesExport.add(all, export));
+    Optional.ofNullable(figures.services())
+        .ifPresent(all -> ServicesExport.add(all, figures.threshold(), export));
     return export;
   }
 

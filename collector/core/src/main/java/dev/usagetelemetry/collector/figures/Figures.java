@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.usagetelemetry.collector.figures.chart.Chart;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param inventory of these products together; null if there is none
  * @param notes on what is missing from these figures
  * @param services null unless the fleet is one's own
+ * @param knowledge for the page and the metrics
  */
 public record Figures(
     LocalDate made,
@@ -39,7 +41,8 @@ public record Figures(
     List<ProductFigures> products,
     @Nullable Inventory inventory,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Services services) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Services services,
+    @JsonIgnore Knowledge knowledge) {
   /** Figures from which nothing is missing. */
   public Figures(
       LocalDate made,
@@ -47,7 +50,7 @@ public record Figures(
       @Nullable Chart fleet,
       List<ProductFigures> products,
       @Nullable Inventory inventory) {
-    this(made, threshold, fleet, products, inventory, List.of(), null);
+    this(made, threshold, fleet, products, inventory, List.of(), null, Knowledge.NONE);
   }
 
   /**
@@ -67,7 +70,7 @@ public record Figures(
    * @param sections the heading of each section of a message, by its key
    * @param tallies of tokens
    * @param deprecations the most used first
-   * @param exposure null without advisories for the product
+   * @param exposure null without any advisories
    * @param counted whether its nodes are servers or starts
    * @param today the unfinished day, if the active installations include it
    * @param trends of Java, flags and tokens

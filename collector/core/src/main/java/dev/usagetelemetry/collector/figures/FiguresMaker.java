@@ -44,7 +44,8 @@ public final class FiguresMaker {
    */
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
     var made = new ArrayList<ProductMaker.Made>();
-    var notes = new ArrayList<Note>();
+    var knowledge = Knowledge.of(policy.catalog());
+    var notes = new ArrayList<>(knowledge.notes(today));
     for (var product : products.all()) {
       DayNotes.damaged(product, data, files.getOrDefault(product.id(), List.of()))
           .ifPresent(notes::add);
@@ -83,7 +84,8 @@ public final class FiguresMaker {
         made.stream().map(ProductMaker.Made::figures).toList(),
         inventory,
         List.copyOf(notes),
-        inventory == null ? null : services.make(inventory.day()));
+        inventory == null ? null : services.make(inventory.day()),
+        knowledge);
   }
 
   private static List<Note> notes(

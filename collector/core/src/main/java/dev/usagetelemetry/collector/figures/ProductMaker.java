@@ -131,7 +131,8 @@ final class ProductMaker {
         .ifPresent(charts::add);
     var uses = new UseCharts(reporters, fields.all(), headings);
     var tallies = new VersionTallies(active, fields.all(), headings, threshold);
-    var tokens = new TallyCharts(active, fields.all(), headings, uses, totals, threshold);
+    var tokens =
+        new TallyCharts(active, fields.all(), product.history(), headings, uses, totals, threshold);
     Stream.of(
             installations.charts(), uses.charts(), bars.charts(), tallies.charts(), tokens.charts())
         .forEach(charts::addAll);

@@ -8,6 +8,8 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +24,10 @@ final class KnownFields {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
+  private static final Pattern VERSION = Pattern.compile("\\d{1,9}\\.\\d{1,9}(?![\\d:])");
+
   private final List<Dropped> dropped = new ArrayList<>();
+  private final List<String> marks = new ArrayList<>();
 
   private KnownFields() {}
 
@@ -30,12 +35,22 @@ final class KnownFields {
   static List<Dropped> keep(ObjectNode message, Product product) {
     var known = new KnownFields();
     known.keepKeys(message, product.allowed(), "");
-    known.dropped.stream()
-        .filter(each -> each.reason() != Dropped.Reason.UNKNOWN_FIELD)
-        .map(Dropped::field)
+    Stream.concat(known.dropped.stream().map(KnownFields::mark), known.marks.stream())
         .distinct()
-        .forEach(field -> message.withArrayProperty(SchemaField.UNKNOWN).add(field));
+        .forEach(mark -> message.withArrayProperty(SchemaField.UNKNOWN).add(mark));
     return known.dropped;
+  }
+
+  private static String mark(Dropped lost) {
+    return lost.reason() == Dropped.Reason.UNKNOWN_FIELD
+        ? SchemaField.digest(lost.field())
+        : lost.field();
+  }
+
+  /** Whether a value is a version, or a section or a list that has one. */
+  private static boolean hasVersion(JsonNode value) {
+    return Stream.concat(Stream.of(value), value.valueStream())
+        .anyMatch(each -> VERSION.matcher(each.stringValue("")).lookingAt());
   }
 
   private void keepKeys(ObjectNode object, Allowed allowed, String path) {
@@ -56,7 +71,9 @@ final class KnownFields {
                 ? new Dropped(Dropped.Reason.UNKNOWN_TOKEN, path)
                 : new Dropped(Dropped.Reason.UNKNOWN_FIELD, name));
         hasLostAToken |= isWord;
-        object.remove(key);
+        if (hasVersion(object.remove(key))) {
+          marks.add(SchemaField.UNKNOWN_VERSION);
+        }
       } else if (!keepsAPart(object, key, below, name)) {
         dropped.add(new Dropped(Dropped.Reason.UNKNOWN_VALUE, isToken ? path : name));
         hasLostAToken |= isToken;

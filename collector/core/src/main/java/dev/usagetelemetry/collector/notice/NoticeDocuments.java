@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.schema.BuiltInProfile;
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import java.time.LocalDate;
@@ -37,6 +38,7 @@ public final class NoticeDocuments {
   private final Map<String, String> byId = new HashMap<>();
 
   private final Map<String, String> profiles = new HashMap<>();
+  private final Map<String, List<String>> libraries = new HashMap<>();
   private final Map<String, String> files = new TreeMap<>();
 
   private NoticeDocuments() {}
@@ -50,7 +52,11 @@ public final class NoticeDocuments {
       Products products, Catalog catalog, LocalDate today, Consumer<String> warnings) {
     var documents = new NoticeDocuments();
     products.components().keySet().forEach(id -> documents.add(id, id, catalog, today, warnings));
+    for (var library : products.libraries()) {
+      documents.add(library.id(), library.key(), catalog, today, warnings);
+    }
     for (var product : products.withUnchosen().all()) {
+      documents.libraries.put(product.id(), product.libraries().stream().map(Library::id).toList());
       documents.add(product.id(), product.profile().orElse(product.id()), catalog, today, warnings);
     }
     if (!documents.byId.isEmpty()) {
@@ -93,14 +99,16 @@ public final class NoticeDocuments {
   }
 
   /**
-   * The notices of a product and of some components; empty if none of them has any.
+   * The notices of a product, of its libraries and of some components; empty if none of them has
+   * any.
    *
    * @param components their ids
    */
   public Optional<String> about(String product, List<String> components) {
     var known =
-        components.stream()
+        Stream.concat(libraries.getOrDefault(product, List.of()).stream(), components.stream())
             .filter(id -> byId.containsKey(id) && !id.equals(product))
+            .distinct()
             .limit(MOST_COMPONENTS)
             .toList();
     if (known.isEmpty()) {
@@ -114,7 +122,7 @@ public final class NoticeDocuments {
       answer.add(
           answer.length() + text.length() <= ROOM
               ? text
-              : named(id).put("incomplete", true).toString());
+              : named(profiles.getOrDefault(id, id)).put("incomplete", true).toString());
     }
     return Optional.of(answer.toString());
   }

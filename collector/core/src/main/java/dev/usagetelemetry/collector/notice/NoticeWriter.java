@@ -22,7 +22,11 @@ final class NoticeWriter {
 
   private static final int ROOM_FOR_ADVISORIES = 200_000;
 
+  private static final int ROOM_WITH_PACKAGES = 100_000;
   private static final int ROOM_FOR_UNCLEAR = 5_000;
+
+  /** A record of Kafka has a package for each version of Scala. */
+  private static final int MOST_PACKAGES = 3;
 
   /** The ids that the agent shows. Any other one could be a sentence. */
   private static final Pattern ID =
@@ -55,6 +59,10 @@ final class NoticeWriter {
       return;
     }
     var all = advisories.stream().map(NoticeWriter::advisory).toList();
+    // The names of packages must not take the room of another advisory, or that of a component.
+    if (all.toString().length() > ROOM_WITH_PACKAGES) {
+      all.forEach(each -> each.remove("packages"));
+    }
     var fits = fill(document.putArray("advisories"), all, ROOM_FOR_ADVISORIES);
     if (!fits) {
       warnings.accept("The notices of " + id + " have only its most severe advisories");
@@ -111,6 +119,9 @@ final class NoticeWriter {
     }
     var ranges = json.put("severity", advisory.severity().word()).putArray("ranges");
     advisory.ranges().forEach(range -> ranges.add(range(range)));
+    advisory.packages().stream()
+        .limit(MOST_PACKAGES)
+        .forEach(url -> json.withArrayProperty("packages").add(url));
     return json;
   }
 

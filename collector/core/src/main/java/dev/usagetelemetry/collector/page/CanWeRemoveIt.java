@@ -52,6 +52,16 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
       return feature.lately();
     }
 
+    /** Whether no use was seen, although some could not tell. */
+    boolean isUnchecked() {
+      return CanWeRemoveIt.isUnchecked(lately());
+    }
+
+    /** The same in any period, while the last week has a certain no. */
+    boolean wasUnchecked() {
+      return feature.periods().stream().map(Window::use).anyMatch(CanWeRemoveIt::isUnchecked);
+    }
+
     boolean isUnseen() {
       var users = lately().users();
       return users != null && users.isZero();
@@ -125,11 +135,17 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
         : "from %s to %s".formatted(days.since(), days.until());
   }
 
+  private static boolean isUnchecked(Week week) {
+    return week.reporting() != null && week.users() == null && week.fewerThan() == null;
+  }
+
   /** As in "fewer than 20 of 12,400". */
   private static String share(Week week) {
     var users = week.users();
     var count = users == null ? "fewer than " + week.fewerThan() : users.isZero() ? "none" : users;
-    return week.reporting() == null ? "unknown" : count + " of " + week.reporting();
+    return week.reporting() == null || isUnchecked(week)
+        ? "unknown"
+        : count + " of " + week.reporting();
   }
 
   private static double percent(Week week) {

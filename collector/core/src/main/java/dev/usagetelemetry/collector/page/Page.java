@@ -33,6 +33,10 @@ public final class Page {
       return PageNotes.gaps(figures);
     }
 
+    List<String> stale() {
+      return PageNotes.stale(figures);
+    }
+
     /** The products that need attention, unless the only one is at the top anyway. */
     List<Section> urgent() {
       return allProducts == null
@@ -42,7 +46,7 @@ public final class Page {
 
     @Nullable ServicesView services() {
       var all = figures.services();
-      return all == null ? null : new ServicesView(all);
+      return all == null ? null : new ServicesView(all, figures);
     }
 
     boolean hasProducts() {

@@ -32,7 +32,8 @@ final class PageCharts {
         products,
         all.inventory(),
         all.notes(),
-        all.services());
+        all.services(),
+        all.knowledge());
   }
 
   private static ProductFigures of(ProductFigures product, Threshold threshold) {

@@ -20,6 +20,10 @@ record PageNotes(List<Note> notes) {
     return new PageNotes(figures.notes()).words(note -> note.cause() == Note.Cause.DAMAGED_DAYS);
   }
 
+  static List<String> stale(Figures figures) {
+    return new PageNotes(figures.notes()).words(note -> note.cause() == Note.Cause.STALE_DOWNLOAD);
+  }
+
   /**
    * For the top of a product: what concerns all its figures, and losses of fields that have no
    * chart.

@@ -25,7 +25,7 @@ record WhoIsExposed(Exposure exposure) {
       return switch (group.state()) {
         case AFFECTED -> "affected";
         case UNAFFECTED -> "no known advisory";
-        case UNKNOWN -> "unknown";
+        case UNKNOWN -> "not checked";
       };
     }
   }
@@ -36,6 +36,17 @@ record WhoIsExposed(Exposure exposure) {
 
   private static boolean isWorthARow(Group group) {
     var count = group.count();
-    return group.severity() != Severity.UNKNOWN || count == null || !count.isZero();
+    if (group.severity() == null || group.fewerThan() != null) {
+      return true;
+    }
+    return count != null && (group.severity() != Severity.UNKNOWN || !count.isZero());
+  }
+
+  String checked() {
+    return String.join(", ", exposure.checked());
+  }
+
+  String unchecked() {
+    return String.join(", ", exposure.unchecked());
   }
 }

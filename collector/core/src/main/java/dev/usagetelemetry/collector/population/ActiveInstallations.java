@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.population;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.identity.Links;
+import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
@@ -10,6 +11,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The installations that have reported in the last 7 days, each with the nodes of its latest day
@@ -85,7 +87,7 @@ public final class ActiveInstallations {
 
   public ActiveInstallations(Messages messages) throws SQLException {
     this.week = messages.lately(Messages.ACTIVE_DAYS);
-    this.members = members(messages.during(week), messages.span().to());
+    this.members = members(messages.product(), messages.during(week), messages.span().to());
     this.listed = withMessages(messages);
     var size = "count(*) FILTER (%1$s), sum(_share) FILTER (%1$s), sum(_max_share) FILTER (%1$s), ";
     this.sizes =
@@ -97,9 +99,11 @@ public final class ActiveInstallations {
                 + "count(*) FILTER (_weight <> 1)");
   }
 
-  private static Relation members(Relation week, LocalDate last) throws SQLException {
+  private static Relation members(Product product, Relation week, LocalDate last)
+      throws SQLException {
     var kind =
-        KIND.stream()
+        Stream.concat(
+                KIND.stream(), product.libraries().stream().map(each -> each.field().column()))
             .filter(week.columns()::contains)
             .map(DuckDb::quoteIdentifier)
             .collect(joining(", "));

@@ -67,6 +67,7 @@ public final class Messages {
       FROM %7$s m LEFT JOIN %8$s ON CASE WHEN %10$s THEN %9$s END = _member
       """;
 
+  private final Product product;
   private final Days source;
   private final DaySpan span;
   private final DaySpan shown;
@@ -82,6 +83,7 @@ public final class Messages {
    */
   public Messages(Product product, Days source, DaySpan span, DaySpan shown, LocalDate today)
       throws SQLException {
+    this.product = product;
     this.source = source;
     this.span = span;
     this.shown = shown;
@@ -89,6 +91,10 @@ public final class Messages {
     var isSilent = shown.to().isBefore(today.minusDays(ACTIVE_DAYS));
     this.end = isSilent || !span.to().isBefore(today) ? span.to() : today.minusDays(1);
     this.identity = NodeIdentity.of(product, source.during(lately(ACTIVE_DAYS)));
+  }
+
+  Product product() {
+    return product;
   }
 
   /** The stored days that are over, or today if there is no other. */

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.release;
 import dev.usagetelemetry.collector.release.Subjects.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,7 +65,16 @@ final class EndOfLifeFile {
   private final JsonParser json;
   private final Map<String, List<Release>> lines = new LinkedHashMap<>();
   private @Nullable String unknownProduct;
+  private @Nullable LocalDate generated;
   private int releases;
+
+  /**
+   * What a file says.
+   *
+   * @param lines by the id of their product; none if it is JSON of another kind
+   * @param generated the day of its oldest answer; null if none states it
+   */
+  record Contents(Map<String, List<Release>> lines, @Nullable LocalDate generated) {}
 
   private EndOfLifeFile(Path file, Subjects subjects, JsonParser json) {
     this.file = file;
@@ -77,12 +87,11 @@ final class EndOfLifeFile {
   }
 
   /**
-   * The release lines by the id of their product; none if it is JSON of another kind.
+   * Reads the text of a file.
    *
    * @throws IOException with one line that names the file and the cause
    */
-  static Map<String, List<Release>> read(Path file, String text, Subjects subjects)
-      throws IOException {
+  static Contents read(Path file, String text, Subjects subjects) throws IOException {
     try (var json = MAPPER.createParser(text)) {
       return new EndOfLifeFile(file, subjects, json).answers();
     } catch (UnexpectedEndOfInputException cut) {
@@ -98,7 +107,7 @@ final class EndOfLifeFile {
   }
 
   /** curl writes the answers of several URLs one after the other. */
-  private Map<String, List<Release>> answers() throws IOException {
+  private Contents answers() throws IOException {
     for (var isFirst = true; json.nextToken() != null; isFirst = false) {
       if (json.isExpectedStartObjectToken()) {
         answer();
@@ -113,7 +122,7 @@ final class EndOfLifeFile {
           "%s has the releases of \"%s\", which is not a known product"
               .formatted(file, shortened(unknownProduct)));
     }
-    return lines;
+    return new Contents(lines, generated);
   }
 
   /** The earlier API names its product only in the URL. */
@@ -135,7 +144,9 @@ final class EndOfLifeFile {
   private void answer() throws IOException {
     for (var key = json.nextName(); key != null; key = json.nextName()) {
       json.nextToken();
-      if (!key.equals("result")) {
+      if (key.equals("generated_at") && json.hasToken(JsonToken.VALUE_STRING)) {
+        noteGenerated(json.getString().split("[T ]", 2)[0]);
+      } else if (!key.equals("result")) {
         json.skipChildren();
       } else if (json.isExpectedStartArrayToken()) {
         while (nextObject()) {
@@ -144,6 +155,13 @@ final class EndOfLifeFile {
       } else if (json.isExpectedStartObjectToken()) {
         product();
       }
+    }
+  }
+
+  private void noteGenerated(String day) {
+    if (Dates.read(day, false).orElse(null) instanceof WrittenDate.Clear date
+        && (generated == null || date.day().isBefore(generated))) {
+      generated = date.day();
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.release;
 
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.TextFile;
 import dev.usagetelemetry.version.PlacedVersion;
@@ -61,6 +62,7 @@ public final class ReleasedVersions {
   private final Map<String, PlacedVersion> oldestLines = new HashMap<>();
 
   private final Set<Path> emptyLists = new TreeSet<>();
+  private final List<AsOf> sources = new ArrayList<>();
 
   private ReleasedVersions() {}
 
@@ -81,12 +83,16 @@ public final class ReleasedVersions {
     for (var file : files) {
       var text = TextFile.read(file);
       if (EndOfLifeFile.isJson(text)) {
-        var lines = EndOfLifeFile.read(file, text, subjects);
+        var contents = EndOfLifeFile.read(file, text, subjects);
+        var lines = contents.lines();
+        var day = Objects.requireNonNullElse(contents.generated(), AsOf.written(file));
+        released.sources.add(new AsOf(file, day, !lines.isEmpty()));
         lines.forEach(released::addAllLines);
         entries.addAll(lines.isEmpty() ? listAsJson(file, text, subjects) : List.of());
       } else {
         var listed = ListFile.read(file, text, subjects, warnings);
         entries.addAll(listed);
+        released.sources.add(new AsOf(file, AsOf.written(file), false));
         if (listed.isEmpty()) {
           released.emptyLists.add(file);
         }
@@ -116,6 +122,11 @@ public final class ReleasedVersions {
         throw new IOException(file + " has no releases any more");
       }
     }
+  }
+
+  /** How new they are. */
+  public Optional<AsOf> asOf() {
+    return AsOf.oldest(sources);
   }
 
   static void requireFew(Path file, long count, String things) throws IOException {
@@ -168,7 +179,8 @@ public final class ReleasedVersions {
   }
 
   private String listedAs(String product) {
-    return products.containsKey(product) ? product : RELEASED_WITH.getOrDefault(product, product);
+    var id = Library.shortId(product);
+    return products.containsKey(id) ? id : RELEASED_WITH.getOrDefault(id, id);
   }
 
   /** What is known about a version or its line, under the name that is given. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.release;
 
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 final class Subjects {
 
   /**
-   * A product, a component, or Java.
+   * A product, a component, a library, or Java.
    *
    * @param version is found in each of its versions
    */
@@ -59,6 +60,9 @@ final class Subjects {
   Subjects(Products products) {
     var java = new Subject(ReleasedVersions.JAVA, ANY_VERSION);
     JAVAS.forEach(name -> byName.put(letters(name), java));
+    for (var library : products.libraries()) {
+      add(new Subject(Library.shortId(library.id()), ANY_VERSION), library.name());
+    }
     products.components().forEach((id, name) -> add(new Subject(id, ANY_VERSION), name, id));
     var ids = new HashMap<String, Subject>();
     for (var product : products.all()) {

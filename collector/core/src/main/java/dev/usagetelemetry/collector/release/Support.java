@@ -16,10 +16,8 @@ public enum Support {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * That of a product with a component. Many components state no support, so only an end counts.
-   */
-  public Support around(Support component) {
-    return component == ENDED ? ENDED : this;
+  /** That of two parts together: one end decides, and support needs both. */
+  public Support and(Support other) {
+    return this == SUPPORTED || other == ENDED ? other : this;
   }
 }

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.groupingBy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -126,21 +125,19 @@ public final class History {
     return !has(releases.size() - 1, field, "");
   }
 
-  /** Whether a release has added to the tokens of a tally or a list, or to the words of a field. */
-  public boolean hasGrown(List<SchemaField> fields) {
-    for (var release = 0; release < releases.size(); release++) {
-      var first =
-          fields.stream()
-              .map(SchemaField::column)
-              .map(union.of(release)::get)
-              .filter(Objects::nonNull)
-              .toList();
-      if (!first.isEmpty()) {
-        return first.size() < fields.size()
-            || first.get(0).words().size() < fields.get(0).words().size();
-      }
+  /**
+   * Whether a message may lack a token although its server has it. An operator who has opted in to
+   * an earlier list does not send the tokens that came later, and the message does not show that.
+   */
+  public boolean mayBeWithheld(SchemaField token) {
+    if (!token.isListed() || newest().isOptOut()) {
+      return false;
     }
-    return false;
+    return releases.stream()
+            .map(release -> release.document().path("properties").path(token.sentAs().get(0)))
+            .filter(list -> list.has("properties"))
+            .anyMatch(list -> !list.path("properties").has(token.sentAs().get(1)))
+        && !isRetired(token);
   }
 
   private boolean has(int release, SchemaField field, String word) {

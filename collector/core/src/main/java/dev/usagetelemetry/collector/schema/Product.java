@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.schema;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -13,6 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param allowed what any release may send
  * @param fields of all releases; those of the newest first, in the order of its schema
  * @param deprecations also of features that only earlier releases have
+ * @param hasDeletedVersions whether the versions of its components or of a library were deleted
  */
 public record Product(
     String id,
@@ -21,10 +23,12 @@ public record Product(
     Allowed allowed,
     List<SchemaField> fields,
     List<Deprecation> deprecations,
+    List<Library> libraries,
+    boolean hasDeletedVersions,
     History history) {
   private static final String TITLE = "Usage telemetry of ";
 
-  static Product of(String id, History history) {
+  static Product of(String id, History history, boolean hasDeletedVersions) {
     var document = history.newest().document();
     var title = document.path("title").asString(id);
     var name = title.startsWith(TITLE) ? title.substring(TITLE.length()) : title;
@@ -35,7 +39,23 @@ public record Product(
         Allowed.by(history.releases()),
         history.fields(),
         history.deprecations(),
+        libraries(id, history),
+        hasDeletedVersions,
         history);
+  }
+
+  private static List<Library> libraries(String id, History history) {
+    var libraries = new LinkedHashMap<String, Library>();
+    for (var field : history.fields()) {
+      if (field.kind() == SchemaField.Kind.WORD && field.words().isEmpty()) {
+        var packages = packages(history, field.sentAs());
+        if (!packages.isEmpty()) {
+          var library = Library.of(id, field, packages);
+          libraries.putIfAbsent(library.id(), library);
+        }
+      }
+    }
+    return List.copyOf(libraries.values());
   }
 
   /**
@@ -48,14 +68,13 @@ public record Product(
 
   /** The URLs of its packages, from the newest release that names any. Up to 1.0.0, none does. */
   public List<String> packages() {
+    return packages(history, List.of());
+  }
+
+  private static List<String> packages(History history, List<String> path) {
     return history.releases().stream()
-        .map(release -> release.document().at("/$defs/packages/const"))
-        .filter(JsonNode::isArray)
-        .reduce((older, newer) -> newer)
-        .stream()
-        .flatMap(JsonNode::valueStream)
-        .map(url -> url.asString(""))
-        .toList();
+        .map(release -> release.packages(path))
+        .reduce(List.of(), (older, newer) -> newer.isEmpty() ? older : newer);
   }
 
   /** Whether its messages tell one node from another. */

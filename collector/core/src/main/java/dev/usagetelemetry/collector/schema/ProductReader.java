@@ -18,6 +18,7 @@ final class ProductReader {
   private final DeletedFields deleted;
   private final Map<JsonNode, ReleaseSchema> releases = new LinkedHashMap<>();
   private boolean hasFiles;
+  private boolean hasDeletedVersions;
 
   ProductReader(String id, DeletedFields deleted) {
     this.id = id;
@@ -26,10 +27,17 @@ final class ProductReader {
 
   /** Adds the releases in a schema that it does not have yet. */
   ProductReader add(String text) {
+    hasDeletedVersions |= !deleted.names().isEmpty() && deletesVersions(text);
     SchemaFile.releases(deleted.removeFromSchema(text)).stream()
         .map(deleted::withoutEmptySections)
         .forEach(document -> releases.computeIfAbsent(document, SchemaReader::read));
     return this;
+  }
+
+  private boolean deletesVersions(String text) {
+    var libraries = new ProductReader(id, DeletedFields.NONE).add(text).product().libraries();
+    return deleted.cover(SchemaField.COMPONENTS)
+        || libraries.stream().map(Library::key).anyMatch(deleted::cover);
   }
 
   /**
@@ -60,7 +68,8 @@ final class ProductReader {
 
   Product product() {
     try {
-      return Product.of(id, new History(List.copyOf(releases.values()), !hasFiles));
+      return Product.of(
+          id, new History(List.copyOf(releases.values()), !hasFiles), hasDeletedVersions);
     } catch (SchemaException unusable) {
       throw new IllegalArgumentException(
           "a schema of %s is not a JSON Schema: %s".formatted(id, unusable.getMessage()), unusable);

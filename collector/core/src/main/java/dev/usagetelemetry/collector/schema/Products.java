@@ -13,12 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * The products whose messages the collector accepts: the built-in ones and those that the user
  * adds.
  */
 public final class Products {
+
+  private static final Pattern COPY = Pattern.compile("(?<=.)Copy[0-9]$");
 
   private final Map<String, Product> byId;
   private final Map<String, Product> known;
@@ -136,9 +139,27 @@ public final class Products {
     return builtIns.profiles();
   }
 
-  /** The id for a key below {@code components}: {@code springBoot} is {@code spring-boot}. */
+  /**
+   * The id for a key below {@code components}: {@code springBoot} is {@code spring-boot}, and so is
+   * {@code springBootCopy2}.
+   */
   public static String idOfComponent(String key) {
-    return key.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+    return COPY.matcher(key).replaceFirst("").replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether a key below {@code components} is that of a further version of one. */
+  public static boolean isCopy(String key) {
+    return COPY.matcher(key).find();
+  }
+
+  /** The libraries of all products, also of those that were not chosen. */
+  public List<Library> libraries() {
+    return known.values().stream().flatMap(product -> product.libraries().stream()).toList();
+  }
+
+  /** Whether only a schema of the user has this product. */
+  public boolean isAdded(String id) {
+    return known.containsKey(id) && !builtIns.schemas().containsKey(id);
   }
 
   /** Whether a built-in profile or a schema has this id. */
@@ -146,11 +167,18 @@ public final class Products {
     return known.containsKey(id) || components().containsKey(id);
   }
 
-  /** The name of a product or a component; its id if it is not known. */
+  /** The name of a product, a component or a library; its id if it is not known. */
   public String nameOf(String id) {
     return Optional.ofNullable(known.get(id))
         .map(Product::name)
-        .orElse(components().getOrDefault(id, id));
+        .or(() -> Optional.ofNullable(components().get(id)))
+        .or(
+            () ->
+                libraries().stream()
+                    .filter(each -> each.id().equals(id))
+                    .map(Library::name)
+                    .findAny())
+        .orElse(id);
   }
 
   /** The fields that servers of a product may still send, but that its schemas have lost. */

@@ -20,4 +20,18 @@ public record ReleaseSchema(
   public Optional<String> profile() {
     return Annotations.of(document).text("profile");
   }
+
+  /** The URLs of the packages of the field at a path; for an empty path, those of the product. */
+  List<String> packages(List<String> path) {
+    var schema = document;
+    for (var key : path) {
+      schema = schema.path("properties").path(key);
+    }
+    return schema.at("/$defs/packages/const").valueStream().map(url -> url.asString("")).toList();
+  }
+
+  /** Whether it says that its jar asks for no opt-in. Schemas up to 1.1.0 do not say. */
+  boolean isOptOut() {
+    return Annotations.of(document).has("consent", "opt-out");
+  }
 }

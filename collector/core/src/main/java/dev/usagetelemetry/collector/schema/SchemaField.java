@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.schema;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,12 @@ public record SchemaField(
     List<String> sentAs) {
   /** The key and the column that list the fields of a stored message whose value was dropped. */
   public static final String UNKNOWN = "_unknown";
+
+  /** Stands in {@link #UNKNOWN} if a dropped field had a version, which may be a library's. */
+  public static final String UNKNOWN_VERSION = "#version";
+
+  /** The key of the versions of the other products inside a server. */
+  public static final String COMPONENTS = "components";
 
   /** The key of the time span that a message's uses and peaks cover. */
   public static final String COUNTED_FOR = "countedFor";
@@ -113,6 +120,26 @@ public record SchemaField(
   /** Its name in {@link #UNKNOWN}, where a tally or a list stands for its tokens. */
   public String sentKey() {
     return isListed ? sentAs.get(0) : String.join(".", sentAs);
+  }
+
+  /** Any of these in {@link #UNKNOWN} explains why a message lacks this field. */
+  public List<String> lossMarks() {
+    return Stream.concat(Stream.of(sentKey(), sentAs.get(0)), digests().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Those of its marks which say that no schema had this field, or its section, at that time. */
+  public List<String> digests() {
+    return Stream.of(sentKey(), sentAs.get(0)).distinct().map(SchemaField::digest).toList();
+  }
+
+  /**
+   * Stands in {@link #UNKNOWN} for a field that no schema has. Its name is the sender's text, and
+   * must not be stored. Sixteen bits tell nothing of the name, but a later schema finds its fields.
+   */
+  public static String digest(String name) {
+    return "#" + HexFormat.of().toHexDigits((short) name.hashCode());
   }
 
   /**

@@ -82,7 +82,7 @@ public final class Eras {
   }
 
   /** A condition on such a number. */
-  static String among(Product product, String number, Predicate<Era> isWanted) {
+  public static String among(Product product, String number, Predicate<Era> isWanted) {
     var eras = product.history().eras();
     var wanted =
         IntStream.range(0, eras.size())

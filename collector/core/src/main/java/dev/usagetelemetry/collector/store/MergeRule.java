@@ -122,10 +122,13 @@ final class MergeRule {
 
   /** A sum lacks whatever one of its parts has lost. */
   private static void keepLoss(ObjectNode earlier, ObjectNode later, List<String> path) {
-    var name = JsonNodeFactory.instance.stringNode(String.join(".", path));
-    if (earlier.path(SchemaField.UNKNOWN).valueStream().anyMatch(name::equals)
-        && later.path(SchemaField.UNKNOWN).valueStream().noneMatch(name::equals)) {
-      later.withArrayProperty(SchemaField.UNKNOWN).add(name);
+    var name = String.join(".", path);
+    for (var text : List.of(name, SchemaField.digest(name), SchemaField.digest(path.get(0)))) {
+      var mark = JsonNodeFactory.instance.stringNode(text);
+      if (earlier.path(SchemaField.UNKNOWN).valueStream().anyMatch(mark::equals)
+          && later.path(SchemaField.UNKNOWN).valueStream().noneMatch(mark::equals)) {
+        later.withArrayProperty(SchemaField.UNKNOWN).add(mark);
+      }
     }
   }
 

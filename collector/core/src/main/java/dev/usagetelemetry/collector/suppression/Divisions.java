@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Divides some nodes by one field at a time, and shows no small group. */
 public final class Divisions {
@@ -157,8 +156,7 @@ public final class Divisions {
 
   /** A condition for the nodes that have lost the value of a field; empty if none has. */
   private Optional<String> isDropped(SchemaField field) {
-    return Stream.of(field.sentKey(), field.sentAs().get(0))
-        .distinct()
+    return field.lossMarks().stream()
         .filter(dropped::contains)
         .map(DuckDb::quoteLiteral)
         .reduce((one, other) -> one + ", " + other)

@@ -24,6 +24,17 @@ public record Proportion(
     return count != null && count.isZero();
   }
 
+  /**
+   * Without any number, in place of nobody, if some that may have the property were not checked.
+   */
+  public Proportion asUnknown() {
+    return new Proportion(null, null, null, null, total);
+  }
+
+  public boolean isUnknown() {
+    return count == null && fewerThan == null;
+  }
+
   /** Without the decimal that an exact percentage has, for a sentence. */
   public Proportion inWholePercent() {
     return count != null && percent != null && percent.number() instanceof Double

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -222,6 +223,11 @@ public final class Threshold {
   /** A value that half of a group reaches. */
   public @Nullable Figure median(long value, Headcount all) {
     return all.isEnough(minGroup) ? new Figure(value) : null;
+  }
+
+  /** A moment in seconds since 1970. It may be that of one server. */
+  public @Nullable Figure time(Instant moment) {
+    return hidesNothing() ? new Figure(moment.getEpochSecond()) : null;
   }
 
   private boolean isSmall(long installations) {

@@ -118,9 +118,16 @@ record Message(
   }
 
   String exposure() {
-    return !severity().isEmpty()
-        ? "affected"
-        : components().contains(Component.MASKED_TOMCAT) ? "unknown" : "unaffected";
+    return !severity().isEmpty() ? "affected" : isPartlyUnchecked() ? "unknown" : "unaffected";
+  }
+
+  /** Whether the advisories cannot tell of one of its components. */
+  boolean isPartlyUnchecked() {
+    return components().contains(Component.MASKED_TOMCAT) || components().contains(Component.POOL);
+  }
+
+  boolean hasUndatedComponent() {
+    return components().stream().anyMatch(each -> !each.id.equals("tomcat"));
   }
 
   boolean hasEndedComponent() {

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.oracle;
 import static dev.usagetelemetry.collector.oracle.Verdict.number;
 import static dev.usagetelemetry.collector.oracle.Verdict.text;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -183,7 +184,15 @@ final class OtherOutputs {
               each ->
                   labels.put(
                       each.group(1), each.group(2).replaceFirst("\\.(fewer_than|at_most)$", "")));
-      if (!sample.group(1).equals("day_timestamp_seconds")) {
+      if (Set.of("advisories_timestamp_seconds", "support_timestamp_seconds")
+          .contains(sample.group(1))) {
+        var made = LocalDate.parse(text(published.figures(), "made"));
+        verdict.require(
+            Long.parseLong(sample.group(3)) == made.toEpochDay() * Server.DAY,
+            "files of today are as of",
+            sample.group());
+      } else if (!sample.group(1).equals("day_timestamp_seconds")
+          && !ServiceChecks.ALERTING.matcher(sample.group()).find()) {
         repeats(
             sample.group(1),
             keys.getOrDefault(sample.group(1), List.of()),

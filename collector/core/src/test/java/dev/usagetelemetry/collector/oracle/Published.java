@@ -18,7 +18,9 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,11 +73,12 @@ record Published(
       PRODUCTS.put(world.hasIds(), KnownComponents.with(schemas));
     }
     var products = PRODUCTS.get(world.hasIds());
-    var sources =
-        List.of(
-            new Advisories.Source("world", osv),
-            new Advisories.Source(
-                null, Files.writeString(folder.resolve("export.json"), Component.EXPORT)));
+    var export = Files.writeString(folder.resolve("export.json"), Component.EXPORT);
+    for (var file : List.of(list, osv, export)) {
+      Files.setLastModifiedTime(
+          file, FileTime.from(world.today().atStartOfDay().toInstant(ZoneOffset.UTC)));
+    }
+    var sources = List.of(new Advisories.Source("world", osv), new Advisories.Source(null, export));
     var policy =
         new PublicationPolicy(
             new Threshold(world.minGroup()),

@@ -103,6 +103,21 @@ final class RiskChecks {
               case "unknown" -> each.exposure().equals("affected");
               default -> !each.exposure().equals("unaffected");
             };
+    if (group.path("count").isNull() && !group.path("fewerThan").isNumber()) {
+      verdict.require(
+          state.equals("affected")
+              && active.group(oracle.unit, who, worse).least() == 0
+              && world.lately(7).stream().anyMatch(Message::isPartlyUnchecked),
+          "unknown without a cause",
+          group);
+      return;
+    }
+    verdict.require(
+        !state.equals("affected")
+            || group.path("count").asInt(-1) != 0
+            || active.risk(oracle.unit, Message::isPartlyUnchecked).least() == 0,
+        "nobody, although some were not checked",
+        group);
     var isRisk = state.equals("affected") && (severity.isEmpty() || severity.equals("critical"));
     share(
         (state + " " + severity).strip(),
@@ -336,6 +351,9 @@ final class RiskChecks {
     verdict.between("stopped reporting", row.get(6), 0, (double) silent);
     verdict.within("security unknown", row.get(7), nodes(each -> each.value(INSECURE) == null));
     verdict.within("out of support", row.get(8), nodes(components::lacksSupport));
-    verdict.exact("support unknown", row.get(9), 0);
+    verdict.within(
+        "support unknown",
+        row.get(9),
+        nodes(each -> each.hasUndatedComponent() && !components.lacksSupport(each)));
   }
 }

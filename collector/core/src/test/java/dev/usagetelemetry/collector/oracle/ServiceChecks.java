@@ -4,12 +4,15 @@ import static dev.usagetelemetry.collector.oracle.Verdict.text;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -20,6 +23,12 @@ final class ServiceChecks {
   private static final String JAVA = "environment.javaVersion";
   private static final List<String> WORST_FIRST =
       List.of("CVE-2026-1", "CVE-2026-3", "CVE-2026-2", "");
+
+  private static final List<String> SEVERITIES = List.of("critical", "high", "low", "");
+
+  /** The metrics that have no number in figures.json. */
+  static final Pattern ALERTING =
+      Pattern.compile("^usage_telemetry_service_(advisory\\{|support|last_report)");
 
   private final World world;
   private final Verdict verdict;
@@ -119,6 +128,48 @@ final class ServiceChecks {
             .sorted()
             .toList(),
         rows);
+    same(
+        "the metrics that alert",
+        published.metrics().lines().filter(ALERTING.asPredicate()).sorted().toList(),
+        running.entrySet().stream()
+            .flatMap(each -> alerting(each.getKey(), each.getValue()))
+            .sorted()
+            .toList());
+  }
+
+  private Stream<String> alerting(String label, List<Message> nodes) {
+    var of = "{service=\"%s\"".formatted(label.isEmpty() ? NO_LABEL : label);
+    var lines = new ArrayList<String>();
+    affecting(nodes)
+        .forEach(
+            id ->
+                lines.add(
+                    "advisory%s,advisory=\"%s\",severity=\"%s\"} 1"
+                        .formatted(of, id, SEVERITIES.get(WORST_FIRST.indexOf(id)))));
+    lines.add("support%s,support=\"%s\"} 1".formatted(of, support(nodes)));
+    var last = Collections.max(nodes, Comparator.comparingLong(Message::time));
+    lines.add(
+        "last_report_timestamp_seconds%s} %d"
+            .formatted(of, label.isEmpty() ? last.day().toEpochDay() * Server.DAY : last.time()));
+    var never = LocalDate.of(2090, 1, 1);
+    nodes.stream()
+        .flatMap(
+            each ->
+                Stream.of(
+                    world.releases().supportEnds(each.version()),
+                    each.number(JAVA) == 17
+                            || each.components().stream()
+                                .anyMatch(part -> part.version.startsWith("10.1"))
+                        ? never
+                        : LocalDate.MIN))
+        .filter(world.today()::isBefore)
+        .min(Comparator.naturalOrder())
+        .ifPresent(
+            end ->
+                lines.add(
+                    "support_end_timestamp_seconds%s} %d"
+                        .formatted(of, end.toEpochDay() * Server.DAY)));
+    return lines.stream().map(line -> "usage_telemetry_service_" + line);
   }
 
   private void answer(JsonNode shown, List<String> answers, String no, String unknown) {
@@ -211,10 +262,7 @@ final class ServiceChecks {
   private static String risk(List<Message> nodes) {
     var worst = affecting(nodes).findFirst().orElse("");
     return String.join(
-        "|",
-        advisories(nodes),
-        List.of("critical", "high", "low", "").get(WORST_FIRST.indexOf(worst)),
-        support(nodes));
+        "|", advisories(nodes), SEVERITIES.get(WORST_FIRST.indexOf(worst)), support(nodes));
   }
 
   private static Stream<String> affecting(List<Message> nodes) {
@@ -239,7 +287,9 @@ final class ServiceChecks {
                     || each.number(JAVA) == 8)) {
       return "ended";
     }
-    return nodes.stream().allMatch(each -> each.number(JAVA) == 17) ? "supported" : "unknown";
+    return nodes.stream().allMatch(each -> each.number(JAVA) == 17 && !each.hasUndatedComponent())
+        ? "supported"
+        : "unknown";
   }
 
   private static String cells(JsonNode object, String keys) {

@@ -278,6 +278,10 @@ final class Outputs {
       case "fleet_nodes_fewer_than" -> judge.limitOfNodes(number);
       case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
       case "fleet_java_nodes" -> inventory.java(text(labels, "java"), number);
+      case "advisories_timestamp_seconds", "support_timestamp_seconds" ->
+          assertThat(labels.propertyNames())
+              .as("it is about a file, and no message")
+              .containsExactly("source");
       default -> fail("unknown metric " + name);
     }
   }

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.KnownComponents;
-import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Publication;
 import dev.usagetelemetry.collector.query.Query;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,10 @@ class SmallGroupsTest {
       product.store(day, fleet.messages(day));
     }
     var records = Files.writeString(folder.resolve("osv.json"), ExposureOutputs.RECORDS);
-    var advisories = Osv.read("job-mq", records, products, warning -> {});
+    var none = Files.writeString(folder.resolve("tomcat.json"), "[]");
+    var sources =
+        List.of(new Advisories.Source("job-mq", records), new Advisories.Source("tomcat", none));
+    var advisories = Advisories.in(sources, products, Instant.EPOCH, warning -> {});
     for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
       var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
       var policy =
@@ -121,6 +125,8 @@ class SmallGroupsTest {
   private Path releases() throws Exception {
     var lines =
         new ArrayList<>(List.of("java 8 2014-03-18 2020-01-01", "java 17 2021-09-14 2040-01-01"));
+    RandomFleet.COMPONENT_VERSIONS.forEach(
+        each -> lines.add("tomcat " + each + " 2020-01-01 2040-01-01"));
     for (var version : RandomFleet.VERSIONS) {
       var day = RandomFleet.released(version);
       var listed =

@@ -100,10 +100,11 @@ public record PublicationPolicy(
    */
   public boolean isNamed(String componentKey, Products products) {
     var id = Products.idOfComponent(componentKey);
-    return threshold.hidesNothing()
-        || products.knows(id)
-        || !listed(id).isEmpty()
-        || advisories.of(id).isPresent();
+    return !Products.isCopy(componentKey)
+        && (threshold.hidesNothing()
+            || products.knows(id)
+            || !listed(id).isEmpty()
+            || advisories.of(id).isPresent());
   }
 
   /** Whether a list has this very version. */

@@ -45,8 +45,9 @@ public record DeprecatedFeature(
    * @param until the last of them
    * @param reporting those whose messages have the field; null if they are too few, and then so are
    *     the next three
-   * @param users null if they are too few, and so is {@code percent}
-   * @param fewerThan in place of {@code users}
+   * @param users null if they are too few, or if none was seen but some could not tell; so is
+   *     {@code percent}
+   * @param fewerThan in place of too few {@code users}
    * @param percentAtMost if {@code percent} is the lower end of a range
    * @param notReporting those whose messages lack the field; null if they or the others are too few
    */

@@ -6,6 +6,8 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
 import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.figures.use.Feature;
+import dev.usagetelemetry.collector.figures.use.FeatureShares;
 import dev.usagetelemetry.collector.figures.use.FeatureUsers;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
@@ -14,14 +16,11 @@ import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Eras;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +35,7 @@ public final class DeprecatedFeatures {
   private final Messages days;
   private final Threshold threshold;
   private final Among among;
+  private final FeatureShares shares;
   private final FeatureUsers users;
   private final UseHistory history;
 
@@ -44,18 +44,14 @@ public final class DeprecatedFeatures {
     this.days = reporters.messages();
     this.threshold = reporters.threshold();
     this.among = reporters.active().among();
-    var isUsed =
-        deprecations.stream()
-            .map(each -> Eras.ifReportable(reporters.product(), each, isUsed(each)))
-            .toList();
+    var features =
+        deprecations.stream().map(each -> Feature.of(reporters.product(), each)).toList();
     var periods = Stream.of(Reach.values()).map(reach -> days.lately(reach.days()));
-    this.users =
-        new FeatureUsers(
-            days,
-            reporters.active(),
-            isUsed,
-            Stream.concat(weeks(days).stream(), periods).toList());
-    this.history = new UseHistory(reporters, isUsed);
+    this.shares =
+        new FeatureShares(
+            reporters, features, Stream.concat(weeks(days).stream(), periods).toList());
+    this.users = shares.users();
+    this.history = new UseHistory(reporters, features.stream().map(Feature::isUsed).toList());
   }
 
   /** The most used first. Reads no message if nothing is deprecated. */
@@ -75,19 +71,6 @@ public final class DeprecatedFeatures {
                 .thenComparing(each -> each.lately().users(), TallyCharts.MOST_FIRST)
                 .thenComparing(each -> each.lastUse() == null))
         .toList();
-  }
-
-  /** NULL if the message lacks the field. */
-  private static String isUsed(Deprecation deprecation) {
-    return deprecation.fields().stream()
-        .map(SchemaField::column)
-        .map(DuckDb::quoteIdentifier)
-        .map(
-            column ->
-                deprecation.word().isEmpty()
-                    ? "TRY_CAST(%s AS DOUBLE) > 0".formatted(column)
-                    : column + "::VARCHAR = " + DuckDb.quoteLiteral(deprecation.word()))
-        .collect(Collectors.joining(", ", "greatest(", ")"));
   }
 
   /** The earlier ones are whole, since a part of a week has fewer users of a rare feature. */
@@ -117,7 +100,7 @@ public final class DeprecatedFeatures {
 
   private Window window(int at, Reach reach) {
     var span = days.lately(reach.days());
-    var share = users.of(at, span).share(threshold);
+    var share = shares.of(at, span);
     var countsUses = deprecations.get(at).fields().get(0).meaning() == SchemaField.Meaning.USES;
     return new Window(
         reach,
@@ -131,7 +114,7 @@ public final class DeprecatedFeatures {
 
   private Week use(int at, DaySpan span) {
     var counted = users.of(at, span);
-    var share = counted.share(threshold);
+    var share = shares.of(at, span);
     var others = threshold.rounded(counted.silent());
     if (share == null) {
       // Beside a total that a reader knows, the others would tell of the few who report.

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
@@ -15,14 +16,23 @@ import org.jspecify.annotations.Nullable;
  *     together
  * @param groups all that are affected, the same by their most severe advisory, and the others
  * @param advisories the most severe of those that affect enough to be shown
+ * @param checked the names of the parts that were held against advisories, for the page
+ * @param unchecked those for which that was not possible in some nodes. Both leave out a part that
+ *     too few installations have
  */
-public record Exposure(String among, List<Group> groups, List<OfAdvisory> advisories) {
+public record Exposure(
+    String among,
+    List<Group> groups,
+    List<OfAdvisory> advisories,
+    @JsonIgnore List<String> checked,
+    @JsonIgnore List<String> unchecked) {
 
   /** The id of its headline. */
   public static final String HEADLINE = "versions.affected";
 
   /**
-   * Those in one state. Count and percentage are null if they are too few.
+   * Those in one state. Count and percentage are null if they are too few, and in place of no
+   * affected ones if any part was not checked.
    *
    * @param severity of their most severe advisory; null for all in this state
    * @param percentAtMost if {@code percent} is the lower end of a range
@@ -46,6 +56,8 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
    * @param summary any text
    * @param affects the name of the product or of the component. Semicolons separate several, here
    *     and in {@code fixed}
+   * @param aliases its other ids, for the page
+   * @param artifacts the packages that it is filed under, for the page
    */
   public record OfAdvisory(
       String id,
@@ -55,5 +67,7 @@ public record Exposure(String among, List<Group> groups, List<OfAdvisory> adviso
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
       String fixed,
       String summary,
-      String affects) {}
+      String affects,
+      @JsonIgnore List<String> aliases,
+      @JsonIgnore List<String> artifacts) {}
 }

@@ -37,7 +37,8 @@ public final class ExposureExport {
               new Column("state", "VARCHAR", "'affected', 'unaffected' or 'unknown'"),
               new Column("severity", "VARCHAR", "of the worst advisory; NULL: all in the state"),
               new Column("among", "VARCHAR", "'installations' or 'nodes'"),
-              new Column("count", "BIGINT", "rounded; NULL if they are too few"),
+              new Column(
+                  "count", "BIGINT", "rounded; NULL if they are too few, or not known to be 0"),
               new Column("percent", "DOUBLE", "the same as a share"),
               new Column("fewer_than", "BIGINT", "in place of a number that is hidden"),
               new Column("short_lived", "BIGINT", "those of them that were up for less than a day"),

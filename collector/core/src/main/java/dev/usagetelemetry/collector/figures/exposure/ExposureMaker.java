@@ -39,19 +39,29 @@ public final class ExposureMaker {
   private static final int MOST_LISTED = 200;
 
   /**
-   * The product, or a component whose advisories were given.
+   * The product, a component or a library.
    *
    * @param stacks their positions, by its version in them
    */
-  private record Part(String name, Findings findings, Map<String, List<Integer>> stacks) {}
+  private record Part(String name, Findings findings, Map<String, List<Integer>> stacks) {
+
+    BitSet stacks(Stream<String> versions) {
+      var all = new BitSet();
+      versions.forEach(version -> requireNonNull(stacks.get(version)).forEach(all::set));
+      return all;
+    }
+
+    /** The stacks in which it could be checked, or those in which it could not. */
+    BitSet stacks(boolean isChecked) {
+      return stacks(
+          stacks.keySet().stream()
+              .filter(version -> isChecked == (findings.verdict(version) != Verdict.UNKNOWN)));
+    }
+  }
 
   private record Hit(Part part, Advisory advisory) {
     BitSet stacks() {
-      var all = new BitSet();
-      part.findings
-          .affectedBy(advisory)
-          .forEach(version -> requireNonNull(part.stacks.get(version)).forEach(all::set));
-      return all;
+      return part.stacks(part.findings.affectedBy(advisory));
     }
   }
 
@@ -65,6 +75,8 @@ public final class ExposureMaker {
 
   private final Map<Severity, BitSet> bySeverity = new EnumMap<>(Severity.class);
 
+  private boolean isAllChecked = true;
+
   private ExposureMaker(Stacks stacks, Map<String, Part> parts, Among among, Threshold threshold) {
     this.stacks = stacks;
     this.parts = parts;
@@ -75,18 +87,19 @@ public final class ExposureMaker {
     IntStream.range(0, stacks.all().size()).forEach(this::classify);
   }
 
-  /** Empty if no advisories were given for the product, nor for any of its components. */
+  /** Empty if no advisories were given at all. */
   public static Optional<ExposureMaker> of(
       Stacks stacks, Advisories advisories, Products products, Among among, Threshold threshold) {
+    if (!advisories.areGiven()) {
+      return Optional.empty();
+    }
     var positions = new HashMap<String, Map<String, List<Integer>>>();
     for (var at = 0; at < stacks.all().size(); at++) {
-      for (var part : stacks.all().get(at).versions().entrySet()) {
-        if (part.getKey().equals(stacks.product()) || advisories.of(part.getKey()).isPresent()) {
-          positions
-              .computeIfAbsent(part.getKey(), none -> new HashMap<>())
-              .computeIfAbsent(part.getValue(), none -> new ArrayList<>())
-              .add(at);
-        }
+      for (var part : stacks.all().get(at).parts()) {
+        positions
+            .computeIfAbsent(part.id(), none -> new HashMap<>())
+            .computeIfAbsent(part.version(), none -> new ArrayList<>())
+            .add(at);
       }
     }
     var parts = new TreeMap<String, Part>();
@@ -95,20 +108,18 @@ public final class ExposureMaker {
             parts.put(
                 id,
                 new Part(products.nameOf(id), new Findings(advisories, id, own.keySet()), own)));
-    return parts.keySet().stream().anyMatch(id -> advisories.of(id).isPresent())
-        ? Optional.of(new ExposureMaker(stacks, parts, among, threshold))
-        : Optional.empty();
+    return Optional.of(new ExposureMaker(stacks, parts, among, threshold));
   }
 
   private void classify(int stack) {
     var state = Verdict.UNAFFECTED;
     var severities = EnumSet.noneOf(Severity.class);
-    for (var version : stacks.all().get(stack).versions().entrySet()) {
-      var part = parts.get(version.getKey());
-      if (part != null) {
-        state = state.and(part.findings.verdict(version.getValue()));
-        part.findings.worst(version.getValue()).ifPresent(severities::add);
-      }
+    for (var part : stacks.all().get(stack).parts()) {
+      var findings = requireNonNull(parts.get(part.id())).findings;
+      var verdict = findings.verdict(part.version());
+      state = state.and(verdict);
+      isAllChecked &= verdict != Verdict.UNKNOWN;
+      findings.worst(part.version()).ifPresent(severities::add);
     }
     requireNonNull(byState.get(state)).set(stack);
     severities.stream().findFirst().map(bySeverity::get).ifPresent(group -> group.set(stack));
@@ -144,7 +155,23 @@ public final class ExposureMaker {
             .flatMap(hits -> row(hits, states, severities).stream())
             .limit(MOST_LISTED)
             .toList();
-    return new Exposure(among.word(), List.copyOf(groups), listed);
+    return new Exposure(among.word(), List.copyOf(groups), listed, names(true), names(false));
+  }
+
+  /** The product comes first. Anybody can post a component, so only known ones are named. */
+  private List<String> names(boolean isChecked) {
+    return parts.entrySet().stream()
+        .sorted(Comparator.comparing(part -> !part.getKey().equals(stacks.product())))
+        .filter(
+            part ->
+                threshold.hidesNothing()
+                    || !part.getValue().name.equals(part.getKey())
+                    || part.getKey().equals(stacks.product()))
+        .map(Map.Entry::getValue)
+        .filter(
+            part -> threshold.count(stacks.group(among, part.stacks(isChecked)).members()) != null)
+        .map(Part::name)
+        .toList();
   }
 
   /** One vulnerability may be in several parts, as that of a protocol is. The most severe first. */
@@ -172,7 +199,11 @@ public final class ExposureMaker {
       Partition groups,
       List<BitSet> worstFirst,
       int place) {
-    var share = groups.get(place);
+    var counted = groups.get(place);
+    var share =
+        state == Verdict.AFFECTED && counted.isNobody() && !isAllChecked
+            ? counted.asUnknown()
+            : counted;
     var worse = new BitSet();
     worstFirst.subList(0, place).forEach(worse::or);
     return new Group(
@@ -221,7 +252,9 @@ public final class ExposureMaker {
             share.percentAtMost(),
             shown.stream().map(ExposureMaker::fixes).collect(joining("; ")),
             worst.summary(),
-            shown.stream().map(hit -> hit.part.name).collect(joining("; "))));
+            shown.stream().map(hit -> hit.part.name).collect(joining("; ")),
+            shown.stream().flatMap(hit -> hit.advisory.aliases().stream()).distinct().toList(),
+            shown.stream().flatMap(hit -> hit.advisory.artifacts().stream()).distinct().toList()));
   }
 
   private static String fixes(Hit hit) {

@@ -99,11 +99,16 @@ public final class FixSpread {
   private Optional<Figure> percent(LocalDate day, BitSet affected) {
     var with = new HashMap<String, Headcount>();
     var without = new HashMap<String, Headcount>();
+    var arePlaced = true;
     for (var row : days.getOrDefault(day, List.of())) {
+      arePlaced &= index.isPlaced(text(row));
       (affected.get(index.position(text(row))) ? with : without)
           .merge(versions.nameOf(row.value()), row.nodes(), Headcount::plus);
     }
-    return Optional.ofNullable(versions.on(day).percent(with, without));
+    // Nobody is known to be affected, but a node without a version may be.
+    return with.isEmpty() && !arePlaced
+        ? Optional.empty()
+        : Optional.ofNullable(versions.on(day).percent(with, without));
   }
 
   private static String text(DailyNodes.Group row) {

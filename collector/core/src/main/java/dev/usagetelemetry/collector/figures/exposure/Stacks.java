@@ -1,13 +1,12 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
@@ -54,9 +53,9 @@ public final class Stacks {
    * One stack.
    *
    * @param version of the product; null if a message has none
-   * @param versions by the id of the product or the component; empty if a message has none
+   * @param parts the product, and then its components and libraries
    */
-  public record Stack(@Nullable String version, Map<String, String> versions) {}
+  public record Stack(@Nullable String version, List<RunningVersion> parts) {}
 
   /**
    * The installations with one mix.
@@ -88,12 +87,7 @@ public final class Stacks {
         Records.of(
             Running.class,
             nodes.derive(SQL.formatted(Components.columns(product, nodes), nodes)))) {
-      var versions = new HashMap<String, String>();
-      row.components()
-          .byKey()
-          .forEach((key, version) -> versions.put(Products.idOfComponent(key), version));
-      versions.put(product.id(), requireNonNullElse(row.version(), ""));
-      var stack = new Stack(row.version(), Map.copyOf(versions));
+      var stack = new Stack(row.version(), row.components().inside(product.id(), row.version()));
       if (places.putIfAbsent(stack, all.size()) == null) {
         all.add(stack);
       }

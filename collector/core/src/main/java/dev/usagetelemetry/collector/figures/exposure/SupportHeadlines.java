@@ -75,19 +75,24 @@ public final class SupportHeadlines {
     return Optional.of(Headline.of(OWN, ended, among, words));
   }
 
-  /** Empty if the components change nothing, so that the product's own versions tell it all. */
+  /** Empty if no component has lost its support before the product around it. */
   public Optional<Headline> withComponents() {
-    return nodes()
-        .map(
-            any ->
-                Headline.of(
-                    WITH_COMPONENTS,
-                    partition(among, this::whole).get(Risk.YES),
-                    among,
-                    "run a version or a component without support"));
+    if (stacks
+        .where(stack -> whole(stack) == Support.ENDED && own(stack, day) != Support.ENDED)
+        .isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Headline.of(
+            WITH_COMPONENTS,
+            partition(among, this::whole).get(Risk.YES),
+            among,
+            "run a version or a component without support"));
   }
 
-  /** The answer of {@link #withComponents} in nodes, for all products together. */
+  /**
+   * The support of all parts in nodes, for all products together; empty if the product's tells it.
+   */
   public Optional<Risk> nodes() {
     return stacks.all().stream().allMatch(stack -> whole(stack) == own(stack, day))
         ? Optional.empty()
@@ -107,8 +112,8 @@ public final class SupportHeadlines {
   }
 
   private Support whole(Stack stack) {
-    return stack.versions().entrySet().stream()
-        .map(part -> policy.release(part.getKey(), part.getValue()).supportOn(day))
-        .reduce(own(stack, day), Support::around);
+    return stack.parts().stream()
+        .map(part -> policy.release(part.id(), part.version()).supportOn(day))
+        .reduce(Support.SUPPORTED, Support::and);
   }
 }

@@ -7,7 +7,6 @@ import dev.usagetelemetry.collector.figures.inventory.Inventory.Answer;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -58,10 +57,7 @@ public final class Answers {
           .filter(each -> !each.nodes().isZero());
     }
     return switch (question) {
-      case EXPOSED ->
-          policy.advisories().isEmpty()
-              ? Stream.of()
-              : census.byVersion().stream().map(each -> new Reply(null, each.nodes()));
+      case EXPOSED -> Stream.of();
       case INSECURE -> census.bySecurity().stream().map(Answers::security);
       case UNSUPPORTED ->
           census.byVersion().stream()
@@ -83,11 +79,9 @@ public final class Answers {
   }
 
   private List<Support> ofComponents(Alike alike, LocalDate day) {
-    var all = new ArrayList<Support>();
-    alike
-        .components()
-        .forEach((key, version) -> all.add(support(Products.idOfComponent(key), version, day)));
-    return all;
+    return alike.components().stream()
+        .map(each -> support(each.id(), each.version(), day))
+        .toList();
   }
 
   private Support support(String product, String version, LocalDate day) {

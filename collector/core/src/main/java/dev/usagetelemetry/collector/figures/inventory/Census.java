@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.figures.inventory;
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.Risk;
@@ -45,13 +46,13 @@ public record Census(
    * Nodes that are alike.
    *
    * @param insecure null if it is unknown
-   * @param components their versions, by their keys in a message
+   * @param components with its libraries
    */
   record Alike(
       String version,
       String java,
       @Nullable Boolean insecure,
-      Map<String, String> components,
+      List<RunningVersion> components,
       Figure nodes) {}
 
   private record Combination(
@@ -74,7 +75,7 @@ public record Census(
       Map<Inventory.Question, Risk> withComponents) {
     var versions =
         shown.get(0).groups().stream()
-            .map(group -> new Alike(known(group.value()), UNKNOWN, null, Map.of(), group.nodes()))
+            .map(group -> new Alike(known(group.value()), UNKNOWN, null, List.of(), group.nodes()))
             .toList();
     var java = versions;
     var security = versions;
@@ -83,13 +84,14 @@ public record Census(
       if (division.id().equals(JAVA)) {
         java =
             groups
-                .map(each -> new Alike(UNKNOWN, known(each.value()), null, Map.of(), each.nodes()))
+                .map(each -> new Alike(UNKNOWN, known(each.value()), null, List.of(), each.nodes()))
                 .toList();
       } else if (division.id().equals(INSECURE)) {
         security =
             groups
                 .map(
-                    each -> new Alike(UNKNOWN, UNKNOWN, flag(each.value()), Map.of(), each.nodes()))
+                    each ->
+                        new Alike(UNKNOWN, UNKNOWN, flag(each.value()), List.of(), each.nodes()))
                 .toList();
       }
     }
@@ -128,12 +130,12 @@ public record Census(
               row.version() == null ? UNKNOWN : policy.shownVersion(product.id(), row.version()),
               row.java() == null ? UNKNOWN : DayFields.plausible(row.java()),
               flag(row.insecure()),
-              row.components().byKey(),
+              row.components().all(),
               requireNonNull(policy.threshold().count(count))));
     }
     var others = policy.threshold().nonZeroCount(rest);
     if (others != null) {
-      all.add(new Alike(Grouping.OTHER, UNKNOWN, null, Map.of(), others));
+      all.add(new Alike(Grouping.OTHER, UNKNOWN, null, List.of(), others));
     }
     return new Census(product, day, all, all, all, withComponents);
   }

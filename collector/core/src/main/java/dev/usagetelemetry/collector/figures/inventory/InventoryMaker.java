@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.inventory;
 
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNRECOGNIZED;
 
+import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
@@ -9,6 +10,7 @@ import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.VersionOrder;
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
@@ -95,15 +97,17 @@ public final class InventoryMaker {
     for (var alike : census.byVersion()) {
       var own = new Place(id, null, alike.version(), alike.java());
       places.computeIfAbsent(own, none -> new ArrayList<>()).add(alike);
-      for (var component : alike.components().entrySet()) {
-        var part = Products.idOfComponent(component.getKey());
-        var version = policy.shownVersion(part, component.getValue());
-        places
-            .computeIfAbsent(new Place(part, id, version, alike.java()), none -> new ArrayList<>())
-            .add(alike);
-      }
+      alike.components().stream()
+          .filter(RunningVersion::isReported)
+          .map(part -> new Place(part.id(), id, shownVersion(part), alike.java()))
+          .distinct()
+          .forEach(place -> places.computeIfAbsent(place, none -> new ArrayList<>()).add(alike));
     }
     return places.entrySet().stream().map(each -> item(each.getKey(), each.getValue(), day));
+  }
+
+  private String shownVersion(RunningVersion part) {
+    return part.hasVersion() ? policy.shownVersion(part.id(), part.version()) : Inventory.UNKNOWN;
   }
 
   private Item item(Place place, List<Alike> nodes, LocalDate day) {
@@ -111,7 +115,7 @@ public final class InventoryMaker {
     var security = hidesNothing && place.inside() == null ? answers.insecure(nodes) : null;
     var release = policy.release(place.product(), place.version());
     return new Item(
-        place.product(),
+        Library.shortId(place.product()),
         products.nameOf(place.product()),
         place.inside(),
         place.version(),

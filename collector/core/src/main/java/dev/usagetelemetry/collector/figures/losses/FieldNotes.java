@@ -1,7 +1,5 @@
 package dev.usagetelemetry.collector.figures.losses;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
 import dev.usagetelemetry.collector.population.Days;
 import dev.usagetelemetry.collector.population.Messages;
@@ -14,13 +12,12 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The fields whose figures lack values, or depend on which releases have reported. */
 public final class FieldNotes {
@@ -49,17 +46,6 @@ public final class FieldNotes {
     var made = new FieldNotes(product);
     made.read(days);
     product.fields().forEach(made::add);
-    var byKey =
-        product.fields().stream()
-            .collect(groupingBy(FieldNotes::key, LinkedHashMap::new, Collectors.toList()));
-    for (var fields : byKey.values()) {
-      if (product.history().hasGrown(fields)) {
-        made.add(
-            fields.get(0),
-            Cause.EARLIER_OPT_IN,
-            "This list has grown. If the product asks for an opt-in, a node whose operator has agreed only to the earlier list withholds the newer tokens, so these may have more users.");
-      }
-    }
     return List.copyOf(made.notes);
   }
 
@@ -74,13 +60,23 @@ public final class FieldNotes {
   }
 
   private void add(SchemaField field) {
-    var day = lastDropped.getOrDefault(field.sentKey(), lastDropped.get(field.sentAs().get(0)));
+    var day =
+        field.lossMarks().stream()
+            .flatMap(mark -> Stream.ofNullable(lastDropped.get(mark)))
+            .max(String::compareTo)
+            .orElse(null);
     if (day != null) {
       add(
           field,
           Cause.DROPPED_VALUES,
           "Values that no schema lists were dropped, last on %s. They are unknown, so a count may be too low."
               .formatted(day));
+    }
+    if (history.mayBeWithheld(field)) {
+      add(
+          field,
+          Cause.EARLIER_OPT_IN,
+          "This list has grown. A node whose operator has opted in only to the earlier list withholds the newer tokens, so these may have more users.");
     }
     var words = field.words().isEmpty() ? List.of("") : field.words();
     if (eras.stream()

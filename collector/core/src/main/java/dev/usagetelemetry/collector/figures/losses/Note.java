@@ -3,13 +3,15 @@ package dev.usagetelemetry.collector.figures.losses;
 /**
  * Why some figures may be off. It has no count, since that may be of a small group.
  *
- * @param product its id
+ * @param product its id; empty for all products
  * @param field the field or the tally that it is about; empty for all figures of the product
  */
 public record Note(String product, String field, Cause cause, String words) {
   /** For programs. */
   public enum Cause {
     DAMAGED_DAYS,
+    /** The advisories or the ends of support have not been downloaded for too long. */
+    STALE_DOWNLOAD,
     REFUSED_MESSAGES,
     DROPPED_VALUES,
     /** It is not known whether some nodes can report a token. */

@@ -1,9 +1,16 @@
 package dev.usagetelemetry.collector.figures.services;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.Severity;
+import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,33 +45,58 @@ public record Services(
   /**
    * What some nodes of a service run, and when one of them last reported.
    *
-   * @param advisoryIds the most severe first
+   * @param components with the libraries
+   * @param unreported the parts of which their messages say nothing, for the page
+   * @param findings the most severe first, for the page and the metrics
    */
+  @JsonPropertyOrder({"product", "components", "java", "risk", "advisoryIds", "lastDay"})
   public record Stack(
       Part product,
       List<Part> components,
       Part java,
       Risk risk,
-      List<String> advisoryIds,
-      LocalDate lastDay) {}
+      @JsonIgnore List<Part> unreported,
+      @JsonIgnore List<Advisory> findings,
+      @JsonIgnore Instant lastReport) {
+
+    /** The most severe first. */
+    @JsonProperty
+    public List<String> advisoryIds() {
+      return findings.stream().map(Advisory::id).toList();
+    }
+
+    @JsonProperty
+    public LocalDate lastDay() {
+      return LocalDate.ofInstant(lastReport, ZoneOffset.UTC);
+    }
+  }
 
   /**
-   * A product, a component or Java.
+   * A product, a component, a library or Java.
    *
    * @param version null if it is unknown
+   * @param verdict always unknown for Java, since a message lacks its update number
    */
-  public record Part(String id, String name, @Nullable String version, Support support) {}
+  public record Part(
+      String id,
+      String name,
+      @Nullable String version,
+      Support support,
+      @JsonIgnore @Nullable LocalDate supportEnds,
+      @JsonIgnore Verdict verdict) {}
 
   /**
    * What is known against some parts.
    *
-   * @param advisories how many affect any of them; null in place of zero if that is not certain
+   * @param advisories how many affect any of them; null in place of zero if any was not checked
    * @param worst the id of the most severe one
-   * @param support ended if that of any part has
+   * @param support ended if that of any part has, and supported only if all are
+   * @param nextEnd the first day on which a part that has support now will lack it
    */
   public record Risk(
       @Nullable Figure advisories,
       @Nullable Severity severity,
       @Nullable String worst,
-      Support support) {}
+      Support support,
+      @JsonIgnore @Nullable LocalDate nextEnd) {}
 }

@@ -10,7 +10,9 @@ import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The metrics and the table of the services. */
@@ -31,35 +33,42 @@ public final class ServicesExport {
               new Column("service", "VARCHAR", "its label, or '(no label)'"),
               Table.PRODUCT,
               new Column("version", "VARCHAR", "of the product"),
-              new Column("components", "VARCHAR", "their ids and versions"),
+              new Column("components", "VARCHAR", "their ids and versions, with the libraries"),
               new Column("java", "VARCHAR", "its feature release"),
               new Column(
                   "support",
                   "VARCHAR",
                   "'ended' if that of any of these has, 'unknown' or 'supported'"),
-              new Column("advisories", "BIGINT", "NULL in place of 0 if that is not certain"),
+              new Column("advisories", "BIGINT", "NULL in place of 0 if any part was not checked"),
               new Column("severity", "VARCHAR", "of the worst one"),
               new Column("advisory_ids", "VARCHAR", "the worst first, with spaces between them"),
               new Column("last_day", "DATE", "on which such a node reported")));
 
-  public static final List<Metric> METRICS = List.of(SERVICES, UNLABELED, ADVISORIES);
+  public static final List<Metric> METRICS =
+      Stream.concat(Stream.of(SERVICES, UNLABELED, ADVISORIES), ServiceAlerts.METRICS.stream())
+          .toList();
   public static final List<Table> TABLES = List.of(TABLE);
 
   private ServicesExport() {}
 
-  public static void add(Services services, Export to) {
+  public static void add(Services services, Threshold threshold, Export to) {
+    ServiceAlerts.add(services, threshold, to);
     to.add(SERVICES, services.count(), Labels.of("question", "reported").and("answer", "yes"));
     add("exposed", services.exposed(), to);
     add("unsupported", services.unsupported(), to);
     to.add(UNLABELED, services.unlabeled(), new Labels(List.of()));
     for (var service : services.list()) {
-      var name = requireNonNullElse(service.name(), "(no label)");
+      var name = nameOf(service);
       to.add(
           ADVISORIES,
           service.risk().advisories(),
           Labels.of("service", name).and("severity", severity(service.risk())));
       service.stacks().forEach(stack -> to.add(TABLE, row(name, stack)));
     }
+  }
+
+  static String nameOf(Services.Service service) {
+    return requireNonNullElse(service.name(), "(no label)");
   }
 
   private static void add(String question, Services.Answer answer, Export to) {

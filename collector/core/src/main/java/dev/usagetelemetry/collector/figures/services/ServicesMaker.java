@@ -1,18 +1,25 @@
 package dev.usagetelemetry.collector.figures.services;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.NodeRisk;
+import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,17 +44,18 @@ public final class ServicesMaker {
       Comparator.comparing(Services.Risk::severity, Comparator.nullsLast(Comparator.naturalOrder()))
           .thenComparing(risk -> WORST_SUPPORT_FIRST.indexOf(risk.support()))
           .thenComparing(
-              Services.Risk::advisories, Comparator.nullsFirst(Comparator.reverseOrder()));
-
-  /** Many services run the same. */
-  private record Versions(
-      String product, @Nullable String version, Map<String, String> components) {}
+              Services.Risk::advisories, Comparator.nullsFirst(Comparator.reverseOrder()))
+          .thenComparing(Services.Risk::nextEnd, Comparator.nullsLast(Comparator.naturalOrder()));
 
   private final Products products;
   private final PublicationPolicy policy;
   private final LocalDate today;
   private final List<Sighting> sightings = new ArrayList<>();
-  private final Map<Versions, NodeRisk> risks = new HashMap<>();
+
+  /** Many services run the same parts. */
+  private final Map<List<RunningVersion>, NodeRisk> risks = new HashMap<>();
+
+  private final Map<String, String> names = new HashMap<>();
   private long unread;
 
   public ServicesMaker(Products products, PublicationPolicy policy, LocalDate today) {
@@ -85,11 +93,11 @@ public final class ServicesMaker {
     }
     var labeled =
         byLabel.entrySet().stream()
-            .map(each -> service(each.getKey(), running(each.getValue()), day))
+            .map(each -> service(each.getKey(), running(each.getValue())))
             .toList();
     var all = new ArrayList<>(labeled);
     if (!unlabeled.isEmpty()) {
-      all.add(service(null, unlabeled, day));
+      all.add(service(null, unlabeled));
     }
     all.sort(Comparator.comparing(Services.Service::risk, WORST_FIRST));
     var rows = all.stream().mapToLong(each -> each.stacks().size()).sum();
@@ -131,68 +139,76 @@ public final class ServicesMaker {
     return List.copyOf(listed);
   }
 
-  private Services.Service service(@Nullable String name, List<Sighting> running, LocalDate day) {
+  private Services.Service service(@Nullable String name, List<Sighting> running) {
     var stacks =
         running.stream()
-            .map(each -> stack(each, day))
+            .map(this::stack)
             .sorted(Comparator.comparing(Services.Stack::risk, WORST_FIRST));
-    return new Services.Service(name, risk(running, day), stacks.toList());
+    return new Services.Service(name, risk(running), stacks.toList());
   }
 
-  private Services.Stack stack(Sighting nodes, LocalDate day) {
-    var parts = riskOf(nodes, day).parts().stream().map(this::part).toList();
+  private Services.Stack stack(Sighting nodes) {
+    var risk = riskOf(nodes);
+    var inside =
+        risk.parts().stream()
+            .skip(1)
+            .collect(
+                partitioningBy(part -> part.running().isReported(), mapping(this::part, toList())));
     return new Services.Stack(
-        parts.get(0),
-        parts.subList(1, parts.size()),
-        java(nodes, day),
-        risk(List.of(nodes), day),
-        riskOf(nodes, day).advisories().stream().map(Advisory::id).toList(),
-        nodes.day());
+        part(risk.parts().get(0)),
+        requireNonNull(inside.get(true)),
+        java(nodes),
+        risk(List.of(nodes)),
+        requireNonNull(inside.get(false)),
+        risk.advisories(),
+        Instant.ofEpochSecond(nodes.from()));
   }
 
   private Services.Part part(NodeRisk.Part part) {
-    var version = part.version();
+    var id = part.running().id();
     return new Services.Part(
-        part.id(),
-        products.nameOf(part.id()),
-        version == null ? null : policy.shownVersion(part.id(), version),
-        part.support());
+        Library.shortId(id),
+        names.computeIfAbsent(id, products::nameOf),
+        part.running().hasVersion() ? policy.shownVersion(id, part.running().version()) : null,
+        part.support(),
+        part.supportEnds(),
+        part.verdict());
   }
 
-  private Services.Part java(Sighting nodes, LocalDate day) {
-    var release = nodes.java();
+  private Services.Part java(Sighting nodes) {
+    var release = policy.release(ReleasedVersions.JAVA, requireNonNullElse(nodes.java(), ""));
     return new Services.Part(
         ReleasedVersions.JAVA,
         "Java",
-        release,
-        release == null
-            ? Support.UNKNOWN
-            : policy.release(ReleasedVersions.JAVA, release).supportOn(day));
+        nodes.java(),
+        release.supportOn(today),
+        release.supportEnds(),
+        Verdict.UNKNOWN);
   }
 
-  private NodeRisk riskOf(Sighting nodes, LocalDate day) {
+  /** As of today, since support also ends while a service is silent. */
+  private NodeRisk riskOf(Sighting nodes) {
     return risks.computeIfAbsent(
-        new Versions(nodes.product(), nodes.version(), nodes.components().byKey()),
-        key -> policy.catalog().riskOf(key.product(), key.version(), key.components(), day));
+        nodes.components().inside(nodes.product(), nodes.version()),
+        parts -> policy.catalog().riskOf(parts, today));
   }
 
-  private Services.Risk risk(List<Sighting> some, LocalDate day) {
-    var ofNodes = some.stream().map(each -> riskOf(each, day)).toList();
-    var advisories = ofNodes.stream().flatMap(each -> each.advisories().stream()).toList();
-    var worst = advisories.stream().min(Comparator.comparing(Advisory::severity));
-    var isKnown =
-        worst.isPresent()
-            || ofNodes.stream().allMatch(each -> each.verdict() == Verdict.UNAFFECTED);
-    var support =
-        Stream.concat(
-                ofNodes.stream().map(NodeRisk::support),
-                some.stream().map(each -> java(each, day).support()))
-            .min(Comparator.comparing(WORST_SUPPORT_FIRST::indexOf));
+  private Services.Risk risk(List<Sighting> some) {
+    var all = new NodeRisk(some.stream().flatMap(each -> riskOf(each).parts().stream()).toList());
+    var javas = some.stream().map(this::java).toList();
+    var advisories = all.advisories();
+    var worst = advisories.stream().findFirst();
     return new Services.Risk(
-        isKnown ? count(advisories.stream().map(Advisory::id).distinct().count()) : null,
+        all.verdict() == Verdict.UNKNOWN ? null : count(advisories.size()),
         worst.map(Advisory::severity).orElse(null),
         worst.map(Advisory::id).orElse(null),
-        support.orElseThrow());
+        javas.stream().map(Services.Part::support).reduce(all.support(), Support::and),
+        Stream.concat(
+                all.parts().stream().flatMap(part -> Stream.ofNullable(part.supportEnds())),
+                javas.stream().flatMap(java -> Stream.ofNullable(java.supportEnds())))
+            .filter(today::isBefore)
+            .min(Comparator.naturalOrder())
+            .orElse(null));
   }
 
   private Services.Answer answer(

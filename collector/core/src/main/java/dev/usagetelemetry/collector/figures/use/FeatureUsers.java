@@ -141,6 +141,12 @@ public final class FeatureUsers {
     return stretches.size() > stretches.stream().map(Stretch::isLasting).distinct().count();
   }
 
+  /** Whether any installation, or any unlinked node, has never reported the feature's field. */
+  boolean hasSilent(int feature, DaySpan span) {
+    return rows(feature, span).stream()
+        .anyMatch(row -> row.users().reporting().seen() < row.users().all().seen());
+  }
+
   private List<Found> rows(int feature, DaySpan span) {
     return found.getOrDefault(new Key(feature, spans.indexOf(span)), List.of());
   }

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.fields.Totals;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.schema.Headings;
+import dev.usagetelemetry.collector.schema.History;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.Records;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ public final class TallyCharts {
   private record Having(int place, Headcount with, Headcount without, Headcount silent) {}
 
   private final Headings headings;
+  private final History history;
   private final List<Chart> charts = new ArrayList<>();
   private final List<Tally> tallies = new ArrayList<>();
   private final List<String> summed = new ArrayList<>();
@@ -47,12 +50,14 @@ public final class TallyCharts {
   public TallyCharts(
       ActiveInstallations active,
       List<SchemaField> fields,
+      History history,
       Headings headings,
       UseCharts uses,
       Totals totals,
       Threshold threshold)
       throws SQLException {
     this.headings = headings;
+    this.history = history;
     for (var tally : SchemaField.tallies(fields).entrySet()) {
       var key = tally.getKey();
       var tokens = tally.getValue();
@@ -84,7 +89,7 @@ public final class TallyCharts {
    */
   record Shares(String words, List<String> columns, List<Chart.Share> rows) {}
 
-  private static Shares shares(
+  private Shares shares(
       ActiveInstallations active, List<SchemaField> tokens, Totals totals, Threshold threshold)
       throws SQLException {
     var columns =
@@ -96,7 +101,7 @@ public final class TallyCharts {
       for (var having : Records.of(Having.class, batch, columns, "GROUP BY 1 ORDER BY 1")) {
         var token = tokens.get(having.place());
         var share = threshold.proportion(having.with(), having.without(), having.silent());
-        if (share != null) {
+        if (share != null && !(share.isNobody() && history.mayBeWithheld(token))) {
           var total = totals.of(token.column());
           var row =
               Row.named(token.path().get(1))
@@ -120,11 +125,16 @@ public final class TallyCharts {
             .filter(row -> !isUnused(row))
             .sorted(Comparator.comparing(Chart.Share::row, BY_USE))
             .toList();
+    var known = all.stream().map(share -> share.row().name()).collect(Collectors.toSet());
     tallies.add(
         new Tally(
             key,
             id,
-            all.stream().filter(TallyCharts::isUnused).map(share -> share.row().name()).toList()));
+            all.stream().filter(TallyCharts::isUnused).map(share -> share.row().name()).toList(),
+            tokens.stream()
+                .map(token -> token.path().get(1))
+                .filter(token -> !known.contains(token))
+                .toList()));
     rows.forEach(share -> summed.add(key + "." + share.row().name()));
     if (!all.isEmpty()) {
       var words = Words.sentences(tokens.get(0).about(), shares.orElseThrow().words());

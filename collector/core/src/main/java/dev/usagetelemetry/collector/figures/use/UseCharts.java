@@ -12,7 +12,6 @@ import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -111,13 +110,13 @@ public final class UseCharts {
       throws SQLException {
     var active = reporters.active();
     var day = reporters.messages().span().to();
-    var isUsed =
-        features.stream().map(field -> DuckDb.quoteIdentifier(field.column()) + " > 0").toList();
-    var users = new FeatureUsers(reporters.messages(), active, isUsed, List.of(active.week()));
+    var all =
+        new FeatureShares(
+            reporters, features.stream().map(Feature::of).toList(), List.of(active.week()));
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
-      var share = users.of(at, active.week()).share(threshold);
+      var share = all.of(at, active.week());
       if (share != null) {
         // A sum over a few installations would tell what the share hides.
         var sum = sums.on(day, field).filter(any -> share.count() != null);
@@ -132,6 +131,9 @@ public final class UseCharts {
                 sum.map(each -> each.atMost(threshold)).orElse(null),
                 share.fewerThan());
         uses.add(use);
+        if (share.isUnknown()) {
+          continue;
+        }
         var row =
             Row.named(use.field())
                 .with(use.users())
@@ -144,7 +146,8 @@ public final class UseCharts {
     }
     if (!shares.isEmpty()) {
       var isLowerBound =
-          IntStream.range(0, features.size()).anyMatch(at -> users.isLowerBound(at, active.week()));
+          IntStream.range(0, features.size())
+              .anyMatch(at -> all.users().isLowerBound(at, active.week()));
       var words =
           Words.sentences(
               "Share of the %s that used a feature at least once %s"

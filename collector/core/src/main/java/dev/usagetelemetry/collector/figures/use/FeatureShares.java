@@ -1,0 +1,148 @@
+package dev.usagetelemetry.collector.figures.use;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Eras;
+import dev.usagetelemetry.collector.suppression.Proportion;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The share of users of some features. It is "nobody" only if everybody who could tell has told.
+ * Otherwise it is unknown: an installation lacks a field that its release can report, the collector
+ * has dropped a value, or an opt-in may withhold the token.
+ */
+public final class FeatureShares {
+
+  /** DuckDB takes milliseconds to plan each aggregate. */
+  private static final int AT_A_TIME = 250;
+
+  /** What a day's messages lack of a feature, the worst last. SQL has their ordinals. */
+  private enum Gap {
+    NONE,
+    ABSENT,
+    DROPPED
+  }
+
+  private record GapsOnDay(LocalDate day, List<Long> gaps) implements Days.Daily {}
+
+  private final Reporters reporters;
+  private final List<Feature> features;
+  private final FeatureUsers users;
+
+  /** By the place of a feature that has no user in some span. */
+  private final Map<Integer, Map<LocalDate, Gap>> gaps = new HashMap<>();
+
+  /**
+   * Reads the messages.
+   *
+   * @param spans as for {@link FeatureUsers}
+   */
+  public FeatureShares(Reporters reporters, List<Feature> features, List<DaySpan> spans)
+      throws SQLException {
+    this.reporters = reporters;
+    this.features = features;
+    this.users =
+        new FeatureUsers(
+            reporters.messages(),
+            reporters.active(),
+            features.stream().map(Feature::isUsed).toList(),
+            spans);
+    var unused =
+        IntStream.range(0, features.size())
+            .filter(at -> spans.stream().anyMatch(span -> isNobody(at, span)))
+            .boxed()
+            .toList();
+    var first = spans.stream().map(DaySpan::from).min(LocalDate::compareTo).orElseThrow();
+    for (var from = 0; from < unused.size(); from += AT_A_TIME) {
+      readGaps(
+          unused.subList(from, Math.min(unused.size(), from + AT_A_TIME)),
+          new DaySpan(first, reporters.messages().shown().to()));
+    }
+  }
+
+  private boolean isNobody(int feature, DaySpan span) {
+    var counted = users.of(feature, span);
+    return counted.isReported() && counted.using().count() == 0;
+  }
+
+  private void readGaps(List<Integer> some, DaySpan days) throws SQLException {
+    var sql =
+        some.stream()
+            .map(at -> "max(%s)".formatted(gap(features.get(at))))
+            .collect(
+                joining(
+                    ", ",
+                    "SELECT day, [",
+                    "] FROM (SELECT *, %s AS era FROM messages) GROUP BY 1"
+                        .formatted(Eras.number(reporters.product(), "version"))));
+    for (var row : reporters.messages().dailyStored(GapsOnDay.class, days, sql)) {
+      for (var at = 0; at < some.size(); at++) {
+        gaps.computeIfAbsent(some.get(at), none -> new HashMap<>())
+            .put(row.day(), Gap.values()[row.gaps().get(at).intValue()]);
+      }
+    }
+  }
+
+  /** A merged message may have a count, and lack the uses of an earlier message all the same. */
+  private String gap(Feature feature) {
+    var history = reporters.product().history();
+    var mayReport =
+        Eras.among(
+            reporters.product(),
+            "era",
+            era ->
+                feature.fields().stream()
+                    .anyMatch(field -> history.mayReport(era, field, feature.word())));
+    return "CASE WHEN %1$s THEN 2 WHEN (%2$s) IS NOT NULL THEN 0 WHEN %3$s THEN 2 WHEN %4$s THEN 1 ELSE 0 END"
+        .formatted(
+            hasMark(feature, SchemaField::digests),
+            feature.isUsed(),
+            hasMark(feature, SchemaField::lossMarks),
+            mayReport);
+  }
+
+  private static String hasMark(Feature feature, Function<SchemaField, List<String>> marks) {
+    return feature.fields().stream()
+        .flatMap(field -> marks.apply(field).stream())
+        .distinct()
+        .map(DuckDb::quoteLiteral)
+        .collect(joining(", ", "list_has_any(" + SchemaField.UNKNOWN + ", [", "])"));
+  }
+
+  public FeatureUsers users() {
+    return users;
+  }
+
+  /** Of the feature at a place, in one of the spans; null if too few report it. */
+  public @Nullable Proportion of(int feature, DaySpan span) {
+    var share = users.of(feature, span).share(reporters.threshold());
+    return share != null && share.isNobody() && !isChecked(feature, span)
+        ? share.asUnknown()
+        : share;
+  }
+
+  /** A node may lack a field by its role, so another node of its installation can tell instead. */
+  private boolean isChecked(int feature, DaySpan span) {
+    var found =
+        gaps.getOrDefault(feature, Map.of()).entrySet().stream()
+            .filter(day -> span.contains(day.getKey()))
+            .map(Map.Entry::getValue)
+            .toList();
+    return !found.contains(Gap.DROPPED)
+        && !(found.contains(Gap.ABSENT) && users.hasSilent(feature, span))
+        && features.get(feature).fields().stream()
+            .noneMatch(reporters.product().history()::mayBeWithheld);
+  }
+}

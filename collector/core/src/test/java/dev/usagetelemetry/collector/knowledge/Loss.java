@@ -1,0 +1,73 @@
+package dev.usagetelemetry.collector.knowledge;
+
+import java.util.List;
+import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One piece of knowledge that is taken away. The servers stay as they are. */
+enum Loss {
+  THE_EXPORT(shop -> shop.isExportGiven = false),
+  THE_VENDORS_FOLDER(shop -> shop.isOwnFolderGiven = false),
+  THE_LIST_OF_VERSIONS(shop -> shop.lines.clear()),
+  ALL_RECORDS_OF_THE_EXPORT(shop -> shop.export.clear()),
+  ALL_RECORDS_OF_THE_VENDOR(shop -> shop.ownRecords.clear()),
+  ALL_RECORDS_OF_A_COMPONENT(shop -> shop.export.remove("CVE-2026-2")),
+  ALL_RECORDS_OF_A_LIBRARY(shop -> shop.export.remove("CVE-2026-5")),
+  THE_PRODUCT_IN_AN_EXPORT(
+      shop -> {
+        shop.isOwnFolderGiven = false;
+        shop.isExportGivenForShop = true;
+      }),
+  THE_RANGE_OF_A_RECORD(
+      shop -> shop.export.replaceAll((id, text) -> text.replace("ECOSYSTEM", "GIT"))),
+  THE_VERSION_OF_THE_PRODUCT(censor(message -> message.remove("version"))),
+  THE_VERSIONS_OF_COMPONENTS(censor(overwrite("components", "0.0.0"))),
+  THE_VERSIONS_OF_LIBRARIES(censor(overwrite("libraries", "0.0.0"))),
+  THE_SHAPE_OF_COMPONENTS_VERSIONS(censor(overwrite("components", "custom build"))),
+  THE_SHAPE_OF_LIBRARIES_VERSIONS(censor(overwrite("libraries", "custom build"))),
+  THE_VERSION_OF_JAVA(censor(message -> message.remove("environment"))),
+  THE_DATES_OF_THE_PRODUCT(withoutDates("shop")),
+  THE_DATES_OF_A_COMPONENT(withoutDates("tomcat")),
+  THE_DATES_OF_A_LIBRARY(withoutDates("engine")),
+  THE_DATES_OF_JAVA(withoutDates("java")),
+  THE_SCHEMA_FOR_A_DAY(shop -> shop.hasSchemaInTime = false),
+  THE_SCHEMA_FOR_GOOD(
+      shop -> {
+        shop.hasSchemaInTime = false;
+        shop.hasSchemaAtLast = false;
+      }),
+  THE_CONSENT_TO_FIELDS(
+      censor(message -> message.remove(List.of("configuration", "libraries", "commands")))),
+  THE_CONSENT_TO_LATER_TOKENS(
+      shop -> {
+        shop.asksForOptIn = true;
+        shop.censor =
+            message -> {
+              message.withObjectProperty("commands").remove("Later");
+              message.withObjectProperty("libraries").remove("Parser");
+            };
+      });
+
+  @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+  final Consumer<Shop> change;
+
+  Loss(Consumer<Shop> change) {
+    this.change = change;
+  }
+
+  private static Consumer<Shop> censor(Consumer<ObjectNode> change) {
+    return shop -> shop.censor = change;
+  }
+
+  private static Consumer<ObjectNode> overwrite(String section, String version) {
+    return message -> {
+      var versions = message.withObjectProperty(section);
+      List.copyOf(versions.propertyNames()).forEach(key -> versions.put(key, version));
+    };
+  }
+
+  private static Consumer<Shop> withoutDates(String id) {
+    return shop ->
+        shop.lines.replaceAll(line -> line.startsWith(id) ? line.replaceAll(" 20\\S+", "") : line);
+  }
+}
