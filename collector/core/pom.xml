@@ -98,14 +98,6 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <resource>
-        <!-- One style for the pages of the collector and of a ledger. -->
-        <directory>${project.basedir}/../../agent/tools/src/main/resources/documents</directory>
-        <targetPath>page</targetPath>
-        <includes>
-          <include>page.css</include>
-        </includes>
-      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -4,6 +4,8 @@ var Charts = (function () {
   // Okabe and Ito's colors, which the color-blind can tell, and four of Paul Tol's; "other", "absent" and "unknown" are gray.
   var COLORS = ['#0072B2', '#E69F00', '#009E73', '#CC79A7', '#56B4E9', '#D55E00', '#8172B3', '#B8A500', '#882255', '#44AA99', '#117733', '#CC6677'];
   var GRAY = '#8b949e';
+  // Below this total, a share reads as "3 of 7", as in the rest of the page.
+  var FEW = 100;
   var figures = JSON.parse(document.getElementById('figures').textContent);
 
   function css(name) {
@@ -15,15 +17,31 @@ var Charts = (function () {
   }
 
   function axes() {
-    var text = { color: css('--soft') };
     var line = { lineStyle: { color: css('--line') } };
-    return { axisLabel: text, axisLine: line, axisTick: line, splitLine: line };
+    return { axisLabel: { color: css('--soft'), hideOverlap: true }, axisLine: line, axisTick: { show: false }, splitLine: line };
+  }
+
+  // "Dec 5" for a day. A month, or a number of days, stays as it is.
+  function shortDay(name) {
+    return /^\d{4}-\d\d-\d\d$/.test(name) ? new Date(name).toLocaleDateString('en-US', { month: 'short', day: 'numeric', timeZone: 'UTC' }) : name;
+  }
+
+  function short(value) {
+    return value.toLocaleString('en-US', { notation: 'compact', maximumSignificantDigits: 3 });
+  }
+
+  function tick(value) {
+    return value < 1e5 ? numbers(value) : short(value);
+  }
+
+  function legend() {
+    return { type: 'scroll', top: 0, left: 0, icon: 'roundRect', itemWidth: 12, itemHeight: 12, textStyle: { color: css('--ink') }, pageTextStyle: { color: css('--ink') } };
   }
 
   function tooltip() {
     return {
       trigger: 'axis', confine: true, valueFormatter: numbers,
-      backgroundColor: css('--ground'), borderColor: css('--line'), textStyle: { color: css('--ink') }
+      backgroundColor: css('--card'), borderColor: css('--line'), textStyle: { color: css('--ink') }
     };
   }
 
@@ -51,18 +69,21 @@ var Charts = (function () {
     var names = seriesNames(chart, versions);
     var hasNames = names.length > 1 || chart.id.startsWith('trend:');
     return {
-      color: names.map(function (name, i) { return color(name, i, versions); }),
-      legend: hasNames ? { type: 'scroll', top: 0, textStyle: { color: css('--ink') }, pageTextStyle: { color: css('--ink') } } : undefined,
-      grid: { left: 8, right: 16, top: hasNames ? 40 : 16, bottom: 8, containLabel: true },
-      xAxis: Object.assign(axes(), { type: 'category', data: chart.rows.map(function (row) { return row[0]; }) }),
-      yAxis: Object.assign(axes(), { type: 'value', minInterval: 1 }),
+      color: hasNames ? names.map(function (name, i) { return color(name, i, versions); }) : [css('--accent')],
+      legend: hasNames ? legend() : undefined,
+      grid: { left: 0, right: 20, top: hasNames ? 36 : 10, bottom: 4, containLabel: true },
+      xAxis: Object.assign(axes(), {
+        type: 'category', boundaryGap: false, data: chart.rows.map(function (row) { return row[0]; }),
+        axisLabel: { color: css('--soft'), hideOverlap: true, formatter: shortDay, padding: [0, 10] }
+      }),
+      yAxis: Object.assign(axes(), { type: 'value', minInterval: 1, splitNumber: 3, axisLabel: { color: css('--soft'), formatter: tick } }),
       series: names.map(function (name) {
         var column = chart.columns.lastIndexOf(name);
         // A version without a figure is in "other". A day without any is a gap.
         var values = chart.rows.map(function (row) { return isStack && row.some(Number.isFinite) ? row[column] || 0 : row[column]; });
         return {
           name: name, type: 'line', stack: isStack && chart.rows.length > 1 ? 'all' : undefined,
-          areaStyle: isStack ? { opacity: 0.75 } : undefined, data: values,
+          areaStyle: isStack ? { opacity: 0.75 } : hasNames ? undefined : { opacity: 0.12 }, data: values,
           // No line leads to a day between two gaps, so it needs a dot.
           showSymbol: values.some(isAlone), showAllSymbol: true,
           symbolSize: function (value, point) { return isAlone(value, point.dataIndex, values) ? 5 : 0; }
@@ -71,33 +92,47 @@ var Charts = (function () {
     };
   }
 
+  // A share is none or all only if that is true.
+  function wholePercent(percent) {
+    return percent <= 0 || percent >= 100 ? percent : Math.max(1, Math.min(99, Math.round(percent)));
+  }
+
+  // The count and the percentage of each bar: of installations if their total is given, and else as the chart has them.
+  function shares(chart, installations) {
+    return chart.rows.map(function (row, at) {
+      return installations ? { count: chart.installations[at], percent: 100 * chart.installations[at] / installations } : { count: row[1], percent: row[2] };
+    });
+  }
+
   // What stands beside a bar: its share, and for a feature or a version how much there is of it.
-  function amount(chart, row) {
-    if (row[2] === null) { return 'fewer than ' + figures.minGroup + ' installations'; }
+  function amount(chart, row, share) {
+    if (share.percent === null) { return 'fewer than ' + figures.minGroup; }
     var atMost = row[chart.columns.indexOf('percent at most')];
-    var percent = row[2] + (Number.isFinite(atMost) ? ' to ' + atMost : '') + '%';
-    if (chart.kind !== 'SHARES' || row[3] === null) { return percent; }
-    var short = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 3 });
-    return percent + ', ' + short.format(row[3]) + (row[4] === null ? '' : ' to ' + short.format(row[4])) +
+    var total = Math.round(100 * share.count / share.percent);
+    var text = figures.minGroup <= 1 && total < FEW ? share.count + ' of ' + total
+      : wholePercent(share.percent) + (Number.isFinite(atMost) ? ' to ' + atMost : '') + '%';
+    if (chart.kind !== 'SHARES' || row[3] === null) { return text; }
+    return text + ', ' + short(row[3]) + (row[4] === null ? '' : ' to ' + short(row[4])) +
       (chart.columns[3] === 'sum' ? ' in all' : ' a day');
   }
 
-  function bars(chart, versions, width) {
+  function bars(chart, versions, element) {
+    var all = shares(chart, Number(element.dataset.installations));
+    var amounts = chart.rows.map(function (row, at) { return amount(chart, row, all[at]); });
+    var longest = Math.max.apply(null, amounts.map(function (text) { return text.length; }));
     return {
-      grid: { left: 8, right: chart.kind === 'SHARES' ? 150 : 56, top: 4, bottom: 4, containLabel: true },
-      xAxis: Object.assign(axes(), { type: 'value', max: 100, show: false }),
-      yAxis: Object.assign(axes(), {
-        type: 'category', inverse: true, data: labels(chart),
-        axisLabel: { color: css('--ink'), width: Math.max(140, width / 3), overflow: 'truncate' }
-      }),
+      grid: { left: 4, right: 12 + 7.5 * longest, top: 2, bottom: 2, containLabel: true },
+      xAxis: { type: 'value', max: chart.kind === 'SHARES' ? 100 : 'dataMax', show: false },
+      yAxis: {
+        type: 'category', inverse: true, data: labels(chart), axisLine: { show: false }, axisTick: { show: false },
+        axisLabel: { color: css('--ink'), fontSize: 13, width: Math.max(110, element.offsetWidth / 3), overflow: 'truncate' }
+      },
+      tooltip: Object.assign(tooltip(), { valueFormatter: function (value, at) { return amounts[at]; } }),
       series: [{
-        type: 'bar', name: 'percent', barMaxWidth: 22,
-        label: {
-          show: true, position: 'right', color: css('--ink'),
-          formatter: function (bar) { return amount(chart, chart.rows[bar.dataIndex]); }
-        },
-        data: chart.rows.map(function (row) {
-          return { value: row[2] || 0, itemStyle: { color: color(row[0], 0, versions) } };
+        type: 'bar', name: 'share', barMaxWidth: 18,
+        label: { show: true, position: 'right', color: css('--ink'), fontSize: 13, formatter: function (bar) { return amounts[bar.dataIndex]; } },
+        data: chart.rows.map(function (row, at) {
+          return { value: all[at].percent || 0, itemStyle: { color: color(row[0], 0, versions), borderRadius: 3 } };
         })
       }]
     };
@@ -108,7 +143,7 @@ var Charts = (function () {
     var names = seriesNames(chart, versions);
     return {
       color: names.map(function (name, i) { return color(name, i, versions); }),
-      legend: { type: 'scroll', top: 0, textStyle: { color: css('--ink') }, pageTextStyle: { color: css('--ink') } },
+      legend: legend(),
       grid: { left: 8, right: 16, top: 40, bottom: 8, containLabel: true },
       xAxis: Object.assign(axes(), { type: 'value' }),
       yAxis: Object.assign(axes(), { type: 'category', inverse: true, data: labels(chart) }),
@@ -122,12 +157,12 @@ var Charts = (function () {
     };
   }
 
-  // A text that a spreadsheet would take for a formula gets an apostrophe, and stays text.
+  // A text that a spreadsheet would take for a formula, or change as it changes 3.10 to 3.1, gets an apostrophe.
   function csv(header, rows) {
     return [header].concat(rows).map(function (row) {
       return row.map(function (cell) {
         var text = cell === null || cell === undefined ? '' : String(cell);
-        if (typeof cell === 'string' && /^[=+\-@\t\r]/.test(text)) { text = "'" + text; }
+        if (typeof cell === 'string' && /^[=+\-@\t\r]|^(\d+\.\d*0|0\d+(\.\d+)?|\d+e\d+)$/.test(text)) { text = "'" + text; }
         return /[",\r\n]/.test(text) ? '"' + text.replace(/"/g, '""') + '"' : text;
       }).join(',');
     }).join('\r\n') + '\r\n';
@@ -156,7 +191,8 @@ var Charts = (function () {
 
   function offer(element, chart, drawing) {
     var figure = element.closest('figure');
-    var old = figure.querySelector(':scope > .downloads');
+    var place = figure.querySelector(':scope > details:not(.unused, .topic)') || figure;
+    var old = place.querySelector(':scope > .downloads');
     if (old) { old.remove(); }
     var name = element.closest('section').id + '-' + chart.id.replace(/[^a-zA-Z0-9.]+/g, '-');
     var links = document.createElement('p');
@@ -164,7 +200,7 @@ var Charts = (function () {
     links.append(
       download(name + '.csv', 'text/csv', function () { return csv.apply(null, table(chart)); }),
       download(name + '.svg', 'image/svg+xml', function () { return drawing.renderToSVGString ? drawing.renderToSVGString() : svg(element); }));
-    figure.insertBefore(links, figure.querySelector(':scope > .topic'));
+    place.append(links);
   }
 
   function svg(element) {
@@ -176,11 +212,13 @@ var Charts = (function () {
   function draw(element, chart, product) {
     var isBars = chart.kind === 'BARS' || chart.kind === 'SHARES';
     var versions = /^versions?$|^versions\.spread$| by version$/.test(chart.id) ? product.versions : [];
-    element.style.height = isBars || chart.kind === 'TABLE' ? (isBars ? 16 : 60) + 30 * chart.rows.length + 'px' : element.offsetWidth < 400 ? '14rem' : '20rem';
+    element.style.height = isBars ? 4 + 26 * chart.rows.length + 'px' : chart.kind === 'TABLE' ? 60 + 30 * chart.rows.length + 'px' : 'var(--height)';
     echarts.dispose(element);
     var drawing = echarts.init(element, null, { renderer: 'svg' });
-    drawing.setOption(Object.assign({ animation: false, tooltip: tooltip(), aria: { enabled: true } },
-      (isBars ? bars : chart.kind === 'TABLE' ? crossed : overTime)(chart, versions, element.offsetWidth)));
+    var common = { animation: false, tooltip: tooltip(), aria: { enabled: true }, textStyle: { fontFamily: getComputedStyle(element).fontFamily } };
+    drawing.setOption(Object.assign(common, (isBars ? bars : chart.kind === 'TABLE' ? crossed : overTime)(chart, versions, element)));
+    // With it, the picture can shrink to a sheet of paper.
+    element.querySelector('svg').setAttribute('viewBox', [0, 0, drawing.getWidth(), drawing.getHeight()].join(' '));
     offer(element, chart, drawing);
   }
 

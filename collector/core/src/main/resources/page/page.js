@@ -1,12 +1,31 @@
 // Shows what the address asks for: #PRODUCT/CHART?days=30&find=java. In place of a chart, "all" opens everything.
+// An address without a product shows the first view.
 (function () {
   'use strict';
   var sections = all(document, 'section[data-product]');
+  var views = all(document, '.view');
+  var method = document.getElementById('how.counted');
   var period = document.getElementById('period');
   var search = document.getElementById('search');
   var section, product, charts, linked;
   var openedBySearch = [];
+
+  // The address stays that of the view, so that a reader can go on there.
+  document.querySelector('header .about a').addEventListener('click', function (click) {
+    click.preventDefault();
+    explain();
+  });
   if (sections.length === 0) { return; }
+
+  function explain() {
+    method.open = true;
+    method.scrollIntoView();
+    method.querySelector('summary').focus({ preventScroll: true });
+  }
+
+  function nameOf(view) {
+    return view.dataset.view || view.id;
+  }
 
   function all(parent, selector) {
     return Array.from(parent.querySelectorAll(selector));
@@ -95,9 +114,9 @@
   // Each link keeps the period, and one to another product also the search.
   function updateLinks() {
     all(section, 'figcaption a').forEach(function (link) { link.hash = address(section.id, link.closest('figure').dataset.name); });
-    all(document, 'nav a').forEach(function (link, at) {
-      link.hash = address(sections[at].id, '', search.value);
-      link.setAttribute('aria-current', String(sections[at] === section));
+    all(document, 'nav a').forEach(function (link) {
+      link.hash = address(link.dataset.view, '', search.value);
+      link.setAttribute('aria-current', String(views.some(function (view) { return !view.hidden && nameOf(view) === link.dataset.view; })));
     });
   }
 
@@ -113,14 +132,17 @@
     var parts = location.hash.slice(1).split('?');
     var path = new URLSearchParams('path=' + parts[0]).get('path').split('/');
     var choices = new URLSearchParams(parts[1]);
-    section = sections.find(function (each) { return each.id === path[0]; }) || sections[0];
+    var view = sections.concat(views).find(function (each) { return nameOf(each) === path[0]; }) || (path[1] || parts[1] ? sections[0] : views[0]);
+    section = sections.includes(view) ? view : sections[0];
     product = Charts.figures.products.find(function (each) { return each.id === section.id; });
     charts = new Map(product.charts.concat(product.trends).map(function (chart) { return [chart.id, chart]; }));
     linked = path[1];
     period.value = choices.get('days');
     period.selectedIndex = Math.max(0, period.selectedIndex);
     search.value = choices.get('find');
-    sections.forEach(function (each) { each.hidden = each !== section; });
+    views.forEach(function (each) { each.hidden = each !== view; });
+    all(document, 'main > .controls, #found').forEach(function (part) { part.hidden = view !== section; });
+    if (linked === 'all' || path[0] === method.id) { method.open = true; }
     find();
     all(section, 'figure').forEach(function (figure) {
       if (figure.classList.toggle('linked', figure.dataset.name === linked) || linked === 'all') { reveal(figure); }

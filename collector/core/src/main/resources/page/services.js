@@ -1,13 +1,18 @@
 // The search of the table of services, and the rows that it finds as a CSV file.
 (function () {
   'use strict';
-  var services = document.getElementById('services');
+  var services = document.querySelector('.view[data-view=services]');
   if (!services) { return; }
   var search = services.querySelector('input');
   var rows = Array.from(services.querySelectorAll('tbody tr'));
 
+  var COLUMNS = ['service', 'product', 'components', 'Java', 'support', 'advisories', 'last day'];
+
+  // In the order of the columns of the file.
   function cells(row) {
-    return Array.from(row.cells, function (cell) { return cell.textContent.replace(/\s/g, ' '); });
+    var at = row.cells;
+    return [at[0], at[3].firstElementChild, at[3].lastElementChild, at[4], at[2], at[1], at[5].firstElementChild]
+      .map(function (cell) { return cell.textContent.replace(/\s/g, ' ').trim(); });
   }
 
   function found() {
@@ -17,13 +22,13 @@
   search.addEventListener('input', function () {
     var words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
     rows.forEach(function (row) {
-      var text = cells(row).join(' ').toLowerCase();
+      var text = cells(row).concat(row.cells[5].textContent).join(' ').toLowerCase();
       row.hidden = !words.every(function (word) { return text.includes(word); });
     });
     var status = services.querySelector('[role=status]');
     status.textContent = !words.length ? '' : found().length ? found().length + ' found' : 'Nothing found. ' + status.dataset.scope;
   });
   services.querySelector('.controls').append(Charts.download('services.csv', 'text/csv', function () {
-    return Charts.csv(cells(services.querySelector('thead tr')), found().map(cells));
+    return Charts.csv(COLUMNS, found().map(cells));
   }));
 })();

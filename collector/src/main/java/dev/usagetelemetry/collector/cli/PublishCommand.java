@@ -129,7 +129,7 @@ final class PublishCommand implements Callable<Integer> {
   private static String whyEmpty(PublicationPolicy policy) {
     return policy.threshold().hidesNothing()
         ? "no message was read. While a collector runs, only it can read those of today"
-        : "no product has %s nodes (--min-group) on a day that is over in UTC"
+        : "no product has had %s active installations (--min-group) on days that are over in UTC"
             .formatted(policy.threshold().minGroup());
   }
 

@@ -60,16 +60,15 @@ class DeprecatedFeaturesTest {
             page.indexOf("</figure>", page.indexOf("Can we remove it?")));
     assertThat(part.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "))
         .containsSubsequence(
-            "Debian In use: 40 of 205 installations (14 to 24%) Last used on 2026-11-26.",
-            "Note: No schema names the release",
-            "7 days: 40 of 205 14 days: 40 of 205 No trend yet.",
-            "TLS To be removed in 9.0. Use &lt;b&gt;TLS. In use: fewer than 20 of 140 installations"
-                + " Last used in the week until 2026-11-26. Not counted: 60 whose messages lack it."
-                + " 7 days: fewer than 20 of 140 14 days: 205 of 205 A week earlier: 205 of 205.",
-            "Logins: Stomp In use: fewer than 20 of 205 installations",
-            "Jobs No use seen: none of 205 installations",
-            "Backups Unknown: too few installations report it Not counted: 205",
-            "Not counted: those who have opted out")
+            "Debian In use 14 to 24% of installations Periods 7 days: 40 of 205 14 days: 40 of 205",
+            "Last used on 2026-11-26. Note: No schema names the release",
+            "TLS To be removed in 9.0. In use fewer than 20 installations A week earlier: 100%"
+                + " Periods 7 days: fewer than 20 14 days: 205 of 205"
+                + " Last used in the week until 2026-11-26. Not counted: 60 whose messages lack it.",
+            "Use &lt;b&gt;TLS.",
+            "Logins: Stomp In use fewer than 20 installations",
+            "Jobs No use seen none of 205 installations",
+            "Backups Unknown too few installations report it Periods Not counted: 205")
         .doesNotContainIgnoringCase("safe");
     var labels =
         "{product=\"job-mq\",feature=\"configuration.webSocketTls\",among=\"installations\"} ";

@@ -175,7 +175,7 @@ class InventoryTest {
   void the_page_of_the_owner_has_it_all() {
     assertThat(Page.html(own))
         .contains(
-            "<b>6</b> insecure<br>unknown for 5 more",
+            "<b>6</b> insecure <small>unknown for 5 more",
             "<b>1</b> not recognized",
             "<td>HikariCP</td><td>3.4.5</td><td>Spring Boot</td>");
   }

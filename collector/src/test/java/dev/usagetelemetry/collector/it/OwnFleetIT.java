@@ -119,8 +119,8 @@ class OwnFleetIT {
           .startsWith(
               "service,product,components,Java,support,advisories,last day\r\n"
                   + PLANTED
-                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,ended: Java,\"high: CVE-2026-1 (2 in all) checked: Spring Boot, Apache Tomcat; not checked: ")
-          .contains("CVE-2026-777, low");
+                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,ended: Java,\"high: CVE-2026-1 (2 in all) not checked: ")
+          .contains("CVE-2026-777, low", "checked: Spring Boot, Apache Tomcat");
       tab.evaluate("document.querySelector('#services input').select()");
       tab.press("C", "V", "E", "-", "9");
       tab.expect(

@@ -29,6 +29,8 @@ class PageControlsIT {
       "echarts.getInstanceByDom(document.querySelector(`%s .drawing`)).getOption().xAxis[0].data.length";
   private static final String IN_VIEW =
       "[...document.querySelectorAll('figure')].filter(each => each.checkVisibility()).map(each => each.dataset.name).join()";
+  private static final String ABOVE_800 =
+      "['.headline', '.count .drawing', '.attention', '.versions .drawing'].map(each => document.querySelector(each).getBoundingClientRect().bottom <= 800).join()";
   private static final String SERIOUS =
       "axe.run({resultTypes: ['violations']}).then(all => all.violations.filter(each => /serious|critical/.test(each.impact)).map(each => each.id + ' ' + each.nodes[0].html).join())";
 
@@ -54,15 +56,20 @@ class PageControlsIT {
       tab.load(page);
       tab.screenshot(pictures.resolve(width + "-top.png"));
       tab.expect(DAYS.formatted("[data-name=installations]"), "10");
+      if (width == 1280) {
+        tab.expect(ABOVE_800, "true,true,true,true");
+      }
 
       tab.tabTo("#period");
       tab.press("ArrowDown");
       tab.expect(DAYS.formatted("[data-name=installations]"), "7");
 
       tab.press("Tab", "x", "y", "z");
-      tab.expect("found.textContent + " + IN_VIEW, "Nothing found in JobMQ");
+      tab.expect(
+          "found.textContent + " + IN_VIEW,
+          "Nothing found in JobMQ. Checked: JobMQ. Java and other libraries are not checked.");
       tab.press("Escape", "J", "a", "v", "a");
-      tab.expect(IN_VIEW, "environment.javaVersion,trend:environment.javaVersion");
+      tab.expect(IN_VIEW, "who-is-exposed,environment.javaVersion,trend:environment.javaVersion");
       tab.tabTo(JAVA + " h3 a");
       tab.screenshot(pictures.resolve(width + "-search.png"));
       tab.press("Enter");
@@ -76,6 +83,15 @@ class PageControlsIT {
       tab.press("Tab", "Enter");
       tab.expect("document.querySelectorAll(`%s tbody tr`).length".formatted(JAVA), "7");
       tab.screenshot(pictures.resolve(width + "-link.png"));
+
+      tab.load(page);
+      tab.tabTo("header .about a");
+      tab.press("Enter");
+      tab.expect("document.activeElement.matches('.method[open] > summary')", "true");
+      tab.load(page);
+      tab.tabTo(".attention a");
+      tab.press("Enter");
+      tab.expect("document.activeElement.closest('figure').dataset.name", "who-is-exposed");
 
       tab.load(page + "#job-mq/all?days=%&find=");
       tab.expect(DAYS.formatted(JAVA), "10");

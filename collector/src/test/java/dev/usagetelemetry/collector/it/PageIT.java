@@ -15,6 +15,7 @@ import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
+import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +73,9 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 </script>
 """;
 
+  private static final String SHOWN_VIEWS =
+      "[...document.querySelectorAll('.view:not([hidden])')].map(each => each.dataset.view || each.id).join()";
+
   @TempDir Path temporary;
 
   @Test
@@ -110,6 +115,46 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
     assertThat(file.hosts()).as("asked by a page that is a file").isEmpty();
     assertThat(file.console()).isEmpty();
     assertThat(published.resolve("what-we-collect").resolve("kafka.html")).isNotEmptyFile();
+    requireLight(published.resolve("index.html"));
+  }
+
+  /** The time is that of the processor, so a busy machine does not change it much. */
+  private void requireLight(Path page) throws Exception {
+    var packed = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(packed)) {
+      Files.copy(page, gzip);
+    }
+    try (var tab = new Browser(Files.createDirectory(temporary.resolve("timed"))).open()) {
+      tab.emulate(1280, "light");
+      var seconds = tab.mainThreadSecondsToLoad(page.toUri().toString());
+      System.out.printf(
+          "Four products: %,d bytes gzipped, %.2f s of the main thread%n", packed.size(), seconds);
+      assertThat(packed.size()).isLessThan(400_000);
+      assertThat(seconds).isBetween(0.01, 1.0);
+
+      tab.tabTo("nav a[data-view=tomcat]");
+      tab.press("Enter");
+      tab.expect(SHOWN_VIEWS, "tomcat");
+      tab.expect("scrollY", "0");
+      tab.load(page.toUri() + "#all.products");
+      tab.expect(SHOWN_VIEWS, "all.products");
+    }
+  }
+
+  @Test
+  void the_manual_has_the_policy_under_which_the_browser_runs_the_page() throws Exception {
+    var page = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(), null));
+    var policy = page.replaceFirst("(?s).*?\"Content-Security-Policy\" content=\"(.*?)\".*", "$1");
+
+    assertThat(Path.of("../docs/receiving.md"))
+        .content()
+        .contains("Content-Security-Policy: " + policy + "\n");
+  }
+
+  @Test
+  void a_page_without_enough_installations_says_so() throws Exception {
+    assertThat(Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(), null)))
+        .contains("Too few installations to publish");
   }
 
   @Test
@@ -126,7 +171,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   @Test
   void a_chart_can_be_saved_as_a_table_without_formulas_and_as_a_picture() throws Exception {
-    var rows = List.of(bar("=1+1", 30, 50), bar("a, \"b\"", 20, 50));
+    var rows = List.of(bar("=1+1", 60, 100), bar("a, \"b\"", 20, 100), bar("3.10", 20, 100));
     var chart =
         new Chart(
             "version",
@@ -135,7 +180,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             Kind.BARS,
             COLUMNS,
             rows,
-            List.of(figure(25), figure(20)),
+            List.of(figure(25), figure(20), figure(20)),
             List.of());
 
     var dom = dom(product("Kafka", List.of(), List.of(), chart), FOLLOW);
@@ -143,8 +188,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
     assertThat(dom.substring(dom.indexOf("<pre id=\"saved\">")))
         .contains(
             "kafka-version.csv: data:text/csv;charset=utf-8,value,nodes,percent,installations")
-        .contains("'=1+1,30,60,25")
-        .contains("\"a, \"\"b\"\"\",20,40,20")
+        .contains("'=1+1,60,60,25", "'3.10,20,20,20")
+        .contains("\"a, \"\"b\"\"\",20,20,20")
         .contains("kafka-version.svg: data:image/svg+xml;charset=utf-8,&lt;svg");
   }
 
@@ -186,6 +231,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             null,
             Counted.SERVERS,
             null,
+            List.of(),
             List.of());
 
     assertThat(dom(product, COLORS))
@@ -196,7 +242,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   void a_word_without_a_space_cannot_widen_the_page() throws Exception {
     var word = "word".repeat(50);
     var chart = new Chart("a", word, word, Kind.BARS, COLUMNS, List.of(bar(word, 30, 30)));
-    var headline = new Headline("a", figure(30), word, word);
+    var headline = new Headline("installations", figure(30), word, word);
     assertThat(dom(product(word, List.of(headline), List.of(word), chart), MEASURE))
         .containsPattern("<title>(\\d+) in \\1</title>");
   }
@@ -222,6 +268,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         null,
         Counted.SERVERS,
         null,
+        List.of(),
         List.of());
   }
 

@@ -80,6 +80,19 @@ final class Tab implements AutoCloseable {
     expect("document.title !== '' && document.readyState", "complete");
   }
 
+  /** The processor time of the page's main thread, until it has drawn its first screen. */
+  double mainThreadSecondsToLoad(String address) throws Exception {
+    call("Performance.enable", Map.of("timeDomain", "threadTicks"));
+    load(address);
+    evaluate("new Promise(done => requestAnimationFrame(() => setTimeout(done)))");
+    return call("Performance.getMetrics", Map.of())
+        .path("metrics")
+        .valueStream()
+        .filter(metric -> metric.path("name").asString().equals("TaskDuration"))
+        .mapToDouble(metric -> metric.path("value").asDouble())
+        .sum();
+  }
+
   void press(String... keys) throws Exception {
     for (var key : keys) {
       for (var type : List.of("keyDown", "keyUp")) {

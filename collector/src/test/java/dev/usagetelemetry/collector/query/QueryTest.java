@@ -170,6 +170,13 @@ class QueryTest {
     assertThat(answer.csv()).contains("\"'=1+1\",\"x\"\"").endsWith(",-5\r\n");
   }
 
+  @Test
+  void a_version_that_a_spreadsheet_would_shorten_stays_text() throws Exception {
+    var answer = ask("SELECT '3.1', '3.10', '4.0', '3.12.10', '12e4567', 3.10::DOUBLE", 20);
+    assertThat(answer.csv())
+        .endsWith("\"3.1\",\"'3.10\",\"'4.0\",\"3.12.10\",\"'12e4567\",3.1\r\n");
+  }
+
   private static Figures figures(int minGroup) throws Exception {
     var policy =
         new PublicationPolicy(

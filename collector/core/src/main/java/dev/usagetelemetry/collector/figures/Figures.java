@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.fields.Total;
@@ -74,6 +75,7 @@ public record Figures(
    * @param counted whether its nodes are servers or starts
    * @param today the unfinished day, if the active installations include it
    * @param trends of Java, flags and tokens
+   * @param statements for the page, also of nobody
    */
   public record ProductFigures(
       String id,
@@ -94,7 +96,8 @@ public record Figures(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Exposure exposure,
       Counted counted,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LocalDate today,
-      List<Chart> trends) {
+      List<Chart> trends,
+      @JsonIgnore List<Statement> statements) {
 
     /** The one with this id. */
     public Optional<Chart> chart(String chartId) {
@@ -122,7 +125,8 @@ public record Figures(
           exposure,
           counted,
           today,
-          trends);
+          trends,
+          statements);
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeatures;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
@@ -74,6 +75,7 @@ final class ProductMaker {
   private final DayCharts bars;
 
   private final List<Headline> headlines = new ArrayList<>();
+  private final List<Statement> statements = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
   private final Map<Inventory.Question, Risk> risks = new EnumMap<>(Inventory.Question.class);
@@ -158,7 +160,8 @@ final class ProductMaker {
         exposure,
         reporters.counts().nodes(),
         messages.today().orElse(null),
-        FieldTrends.of(reporters, fields.all(), headings));
+        FieldTrends.of(reporters, fields.all(), headings),
+        List.copyOf(statements));
   }
 
   private @Nullable Figure tests() throws SQLException {
@@ -179,7 +182,7 @@ final class ProductMaker {
     var versionCharts = new VersionCharts(versions, messages.span().to());
     charts.add(VersionCharts.overTime(versions));
     if (areEnoughActive()) {
-      charts.add(versionCharts.now(active).withInstallations(bars.installationsByVersion()));
+      charts.add(versionCharts.now().withInstallations(bars.installationsByVersion()));
     }
     versionCharts.spread().ifPresent(charts::add);
   }
@@ -198,14 +201,18 @@ final class ProductMaker {
     var support = new SupportHeadlines(stacks, reporters);
     // The versions of servers without a profile are of different products.
     if (product.field("version").isPresent() && !Inventory.UNRECOGNIZED.contains(product.id())) {
-      headlines.addAll(new VersionHeadlines(versions, stacks, reporters).headlines());
+      var recency = new VersionHeadlines(versions, stacks, reporters);
+      headlines.addAll(recency.headlines());
+      recency.statement().ifPresent(statements::add);
       support.own().ifPresent(headlines::add);
     }
     support.withComponents().ifPresent(headlines::add);
+    statements.addAll(support.statements());
     support.nodes().ifPresent(risk -> risks.put(Inventory.Question.UNSUPPORTED, risk));
     var maker = ExposureMaker.of(stacks, policy.advisories(), products, active.among(), threshold);
     maker.ifPresent(each -> risks.put(Inventory.Question.EXPOSED, each.nodes()));
     maker.flatMap(ExposureMaker::headline).ifPresent(headlines::add);
+    maker.map(ExposureMaker::statements).ifPresent(statements::addAll);
     return maker.map(ExposureMaker::exposure).orElse(null);
   }
 

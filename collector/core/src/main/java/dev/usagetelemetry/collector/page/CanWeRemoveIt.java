@@ -1,26 +1,49 @@
 package dev.usagetelemetry.collector.page;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
+import dev.usagetelemetry.collector.figures.installations.Counted;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code deprecations.html} shows. It says what was seen and who was not, and gives no
  * assurance: those who opt out may be just the ones who need a feature.
  */
-record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
+record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, PageNotes pageNotes) {
+
+  /** Of its figure, in links. */
+  static final String NAME = "can-we-remove-it";
+
+  /** With less of the time counted, "no use" says so little that the page adds the percentage. */
+  private static final int WELL_COUNTED = 90;
+
+  enum Verdict {
+    IN_USE("In use", Tone.BAD),
+    USED_EARLIER("Used earlier", Tone.WARNING),
+    NO_USE_SEEN("No use seen", Tone.CLEAR),
+    UNKNOWN("Unknown", Tone.UNKNOWN);
+
+    final String words;
+    final Tone tone;
+
+    Verdict(String words, Tone tone) {
+      this.words = words;
+      this.tone = tone;
+    }
+  }
 
   /** A week in the trend of a feature; its height is in percent of the highest. */
-  record Bar(Week week, String share, long height) {}
+  record Bar(Week week, Amount amount, long height) {}
 
   /** The users in 7, 30 or 90 days. */
-  record Line(Window window) {
+  record Period(Window window) {
 
     long days() {
       return ChronoUnit.DAYS.between(window.use().since(), window.use().until()) + 1;
@@ -36,55 +59,102 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
     }
 
     String users() {
-      return share(window.use());
+      var use = window.use();
+      var users = use.users();
+      if (users == null) {
+        return use.fewerThan() == null ? "unknown" : "fewer than " + use.fewerThan();
+      }
+      return (users.isZero() ? "none" : users) + " of " + use.reporting();
     }
 
-    boolean hasShortLived() {
+    @Nullable Figure shortLived() {
       var some = window.shortLived();
-      return some == null ? window.use().users() != null : !some.isZero();
+      return some == null || some.isZero() ? null : some;
     }
   }
 
   /** One feature. */
-  record Entry(DeprecatedFeature feature, List<String> notes) {
+  record Entry(DeprecatedFeature feature, Amount.Format format, List<String> notes) {
 
     Week lately() {
       return feature.lately();
     }
 
-    /** Whether no use was seen, although some could not tell. */
-    boolean isUnchecked() {
-      return CanWeRemoveIt.isUnchecked(lately());
-    }
-
-    /** The same in any period, while the last week has a certain no. */
-    boolean wasUnchecked() {
-      return feature.periods().stream().map(Window::use).anyMatch(CanWeRemoveIt::isUnchecked);
-    }
-
-    boolean isUnseen() {
+    Verdict verdict() {
       var users = lately().users();
-      return users != null && users.isZero();
+      if (lately().fewerThan() != null || (users != null && !users.isZero())) {
+        return Verdict.IN_USE;
+      } else if (feature.lastUse() != null) {
+        return users == null ? Verdict.UNKNOWN : Verdict.USED_EARLIER;
+      }
+      var isChecked = feature.periods().stream().allMatch(period -> period.use().users() != null);
+      return isChecked ? Verdict.NO_USE_SEEN : Verdict.UNKNOWN;
     }
 
-    String verdict() {
-      var isOne = requireNonNull(lately().reporting()).isOne();
-      return share(lately())
-          + " "
-          + (isOne ? feature.among().replaceFirst("s$", "") : feature.among());
+    Amount amount() {
+      return amount(lately());
     }
 
-    boolean isLowerBound() {
-      return lines().get(0).isLowerBound();
+    private Amount amount(Week week) {
+      var reporting = week.reporting();
+      return reporting == null
+          ? new Amount("unknown", "")
+          : format.of(
+              new Proportion(
+                  week.users(), week.percent(), week.percentAtMost(), week.fewerThan(), reporting),
+              feature.among());
+    }
+
+    /** The number beside the verdict, or why there is none. */
+    String number() {
+      var unit = format.unit(feature.among());
+      return switch (verdict()) {
+        case IN_USE -> (isLowerBound() ? "at least " : "") + amount();
+        case USED_EARLIER -> "last " + lastUse();
+        case NO_USE_SEEN -> "none of %s %s".formatted(lately().reporting(), unit);
+        case UNKNOWN ->
+            lately().reporting() == null
+                ? "too few %s report it".formatted(unit)
+                : "no use reported, but not all could tell";
+      };
+    }
+
+    /** Without ids, each day shows other users of a rare feature, and only one day's count. */
+    private boolean isLowerBound() {
+      return format.counted() == Counted.STARTS
+          && periods().get(0).isLowerBound()
+          && lately().users() != null;
+    }
+
+    /** Null unless it weakens the verdict. */
+    @Nullable Figure timeCounted() {
+      var percent = feature.periods().get(0).timeCounted();
+      return verdict() != Verdict.IN_USE
+              && percent != null
+              && percent.number().longValue() < WELL_COUNTED
+          ? percent
+          : null;
+    }
+
+    /** Its name, when it goes, and why its total may be less than the page's. */
+    String summary() {
+      return feature.title()
+          + (feature.removal().isEmpty() ? "" : ", to be removed in " + feature.removal())
+          + (isOfFewerThanAll() ? "; not all report it" : "");
+    }
+
+    private boolean isOfFewerThanAll() {
+      var reporting = lately().reporting();
+      return reporting != null && format.isFew(reporting) && !notCounted().isEmpty();
     }
 
     /** Only those that differ, while few days are stored. */
-    List<Line> lines() {
-      var lines = new TreeMap<Long, Line>();
+    List<Period> periods() {
+      var periods = new TreeMap<Long, Period>();
       feature.periods().stream()
-          .map(Line::new)
-          .forEach(line -> lines.putIfAbsent(line.days(), line));
-      return List.copyOf(lines.values());
+          .map(Period::new)
+          .forEach(each -> periods.putIfAbsent(each.days(), each));
+      return List.copyOf(periods.values());
     }
 
     /** Empty if no stored message shows a use. */
@@ -96,64 +166,45 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, PageNotes pageNotes) {
       return (last.since().equals(last.until()) ? "on " : "in the week until ") + last.until();
     }
 
-    boolean isReportedByAll() {
+    /** Those whose messages lack its field; empty if there are none. */
+    String notCounted() {
       var others = lately().notReporting();
-      return others != null && others.isZero();
+      return others == null ? "some" : others.isZero() ? "" : others.toString();
     }
 
-    /** The oldest first; none if only the last week is known. */
+    /** The oldest first; none if only the last week is known, or no week has a share. */
     List<Bar> bars() {
       var highest = feature.weeks().stream().mapToDouble(CanWeRemoveIt::percent).max().orElse(0);
       var bars = new ArrayList<Bar>();
-      for (var ago = feature.weeks().size() - 1; ago >= 0; ago--) {
+      for (var ago = feature.weeks().size() - 1; ago >= 0 && highest > 0; ago--) {
         var week = feature.weeks().get(ago);
         if (!bars.isEmpty() || (ago > 0 && week.reporting() != null)) {
-          bars.add(
-              new Bar(
-                  week, share(week), highest == 0 ? 0 : Math.round(100 * percent(week) / highest)));
+          bars.add(new Bar(week, amount(week), Math.round(100 * percent(week) / highest)));
         }
       }
       return bars;
     }
 
+    /** Empty if the first week of the trend reads like the last. */
     String earlier() {
       var bars = bars();
-      return "%s earlier: %s."
-          .formatted(
-              bars.size() == 2 ? "A week" : (bars.size() - 1) + " weeks", bars.get(0).share());
+      return bars.get(0).amount().equals(amount())
+          ? ""
+          : "%s earlier: %s"
+              .formatted(
+                  bars.size() == 2 ? "A week" : (bars.size() - 1) + " weeks",
+                  bars.get(0).amount().number());
     }
   }
 
   List<Entry> entries() {
-    return features.stream().map(feature -> new Entry(feature, pageNotes.beside(feature))).toList();
-  }
-
-  String days() {
-    var days = features.get(0).lately();
-    return days.since().equals(days.until())
-        ? "on " + days.until()
-        : "from %s to %s".formatted(days.since(), days.until());
-  }
-
-  private static boolean isUnchecked(Week week) {
-    return week.reporting() != null && week.users() == null && week.fewerThan() == null;
-  }
-
-  /** As in "fewer than 20 of 12,400". */
-  private static String share(Week week) {
-    var users = week.users();
-    var count = users == null ? "fewer than " + week.fewerThan() : users.isZero() ? "none" : users;
-    return week.reporting() == null || isUnchecked(week)
-        ? "unknown"
-        : count + " of " + week.reporting();
+    return features.stream()
+        .map(feature -> new Entry(feature, format, pageNotes.beside(feature)))
+        .toList();
   }
 
   private static double percent(Week week) {
     var percent = week.percent();
     return percent == null ? 0 : percent.number().doubleValue();
-  }
-
-  boolean hasLowerBounds() {
-    return entries().stream().flatMap(each -> each.lines().stream()).anyMatch(Line::isLowerBound);
   }
 }

@@ -20,13 +20,7 @@ import java.util.stream.Collectors;
 final class Html {
 
   private static final List<String> STYLES =
-      List.of(
-          "page.css",
-          "inventory.css",
-          "features.css",
-          "exposure.css",
-          "controls.css",
-          "services.css");
+      List.of("page.css", "product.css", "fleet.css", "print.css");
 
   /** Every attribute in the templates has double quotes. */
   private static final Mustache.Escaper ESCAPER =

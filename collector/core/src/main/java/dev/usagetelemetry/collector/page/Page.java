@@ -37,16 +37,17 @@ public final class Page {
       return PageNotes.stale(figures);
     }
 
-    /** The products that need attention, unless the only one is at the top anyway. */
-    List<Section> urgent() {
-      return allProducts == null
-          ? List.of()
-          : sections.stream().filter(each -> !each.warnings().isEmpty()).toList();
-    }
-
     @Nullable ServicesView services() {
       var all = figures.services();
       return all == null ? null : new ServicesView(all, figures);
+    }
+
+    boolean hasTabs() {
+      return sections.size() > 1 || allProducts != null;
+    }
+
+    boolean countsStarts() {
+      return sections.stream().anyMatch(Section::countsStarts);
     }
 
     boolean hasProducts() {
@@ -66,7 +67,7 @@ public final class Page {
     var figures = PageCharts.of(all);
     var sections =
         figures.products().stream()
-            .map(product -> new Section(product, PageNotes.of(figures, product)))
+            .map(product -> Section.of(figures, product))
             .sorted(Comparator.comparing(Section::isUnrecognized))
             .toList();
     return Html.page(

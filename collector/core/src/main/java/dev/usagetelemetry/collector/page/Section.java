@@ -1,47 +1,129 @@
 package dev.usagetelemetry.collector.page;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Headline;
-import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.figures.exposure.Exposure;
-import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
+import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
-import java.util.Comparator;
+import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code product.html} shows. */
-record Section(Figures.ProductFigures product, PageNotes pageNotes) {
+record Section(Figures.ProductFigures product, Amount.Format format, PageNotes pageNotes) {
+
+  static Section of(Figures figures, Figures.ProductFigures product) {
+    return new Section(product, Amount.Format.of(figures, product), PageNotes.of(figures, product));
+  }
 
   boolean isUnrecognized() {
     return Inventory.UNRECOGNIZED.contains(product.id());
   }
 
+  @Nullable Headline installations() {
+    return headline("installations").orElse(null);
+  }
+
+  @Nullable Headline shortLived() {
+    return headline("tests").orElse(null);
+  }
+
+  @Nullable Headline age() {
+    return headline("versions.age").orElse(null);
+  }
+
+  private Optional<Headline> headline(String id) {
+    return product.headlines().stream().filter(each -> each.id().equals(id)).findFirst();
+  }
+
+  /** Whether so few are active that only the product's past can be shown. */
+  boolean hasTooFew() {
+    return headline("installations").filter(each -> each.number() == null).isPresent();
+  }
+
+  /** All active installations, of which the shares are; null if only a range is known. */
+  @Nullable Figure total() {
+    var lasting = installations();
+    if (lasting == null || lasting.number() == null || lasting.atMost() != null) {
+      return null;
+    }
+    var parts = Stream.concat(Stream.of(lasting), headline("tests").stream());
+    return format.threshold().total(parts.map(each -> requireNonNull(each.number())).toList());
+  }
+
+  /** The total, if shares read as "3 of 7" and so repeat it. */
+  @Nullable Figure fewInAll() {
+    var total = total();
+    return total != null && format.isFew(total) ? total : null;
+  }
+
+  @Nullable ChartView trend() {
+    return product.chart(Topic.TREND).map(chart -> ChartView.of(chart, this)).orElse(null);
+  }
+
+  /**
+   * The versions of servers without a profile are of different products, so their Java stands in.
+   */
+  @Nullable ChartView versions() {
+    return product
+        .chart(Topic.versionsOf(product))
+        .map(chart -> ChartView.of(chart, this))
+        .orElse(null);
+  }
+
+  /** A share and what is true of it. */
+  record Remark(Amount amount, String predicate) {}
+
+  @Nullable Remark upToDate() {
+    return statement(Statement.Kind.UP_TO_DATE)
+        .map(each -> new Remark(format.of(each.share(), each.among()), each.predicate()))
+        .orElse(null);
+  }
+
+  private Optional<Statement> statement(Statement.Kind kind) {
+    return product.statements().stream().filter(each -> each.kind() == kind).findFirst();
+  }
+
+  boolean hasNews() {
+    return !product.changes().isEmpty() || upToDate() != null || age() != null;
+  }
+
+  Attention attention() {
+    var removals = removals();
+    return new Attention(product, format, removals == null ? List.of() : removals.entries());
+  }
+
+  /** Whether its tab gets a mark. */
+  boolean isUrgent() {
+    return Stream.of(Statement.Kind.EXPOSED, Statement.Kind.UNSUPPORTED)
+        .flatMap(kind -> statement(kind).stream())
+        .anyMatch(each -> !each.share().isNobody());
+  }
+
   @Nullable CanWeRemoveIt removals() {
     return product.deprecations().isEmpty()
         ? null
-        : new CanWeRemoveIt(product.deprecations(), pageNotes);
+        : new CanWeRemoveIt(product.deprecations(), format, pageNotes);
   }
 
   @Nullable WhoIsExposed exposed() {
     var exposure = product.exposure();
-    return exposure == null ? null : new WhoIsExposed(exposure);
+    return exposure == null
+        ? null
+        : new WhoIsExposed(
+            exposure, statement(Statement.Kind.EXPOSED).orElseThrow().share().total(), format);
   }
 
   List<Topic> topics() {
-    return Topic.of(product, pageNotes);
+    return Topic.of(this);
   }
 
   boolean hasCrosses() {
     return !product.crosses().isEmpty();
-  }
-
-  /** Null if they are of too few installations. */
-  @Nullable String nodes() {
-    var nodes = product.nodes();
-    return nodes == null ? null : Words.nodes(nodes);
   }
 
   List<String> notes() {
@@ -52,23 +134,7 @@ record Section(Figures.ProductFigures product, PageNotes pageNotes) {
     return product.counted() == Counted.STARTS;
   }
 
-  /** The headlines that call for action. */
-  List<Headline> warnings() {
-    return product.headlines().stream()
-        .filter(
-            each ->
-                Set.of(Exposure.HEADLINE, SupportHeadlines.OWN, SupportHeadlines.WITH_COMPONENTS)
-                    .contains(each.id()))
-        .filter(each -> each.number() == null || !each.number().isZero())
-        .sorted(Comparator.comparing(Headline::id))
-        .toList();
-  }
-
-  List<Headline> otherHeadlines() {
-    return product.headlines().stream().filter(each -> !warnings().contains(each)).toList();
-  }
-
   List<ChartView> trends() {
-    return product.trends().stream().map(chart -> ChartView.of(chart, product, pageNotes)).toList();
+    return product.trends().stream().map(chart -> ChartView.of(chart, this)).toList();
   }
 }

@@ -10,7 +10,7 @@ import dev.usagetelemetry.collector.figures.services.Services.Part;
 import dev.usagetelemetry.collector.release.Support;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,18 +32,6 @@ record ServiceRow(
 
   /** A report is due daily, and the last one may be of yesterday. */
   private static final int SILENT_AFTER_DAYS = 2;
-
-  /** How a verdict looks. */
-  enum Tone {
-    BAD,
-    WARNING,
-    UNKNOWN,
-    CLEAR;
-
-    String style() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
 
   /**
    * A verdict.
@@ -73,15 +61,13 @@ record ServiceRow(
     var ended = withSupport(part -> part.support() == Support.ENDED);
     var undated = withSupport(part -> part.support() == Support.UNKNOWN);
     var next = stack.risk().nextEnd();
-    var ending =
-        next == null || next.isAfter(today.plusDays(SOON))
-            ? ""
-            : "ends on %s: %s"
-                .formatted(next, withSupport(part -> next.equals(part.supportEnds())));
+    var isEnding = next != null && !next.isAfter(today.plusDays(SOON));
+    var ending = withSupport(part -> isEnding && Objects.equals(next, part.supportEnds()));
     if (!ended.isEmpty()) {
-      return new Cell(Tone.BAD, "ended: " + ended, ending);
-    } else if (!ending.isEmpty()) {
-      return new Cell(Tone.WARNING, ending, labeled("no dates for ", undated));
+      return new Cell(Tone.BAD, "ended: " + ended, labeled("ends on " + next + ": ", ending));
+    } else if (isEnding) {
+      return new Cell(
+          Tone.WARNING, "ends on " + next, ending + labeled("; no dates for ", undated));
     } else if (!undated.isEmpty()) {
       return new Cell(Tone.UNKNOWN, "unknown", "no dates for " + undated);
     }
@@ -94,17 +80,24 @@ record ServiceRow(
     var severity = risk.severity();
     var unchecked =
         labeled("not checked: ", names(software(), part -> part.verdict() == Verdict.UNKNOWN));
-    var checked = labeled("checked: ", checkedParts().collect(joining(", ")));
     if (count != null && severity != null) {
       var more = count.isOne() ? "" : " (" + count + " in all)";
-      var detail = checked + labeled("; ", unchecked);
-      return new Cell(Tone.BAD, word(severity) + ": " + risk.worst() + more, detail);
+      var tone = severity == Severity.MEDIUM || severity == Severity.LOW ? Tone.WARNING : Tone.BAD;
+      var where =
+          labeled("in ", stack.findings().get(0).artifacts().stream().limit(1).collect(joining()));
+      var detail =
+          Stream.of(where, unchecked).filter(each -> !each.isEmpty()).collect(joining("; "));
+      return new Cell(tone, WhoIsExposed.word(severity) + ": " + risk.worst() + more, detail);
     } else if (count == null) {
-      return new Cell(Tone.UNKNOWN, unchecked, checked);
+      return new Cell(Tone.UNKNOWN, unchecked, checked());
     }
     return staleSince == null
-        ? new Cell(Tone.CLEAR, "none known", checked)
-        : new Cell(Tone.WARNING, "none known on " + staleSince, checked);
+        ? new Cell(Tone.CLEAR, "none known", checked())
+        : new Cell(Tone.WARNING, "none known on " + staleSince, checked());
+  }
+
+  String checked() {
+    return labeled("checked: ", checkedParts().collect(joining(", ")));
   }
 
   /** The names of the parts that were held against advisories. */
@@ -125,12 +118,8 @@ record ServiceRow(
     return Stream.concat(Stream.of(advisory.id()), advisory.aliases().stream())
             .collect(joining(" "))
         + ", "
-        + word(advisory.severity())
+        + WhoIsExposed.word(advisory.severity())
         + labeled(", in ", String.join(" ", advisory.artifacts()));
-  }
-
-  private static String word(Severity severity) {
-    return severity == Severity.UNKNOWN ? "unrated" : severity.word();
   }
 
   boolean isSilent() {

@@ -6,10 +6,16 @@ import java.util.List;
 
 /** What {@code services.html} shows: whom to call. */
 record ServicesView(Services all, Figures figures) {
-  /** A number at the top. */
-  record Top(String id, Services.Answer answer, String words) {
-    boolean isAlarming() {
-      return answer.yes() != null && !answer.yes().isZero();
+  /**
+   * A number at the top.
+   *
+   * @param unchecked follows the number of those for which there is no answer
+   */
+  record Top(String id, Services.Answer answer, String words, String unchecked) {
+
+    String style() {
+      var yes = answer.yes();
+      return (yes == null ? Tone.UNKNOWN : yes.isZero() ? Tone.CLEAR : Tone.BAD).style();
     }
   }
 
@@ -17,8 +23,12 @@ record ServicesView(Services all, Figures figures) {
     return all.count().isZero()
         ? List.of()
         : List.of(
-            new Top("exposed", all.exposed(), "exposed"),
-            new Top("unsupported", all.unsupported(), "out of support"));
+            new Top("exposed", all.exposed(), "with a known vulnerability", "not fully checked"),
+            new Top(
+                "unsupported",
+                all.unsupported(),
+                "out of support",
+                "with an unknown end of support"));
   }
 
   List<ServiceRow> rows() {

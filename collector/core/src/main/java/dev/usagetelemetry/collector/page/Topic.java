@@ -19,7 +19,9 @@ import java.util.Set;
  */
 record Topic(String name, List<ChartView> charts) {
 
-  private static final Set<String> FIRST = Set.of("installations", "version");
+  /** The chart beside the number of installations. */
+  static final String TREND = "installations";
+
   private static final Set<String> OVER_TIME =
       Set.of(
           "nodes",
@@ -33,18 +35,25 @@ record Topic(String name, List<ChartView> charts) {
   private static final String USE = "Use";
   private static final String MORE = "More";
 
-  /** Those of a product, in the order of its charts. */
-  static List<Topic> of(ProductFigures product, PageNotes notes) {
+  /** The id of the other chart of the first screen. */
+  static String versionsOf(ProductFigures product) {
+    return Inventory.UNRECOGNIZED.contains(product.id()) ? JAVA : "version";
+  }
+
+  /** Those below the first screen of a product, in the order of its charts. */
+  static List<Topic> of(Section section) {
+    var product = section.product();
     Map<String, List<ChartView>> topics = new LinkedHashMap<>();
     for (var name : List.of("", "Over time", USE)) {
       topics.put(name, new ArrayList<>());
     }
     for (var chart : product.charts()) {
       // That of a tally is inside the tally's figure.
-      if (PageCharts.tallyOverTime(chart, product).isEmpty()) {
+      if (PageCharts.tallyOverTime(chart, product).isEmpty()
+          && !Set.of(TREND, versionsOf(product)).contains(chart.id())) {
         topics
             .computeIfAbsent(name(chart, product), none -> new ArrayList<>())
-            .add(ChartView.of(chart, product, notes));
+            .add(ChartView.of(chart, section));
       }
     }
     topics.put(MORE, Optional.ofNullable(topics.remove(MORE)).orElse(List.of()));
@@ -60,12 +69,7 @@ record Topic(String name, List<ChartView> charts) {
   }
 
   private static String name(Chart chart, ProductFigures product) {
-    var isUnrecognized = Inventory.UNRECOGNIZED.contains(product.id());
-    if (isUnrecognized && chart.id().equals("version")) {
-      return MORE; // They are of different products.
-    } else if (FIRST.contains(chart.id())
-        || chart.hasUses()
-        || (isUnrecognized && chart.id().equals(JAVA))) {
+    if (chart.hasUses()) {
       return "";
     } else if (OVER_TIME.contains(chart.id()) || chart.id().startsWith(UseCharts.SUM)) {
       return "Over time";

@@ -1,45 +1,109 @@
 package dev.usagetelemetry.collector.page;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.usagetelemetry.collector.advisory.Severity;
+import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Proportion;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What {@code exposure.html} shows. */
-record WhoIsExposed(Exposure exposure) {
+record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
 
-  /** A row of its table. */
-  record Line(Group group) {
+  /** Of its figure, in links. */
+  static final String NAME = "who-is-exposed";
 
-    /** Its classes in the style sheet. */
-    String look() {
-      var severity = group.severity();
-      return severity == null ? group.state().word() : "severity " + severity.word();
-    }
+  /**
+   * A row of its table.
+   *
+   * @param look its classes in the style sheet
+   * @param shortLived the affected ones that may be tests; null unless there are enough to be shown
+   */
+  record Line(
+      String name,
+      String look,
+      Amount amount,
+      @Nullable Figure percent,
+      @Nullable Figure shortLived) {}
 
-    String name() {
-      var severity = group.severity();
-      if (severity != null) {
-        return severity == Severity.UNKNOWN ? "unknown severity" : severity.word();
-      }
-      return switch (group.state()) {
-        case AFFECTED -> "affected";
-        case UNAFFECTED -> "no known advisory";
-        case UNKNOWN -> "not checked";
-      };
-    }
-  }
+  /** A row of the table of advisories. */
+  record Finding(Exposure.OfAdvisory advisory, String severity, Amount amount) {}
 
+  /** A group of nobody has no row, and the severities of too few share one. */
   List<Line> lines() {
-    return exposure.groups().stream().filter(WhoIsExposed::isWorthARow).map(Line::new).toList();
+    var few =
+        exposure.groups().stream()
+            .filter(group -> group.severity() != null && group.fewerThan() != null)
+            .toList();
+    var lines = new ArrayList<Line>();
+    for (var group : exposure.groups()) {
+      var count = group.count();
+      if (count != null ? !count.isZero() : group.severity() == null && group.fewerThan() != null) {
+        lines.add(line(name(group), group));
+      } else if (few.indexOf(group) == 0 && exposure.groups().get(0).count() != null) {
+        lines.add(
+            line(
+                few.stream().map(WhoIsExposed::name).collect(joining(", "))
+                    + (few.size() > 1 ? ", each" : ""),
+                group));
+      }
+    }
+    return lines;
   }
 
-  private static boolean isWorthARow(Group group) {
-    var count = group.count();
-    if (group.severity() == null || group.fewerThan() != null) {
-      return true;
+  private Line line(String name, Group group) {
+    var share =
+        new Proportion(
+            group.count(), group.percent(), group.percentAtMost(), group.fewerThan(), total);
+    var severity = group.severity();
+    var shortLived = group.shortLived();
+    return new Line(
+        name,
+        severity == null ? group.state().word() : "severity " + word(severity),
+        format.of(share, exposure.among()),
+        group.percent(),
+        shortLived == null || shortLived.isZero() || group.state() != Verdict.AFFECTED
+            ? null
+            : shortLived);
+  }
+
+  private static String name(Group group) {
+    var severity = group.severity();
+    if (severity != null) {
+      return word(severity);
     }
-    return count != null && (group.severity() != Severity.UNKNOWN || !count.isZero());
+    return switch (group.state()) {
+      case AFFECTED -> "affected";
+      case UNAFFECTED -> "no known advisory";
+      case UNKNOWN -> "not checked";
+    };
+  }
+
+  static String word(Severity severity) {
+    return severity == Severity.UNKNOWN ? "unrated" : severity.word();
+  }
+
+  List<Finding> findings() {
+    return exposure.advisories().stream()
+        .map(
+            each ->
+                new Finding(
+                    each,
+                    word(each.severity()),
+                    format.of(
+                        new Proportion(
+                            each.count(), each.percent(), each.percentAtMost(), null, total),
+                        exposure.among())))
+        .toList();
+  }
+
+  String unit() {
+    return format.unit(exposure.among());
   }
 
   String checked() {

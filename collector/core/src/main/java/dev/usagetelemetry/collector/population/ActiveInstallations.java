@@ -111,11 +111,10 @@ public final class ActiveInstallations {
         week.derive(CANDIDATES.formatted(Messages.NODE, Links.key(kind), week)).materialized();
     var units =
         week.derive(
-                UNITS.formatted(
-                    DaySpan.DAYS_OF_IDS,
-                    Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"),
-                    candidates))
-            .materialized();
+            UNITS.formatted(
+                DaySpan.DAYS_OF_IDS,
+                Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"),
+                candidates));
     var sizes =
         Records.of(
             Cohorts.Size.class,
@@ -131,7 +130,6 @@ public final class ActiveInstallations {
                 .map(ActiveInstallations::row));
     var members = week.derive(MEMBERS.formatted(candidates, units, quotas)).materialized();
     candidates.drop();
-    units.drop();
     return members;
   }
 

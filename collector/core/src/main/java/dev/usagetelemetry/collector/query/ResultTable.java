@@ -21,6 +21,10 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
   /** A spreadsheet would compute a text that begins like this. */
   private static final Pattern FORMULA = Pattern.compile("(?s)[=+\\-@\\t\\r].*");
 
+  /** A spreadsheet would take such a text for a number and change it, so that 3.10 is 3.1. */
+  private static final Pattern LOSSY_NUMBER =
+      Pattern.compile("\\d+\\.\\d*0|0\\d+(\\.\\d+)?|\\d+e\\d+");
+
   static ResultTable of(ResultSet answer) throws SQLException {
     var described = answer.getMetaData();
     var columns = new ArrayList<String>();
@@ -89,7 +93,8 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
       return value == null ? "" : value.toString();
     }
     var text = value.toString();
-    var harmless = FORMULA.matcher(text).matches() ? "'" + text : text;
+    var harmless =
+        FORMULA.matcher(text).matches() || LOSSY_NUMBER.matcher(text).matches() ? "'" + text : text;
     return "\"" + harmless.replace("\"", "\"\"") + "\"";
   }
 }

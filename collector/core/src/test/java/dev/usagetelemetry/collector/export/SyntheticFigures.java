@@ -49,6 +49,7 @@ public final class SyntheticFigures {
             null,
             Counted.SERVERS,
             null,
+            List.of(),
             List.of());
     return new Figures(made, new Threshold(20), null, List.of(kafka), null);
   }

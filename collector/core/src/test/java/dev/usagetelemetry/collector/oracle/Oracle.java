@@ -40,8 +40,12 @@ final class Oracle {
 
   /** Notes an error for the manual, by the kind and the size of the fleet. */
   void measure(String figure, double error) {
+    var size = active.all(Active.Unit.INSTALLATIONS).truth();
     var ids = active.isLinked ? "ids" : world.hasIds() ? "new ids" : "no ids";
-    verdict.measure(figure + ", " + ids, active.all(Active.Unit.INSTALLATIONS).truth(), error);
+    verdict.measure(
+        String.join(
+            ", ", figure, ids, size < 100 ? "10 to 99" : size < 500 ? "100 to 499" : "500 or more"),
+        size < 10 ? 0 : error);
   }
 
   /** Judges a share of the active installations, and what stands in place of a hidden one. */
@@ -87,8 +91,10 @@ final class Oracle {
         product.isObject() || mostOnADay < world.minGroup() + (world.hasIds() ? 0 : 2),
         "the product is missing",
         mostOnADay);
+    var page = published.page();
     if (product.isObject()) {
       var oracle = new Oracle(world, verdict, product);
+      page = new FirstScreenChecks(oracle).judge(page);
       oracle.judgeProduct();
       new ServiceChecks(world, verdict).judge(published);
       new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
@@ -98,7 +104,7 @@ final class Oracle {
       new ChangeChecks(oracle).alerts(published.alerts());
       new CuriousReader(oracle).read();
     }
-    new OtherOutputs(figures, verdict).judge(published);
+    new OtherOutputs(figures, verdict).judge(published, page);
     return verdict;
   }
 

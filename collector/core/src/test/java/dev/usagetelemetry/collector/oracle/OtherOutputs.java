@@ -169,7 +169,8 @@ final class OtherOutputs {
         .forEach(each -> written.add(each.group().replace(",", "")));
   }
 
-  void judge(Published published) {
+  /** The page lacks the sentences that {@link FirstScreenChecks} has judged. */
+  void judge(Published published, String page) {
     var keys =
         METRICS
             .lines()
@@ -217,7 +218,7 @@ final class OtherOutputs {
         }
       }
     }
-    page(published);
+    page(published, page);
   }
 
   private void repeats(String output, List<String> keys, double number, JsonNode labels) {
@@ -231,10 +232,23 @@ final class OtherOutputs {
   }
 
   /**
-   * It may compute only lengths of time, the number of unused tokens, and percentages that add up.
+   * It may compute only lengths of time, the number of unused tokens, the total of its first two
+   * headlines, whole percentages, and percentages that add up.
    */
-  private void page(Published published) {
-    var page = published.page();
+  private void page(Published published, String page) {
+    var headlines = published.figures().at("/products/0/headlines");
+    written.add(
+        String.valueOf(
+            Stream.of("installations", "tests")
+                .mapToLong(id -> Oracle.find(headlines, "id", id).path("number").asLong(0))
+                .sum()));
+    published.figures().findValues("percent").stream()
+        .filter(JsonNode::isNumber)
+        .mapToDouble(JsonNode::asDouble)
+        .forEach(
+            percent ->
+                written.addAll(
+                    List.of("" + (long) Math.floor(percent), "" + (long) Math.ceil(percent))));
     var tables =
         published
             .figures()

@@ -29,8 +29,8 @@ final class RiskChecks {
   private static final Pattern SUPPORT =
       Pattern.compile(
           "(?:of the nodes |installations )?run a version without support"
-              + "(?: \\(short-lived ones among them: (?:fewer than \\d+|([\\d,]+))\\))?\\."
-              + " It will be (?:(\\d+)(?: to (\\d+))?%|fewer than (\\d+) installations) in 90 days if nobody updates");
+              + "(?: \\(short-lived ones among them: (?:fewer than \\d+|([\\d,]+))\\))?"
+              + "(\\. It will be (?:(\\d+)(?: to (\\d+))?%|fewer than (\\d+) installations) in 90 days if nobody updates)?");
 
   private final Oracle oracle;
   private final World world;
@@ -203,7 +203,7 @@ final class RiskChecks {
       return;
     }
     var sentence = JsonMapper.shared().createObjectNode();
-    Map.of("shortLived", 1, "number", 2, "atMost", 3, "fewerThan", 4)
+    Map.of("shortLived", 1, "number", 3, "atMost", 4, "fewerThan", 5)
         .forEach(
             (key, group) ->
                 Optional.ofNullable(words.group(group))
@@ -216,10 +216,12 @@ final class RiskChecks {
             + active.doubt(oracle.unit)
             + verdict.halfStep()
             + 1);
+    // Without that sentence, the figure in 90 days is the same.
+    var soon = words.group(2) == null ? headline : sentence;
     oracle.share(
         "soon without support",
-        sentence.path("number"),
-        sentence,
+        soon.path("number"),
+        soon,
         "atMost",
         unit -> active.risk(unit, hasEndedIn(90)));
   }

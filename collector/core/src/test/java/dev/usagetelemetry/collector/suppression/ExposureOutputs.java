@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Judges who is exposed by figures.json. No other output may have another number. */
@@ -32,12 +33,16 @@ final class ExposureOutputs {
           "CVE-2026-3 unknown", List.of("75.5.5"));
 
   private static final String SHORT_LIVED = " short-lived";
-  private static final Pattern PART = Pattern.compile("(?s)class=\"exposure\">.*?</figure>");
-  private static final Pattern COUNT = Pattern.compile("<td>([\\d,]+)</td>");
+  private static final Pattern PART = Pattern.compile("(?s)class=\"card exposure\">.*?</figure>");
+  private static final Pattern COUNT =
+      Pattern.compile("<td>(?:fewer than )?(\\d+(?: to \\d+)?(?:% <small>\\d+)?)[^<.]*<");
 
   private final Map<String, Long> counts = new HashMap<>();
 
+  private final JsonNode exposure;
+
   ExposureOutputs(Judge judge, JsonNode product) {
+    this.exposure = product.path("exposure");
     assertThat(product.has("exposure")).isEqualTo(!judge.bars("version").isEmpty());
     for (var key : List.of("groups", "advisories")) {
       for (var row : product.path("exposure").path(key)) {
@@ -76,12 +81,20 @@ final class ExposureOutputs {
     assertThat(counts).containsEntry(name(labels) + SHORT_LIVED, count);
   }
 
+  /** Each number in its tables is a count, a percentage or a limit of figures.json. */
   void page(String html) {
-    PART.matcher(html)
-        .results()
-        .flatMap(part -> COUNT.matcher(part.group()).results())
-        .forEach(
-            cell -> assertThat(counts).containsValue(Long.valueOf(cell.group(1).replace(",", ""))));
+    var cells =
+        PART.matcher(html)
+            .results()
+            .flatMap(part -> COUNT.matcher(part.group()).results())
+            .toList();
+    assertThat(cells.isEmpty()).as("the table is missing").isEqualTo(exposure.isMissingNode());
+    var known =
+        Stream.of("percent", "percentAtMost", "fewerThan", "shortLived")
+            .flatMap(key -> exposure.findValues(key).stream())
+            .map(value -> value.asString(""))
+            .toList();
+    cells.forEach(cell -> assertThat(known).contains(cell.group(1).split("\\D+", 0)));
   }
 
   private static String name(JsonNode row) {

@@ -61,7 +61,7 @@ class VersionChartsTest {
       var reporters = Reporters.of(kafka, days, policy);
       var versions = new VersionCounts(reporters);
       var stacks = new Stacks(kafka, reporters.active(), policy.threshold());
-      now = new VersionCharts(versions, DAY).now(reporters.active());
+      now = new VersionCharts(versions, DAY).now();
       spread = new VersionCharts(versions, DAY).spread().orElseThrow();
       headlines = new ArrayList<>(new VersionHeadlines(versions, stacks, reporters).headlines());
       new SupportHeadlines(stacks, reporters).own().ifPresent(headlines::add);

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.advisory.Findings;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
@@ -191,6 +192,21 @@ public final class ExposureMaker {
             share ->
                 Headline.of(
                     Exposure.HEADLINE, share, among, "run a version with a known vulnerability"));
+  }
+
+  public List<Statement> statements() {
+    var states = threshold.partition(stacks.worstFirst(among, states()));
+    return List.of(
+        new Statement(
+            Statement.Kind.EXPOSED,
+            states.get(Risk.YES),
+            among.word(),
+            "with a known vulnerability"),
+        new Statement(
+            Statement.Kind.NOT_CHECKED,
+            states.get(Risk.UNKNOWN),
+            among.word(),
+            "not fully checked for vulnerabilities"));
   }
 
   private Group group(

@@ -3,6 +3,8 @@ package dev.usagetelemetry.collector.figures.exposure;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Statement;
+import dev.usagetelemetry.collector.figures.chart.Statement.Kind;
 import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.Stacks.Stack;
@@ -12,6 +14,7 @@ import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Partition;
 import java.time.LocalDate;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -69,10 +72,30 @@ public final class SupportHeadlines {
             : " (short-lived ones among them: %s)"
                 .formatted(
                     Objects.toString(threshold.roundedPartOf(ended, young), threshold.fewerThan()));
-    var words =
-        "run a version without support%s. It will be %s in %s days if nobody updates%s"
-            .formatted(beside, Words.share(soon), SOON, doubt);
-    return Optional.of(Headline.of(OWN, ended, among, words));
+    var later =
+        Words.share(soon).equals(Words.share(ended))
+            ? ""
+            : ". It will be %s in %s days if nobody updates".formatted(Words.share(soon), SOON);
+    return Optional.of(
+        Headline.of(OWN, ended, among, "run a version without support" + beside + later + doubt));
+  }
+
+  /** The support of all parts together. */
+  public List<Statement> statements() {
+    var now = partition(among, stack -> whole(stack, day));
+    var soon = partition(among, stack -> whole(stack, day.plusDays(SOON)));
+    return List.of(
+        new Statement(Kind.UNSUPPORTED, now.get(Risk.YES), among.word(), "out of support"),
+        new Statement(
+            Kind.LOSING_SUPPORT,
+            soon.get(Risk.YES),
+            among.word(),
+            "out of support within %s days".formatted(SOON)),
+        new Statement(
+            Kind.SUPPORT_UNKNOWN,
+            now.get(Risk.UNKNOWN),
+            among.word(),
+            "with an unknown end of support"));
   }
 
   /** Empty if no component has lost its support before the product around it. */
@@ -112,8 +135,12 @@ public final class SupportHeadlines {
   }
 
   private Support whole(Stack stack) {
+    return whole(stack, day);
+  }
+
+  private Support whole(Stack stack, LocalDate on) {
     return stack.parts().stream()
-        .map(part -> policy.release(part.id(), part.version()).supportOn(day))
+        .map(part -> policy.release(part.id(), part.version()).supportOn(on))
         .reduce(Support.SUPPORTED, Support::and);
   }
 }

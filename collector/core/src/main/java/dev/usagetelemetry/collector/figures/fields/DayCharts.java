@@ -116,12 +116,7 @@ public final class DayCharts {
     for (var group : division.groups()) {
       rows.add(Row.named(group.value()).with(group.nodes()).with(group.nodes().percentOf(total)));
     }
-    var words =
-        Words.sentences(
-            division.about(),
-            reading(division),
-            Words.nodes(total) + " " + Words.active(active),
-            totals.words(division.id()));
+    var words = Words.sentences(division.about(), reading(division), totals.words(division.id()));
     return new Chart(
             division.id(),
             division.title(),

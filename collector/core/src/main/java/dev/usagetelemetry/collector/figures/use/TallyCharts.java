@@ -113,7 +113,7 @@ public final class TallyCharts {
         }
       }
     }
-    var words = "Share of the nodes that have at least one, " + Words.active(active);
+    var words = "Share of the nodes that have at least one";
     return new Shares(words, List.of("token", "nodes", "percent", "sum", "at most"), rows);
   }
 

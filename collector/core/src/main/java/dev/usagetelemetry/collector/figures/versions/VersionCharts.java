@@ -3,8 +3,6 @@ package dev.usagetelemetry.collector.figures.versions;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.chart.Words;
-import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.Duration;
@@ -43,12 +41,11 @@ public final class VersionCharts {
   }
 
   /** The versions of the active installations. */
-  public Chart now(ActiveInstallations active) {
+  public Chart now() {
     return new Chart(
         "version",
         "Versions",
-        "The newest first. %s %s."
-            .formatted(Words.nodes(versions.now().total()), Words.active(active)),
+        "The newest first.",
         Kind.BARS,
         List.of("value", "nodes", "percent", "released", "support ends"),
         versions.division().groups().stream()

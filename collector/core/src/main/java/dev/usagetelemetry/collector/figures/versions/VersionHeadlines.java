@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures.versions;
 
 import dev.usagetelemetry.collector.figures.chart.Headline;
+import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.Stacks;
@@ -14,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -41,18 +43,10 @@ public final class VersionHeadlines {
 
   public List<Headline> headlines() {
     var headlines = new ArrayList<Headline>();
-    var latest = latest();
-    if (!latest.isEmpty()) {
-      var upToDate =
-          stacks.any(among, stack -> !latest.contains(versions.nameOf(stack.version()))).get(1);
-      var words =
-          policy.versions() == null
-              ? "run one of the three highest versions on this page: "
-              : "run one of the latest three versions: ";
-      headlines.add(
-          Headline.of(
-              "versions.latest", upToDate.inWholePercent(), among, words + Words.or(latest)));
-    }
+    statement()
+        .map(
+            latest -> Headline.of("versions.latest", latest.share(), among, "run " + whichLatest()))
+        .ifPresent(headlines::add);
     var age = medianAge();
     if (age != null) {
       headlines.add(
@@ -63,6 +57,30 @@ public final class VersionHeadlines {
               "is the age of the median version"));
     }
     return headlines;
+  }
+
+  /** Who runs only the latest versions; empty if it is not known which these are. */
+  public Optional<Statement> statement() {
+    var latest = latest();
+    if (latest.isEmpty()) {
+      return Optional.empty();
+    }
+    var upToDate =
+        stacks.any(among, stack -> !latest.contains(versions.nameOf(stack.version()))).get(1);
+    return Optional.of(
+        new Statement(
+            Statement.Kind.UP_TO_DATE,
+            upToDate.inWholePercent(),
+            among.word(),
+            "on " + whichLatest()));
+  }
+
+  private String whichLatest() {
+    var which =
+        policy.versions() == null
+            ? "one of the three highest versions on this page: "
+            : "one of the latest three versions: ";
+    return which + Words.or(latest());
   }
 
   /**

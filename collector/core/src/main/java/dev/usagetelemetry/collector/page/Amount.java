@@ -1,0 +1,61 @@
+package dev.usagetelemetry.collector.page;
+
+import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.installations.Counted;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A share as people read it, with its unit: "12% of installations", "3 of 7 installations", or
+ * "fewer than 20 installations".
+ */
+record Amount(String number, String unit) {
+
+  /** Below this total, one point is less than one installation, so counts say more. */
+  private static final int FEW = 100;
+
+  /** Writes the shares of one product. */
+  record Format(Threshold threshold, Counted counted) {
+
+    static Format of(Figures figures, Figures.ProductFigures product) {
+      return new Format(figures.threshold(), product.counted());
+    }
+
+    /**
+     * Whether shares of a total are written as counts. Rounded counts would be too rough for it.
+     */
+    boolean isFew(Figure total) {
+      return threshold.hidesNothing() && total.number().longValue() < FEW;
+    }
+
+    /** The word for "installations" or "nodes". */
+    String unit(String among) {
+      return among.equals("nodes") && counted == Counted.STARTS ? "starts" : among;
+    }
+
+    Amount of(Proportion exact, String among) {
+      var share = exact.inWholePercent();
+      var unit = unit(among);
+      if (share.count() == null) {
+        return share.isUnknown()
+            ? new Amount("unknown", "")
+            : new Amount("fewer than " + share.fewerThan(), "installations");
+      } else if (isFew(share.total())) {
+        var noun = share.total().isOne() ? unit.substring(0, unit.length() - 1) : unit;
+        return new Amount(share.count() + " of " + share.total(), noun);
+      }
+      return new Amount(share.percent() + range(share.percentAtMost()) + "%", "of " + unit);
+    }
+
+    private static String range(@Nullable Figure atMost) {
+      return atMost == null ? "" : " to " + atMost;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return (number + " " + unit).strip();
+  }
+}

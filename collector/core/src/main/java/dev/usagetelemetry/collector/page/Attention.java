@@ -1,0 +1,124 @@
+package dev.usagetelemetry.collector.page;
+
+import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.chart.Statement;
+import dev.usagetelemetry.collector.figures.chart.Statement.Kind;
+import dev.usagetelemetry.collector.figures.exposure.Exposure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code attention.html} shows: what a vendor should act on, the most urgent first. */
+record Attention(ProductFigures product, Amount.Format format, List<CanWeRemoveIt.Entry> features) {
+
+  /** More would push the rest off the first screen. */
+  private static final int MOST_FEATURES = 2;
+
+  /**
+   * One line.
+   *
+   * @param about for programs that read the page
+   * @param figure the name of the figure that tells more
+   */
+  record Item(
+      String about, Tone tone, Amount amount, String predicate, String detail, String figure) {}
+
+  List<Item> items() {
+    var items = new ArrayList<Item>();
+    add(Kind.EXPOSED, Tone.BAD, worstAdvisory(), WhoIsExposed.NAME, items);
+    add(Kind.UNSUPPORTED, Tone.BAD, "", "version", items);
+    if (!amount(Kind.LOSING_SUPPORT).equals(amount(Kind.UNSUPPORTED))) {
+      add(Kind.LOSING_SUPPORT, Tone.WARNING, "", "version", items);
+    }
+    features.stream()
+        .filter(each -> each.verdict() == CanWeRemoveIt.Verdict.IN_USE)
+        .limit(MOST_FEATURES)
+        .map(
+            each ->
+                new Item(
+                    "deprecated",
+                    Tone.WARNING,
+                    each.amount(),
+                    "using a deprecated feature",
+                    each.summary(),
+                    CanWeRemoveIt.NAME))
+        .forEach(items::add);
+    add(Kind.NOT_CHECKED, Tone.UNKNOWN, uncheckedParts(), WhoIsExposed.NAME, items);
+    if (hasDates()) {
+      add(Kind.SUPPORT_UNKNOWN, Tone.UNKNOWN, "", "version", items);
+    }
+    return items;
+  }
+
+  private void add(Kind kind, Tone tone, String detail, String figure, List<Item> to) {
+    statement(kind)
+        .filter(each -> !each.share().isNobody())
+        .map(each -> new Item(kind.name(), tone, amount(each), each.predicate(), detail, figure))
+        .ifPresent(to::add);
+  }
+
+  private Optional<Statement> statement(Kind kind) {
+    return product.statements().stream().filter(each -> each.kind() == kind).findFirst();
+  }
+
+  private Optional<Amount> amount(Kind kind) {
+    return statement(kind).map(this::amount);
+  }
+
+  private Amount amount(Statement statement) {
+    return format.of(statement.share(), statement.among());
+  }
+
+  private String worstAdvisory() {
+    return exposure()
+        .flatMap(exposure -> exposure.advisories().stream().findFirst())
+        .map(
+            worst ->
+                "Worst: %s (%s), %s"
+                    .formatted(
+                        worst.id(),
+                        WhoIsExposed.word(worst.severity()),
+                        worst.fixed().isEmpty() ? "no known fix" : "fixed in " + worst.fixed()))
+        .orElse("");
+  }
+
+  private String uncheckedParts() {
+    return exposure().map(exposure -> String.join(", ", exposure.unchecked())).orElse("");
+  }
+
+  private Optional<Exposure> exposure() {
+    return Optional.ofNullable(product.exposure());
+  }
+
+  /** Whether the end of support is known for anybody. */
+  private boolean hasDates() {
+    return statement(Kind.SUPPORT_UNKNOWN)
+        .filter(each -> !each.share().total().equals(each.share().count()))
+        .isPresent();
+  }
+
+  /** What was looked for, and is true of nobody. */
+  List<String> allClear() {
+    var clear = new ArrayList<String>();
+    if (isNobody(Kind.EXPOSED) && isNobody(Kind.NOT_CHECKED)) {
+      clear.add("No installation has a known vulnerability");
+    }
+    if (isNobody(Kind.LOSING_SUPPORT) && isNobody(Kind.SUPPORT_UNKNOWN)) {
+      clear.add("All installations have support");
+    }
+    return clear;
+  }
+
+  private boolean isNobody(Kind kind) {
+    return statement(kind).filter(each -> each.share().isNobody()).isPresent();
+  }
+
+  /** What nobody has looked at, so that an empty list is no all-clear. Null if there is nothing. */
+  @Nullable String notChecked() {
+    if (exposure().isPresent()) {
+      return hasDates() ? null : "ends of support";
+    }
+    return hasDates() ? "vulnerabilities" : "vulnerabilities and ends of support";
+  }
+}

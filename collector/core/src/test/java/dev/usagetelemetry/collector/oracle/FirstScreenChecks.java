@@ -1,0 +1,164 @@
+package dev.usagetelemetry.collector.oracle;
+
+import dev.usagetelemetry.collector.oracle.Active.Unit;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/** Reads the sentences of the first screen as a person would, and holds each against the world. */
+final class FirstScreenChecks {
+
+  private static final Pattern SENTENCE =
+      Pattern.compile("data-statement=\"(\\w+)\">(.*?)(?: <small>.*?)?</(?:li|p)>");
+
+  private static final Pattern AMOUNT =
+      Pattern.compile(
+          "(?:fewer than (?<few>\\d+) installations"
+              + "|(?<count>\\d+) of (?<all>\\d+) (?<counted>installation|node|start)s?"
+              + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?<unit>installation|node|start)s) (?<what>.*)");
+
+  private final Oracle oracle;
+  private final Verdict verdict;
+  private final Active active;
+  private final Map<String, Predicate<Message>> risks;
+
+  FirstScreenChecks(Oracle oracle) {
+    this.oracle = oracle;
+    this.verdict = oracle.verdict;
+    this.active = oracle.active;
+    var world = oracle.world;
+    Predicate<Message> ended = new ComponentChecks(oracle)::lacksSupport;
+    this.risks =
+        Map.of(
+            "with a known vulnerability",
+            each -> each.exposure().equals("affected"),
+            "out of support",
+            ended,
+            "out of support within 90 days",
+            ended.or(
+                each ->
+                    !world
+                        .releases()
+                        .supportEnds(each.version())
+                        .isAfter(world.last().plusDays(90))));
+  }
+
+  /** Returns the page without these sentences. */
+  String judge(String page) {
+    var sentences = SENTENCE.matcher(page).results().toList();
+    sentences.forEach(this::sentence);
+    if (oracle.product.path("exposure").isObject()) {
+      for (var what : new String[] {"with a known vulnerability", "out of support"}) {
+        verdict.require(
+            active.risk(Unit.INSTALLATIONS, risks.get(what)).least() == 0
+                || sentences.stream().anyMatch(each -> words(each).endsWith(what)),
+            "the first screen lacks",
+            what);
+      }
+    }
+    return SENTENCE.matcher(page).replaceAll(">");
+  }
+
+  private static String words(MatchResult sentence) {
+    return sentence.group(2).replaceAll("<[^>]*>", "");
+  }
+
+  private void sentence(MatchResult sentence) {
+    var words = words(sentence);
+    var amount = AMOUNT.matcher(words);
+    if (!amount.matches()) {
+      allClear(words);
+      return;
+    }
+    var unit = amount.group("unit") == null ? amount.group("counted") : amount.group("unit");
+    var expected =
+        oracle.unit == Unit.INSTALLATIONS
+            ? "installation"
+            : oracle.world.hasIds() ? "node" : "start";
+    verdict.require(unit == null || unit.equals(expected), "another unit", words);
+    var what = amount.group("what");
+    if (what.equals("using a deprecated feature")) {
+      repeatsAFeature(words, number(amount.group("count")), number(amount.group("from")));
+    } else if (what.startsWith("on one of the ")) {
+      var headline = Oracle.find(oracle.product.path("headlines"), "id", "versions.latest");
+      var percent =
+          amount.group("all") == null
+              ? number(amount.group("from")).asDouble(-1)
+              : 100.0 * number(amount.group("count")).asInt() / number(amount.group("all")).asInt();
+      verdict.require(
+          Math.abs(percent - headline.path("number").asDouble(-1)) < 1
+              && Verdict.text(headline, "words").endsWith(what.substring("on ".length())),
+          "not as in figures.json",
+          words);
+    } else if (amount.group("all") != null) {
+      verdict.within(words, number(amount.group("count")), truth(what, oracle.unit));
+      verdict.within(words, number(amount.group("all")), active.all(oracle.unit));
+    } else {
+      var figure = JsonMapper.shared().createObjectNode();
+      figure.set("atMost", number(amount.group("to")));
+      figure.set("fewerThan", number(amount.group("few")));
+      oracle.share(words, number(amount.group("from")), figure, "atMost", of -> truth(what, of));
+    }
+  }
+
+  private Range truth(String what, Unit unit) {
+    return switch (what) {
+      case "not fully checked for vulnerabilities" ->
+          active.group(
+              unit,
+              each -> each.exposure().equals("unknown"),
+              risks.get("with a known vulnerability"));
+      case "with an unknown end of support" ->
+          active.group(
+              unit,
+              risks.get("out of support").negate().and(Message::hasUndatedComponent),
+              risks.get("out of support"));
+      default -> active.risk(unit, Objects.requireNonNull(risks.get(what), what));
+    };
+  }
+
+  /** {@link UseChecks} has judged the figures of each feature. */
+  private void repeatsAFeature(String words, JsonNode count, JsonNode percent) {
+    verdict.require(
+        oracle
+            .product
+            .path("deprecations")
+            .valueStream()
+            .map(feature -> feature.at("/weeks/0"))
+            .anyMatch(
+                week ->
+                    count.isNumber()
+                        ? count.asInt() == week.path("users").asInt(-1)
+                        : percent.isNumber()
+                            ? Math.abs(percent.asDouble() - week.path("percent").asDouble(-9)) < 1
+                            : week.path("fewerThan").isNumber()),
+        "no feature has",
+        words);
+  }
+
+  private void allClear(String words) {
+    Map<String, Predicate<Message>> exceptions =
+        Map.of(
+            "No installation has a known vulnerability",
+            each -> !each.exposure().equals("unaffected"),
+            "All installations have support",
+            risks.get("out of support within 90 days").or(Message::hasUndatedComponent));
+    if (exceptions.containsKey(words)) {
+      verdict.require(
+          active.risk(Unit.INSTALLATIONS, exceptions.get(words)).least() == 0,
+          "a false all-clear",
+          words);
+    } else {
+      verdict.unknown(words);
+    }
+  }
+
+  private static JsonNode number(String digits) {
+    return digits == null ? MissingNode.getInstance() : Verdict.number(digits);
+  }
+}
