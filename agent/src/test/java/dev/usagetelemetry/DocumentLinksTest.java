@@ -35,11 +35,14 @@ class DocumentLinksTest {
   }
 
   @Test
-  void the_index_lists_every_page_itself_or_through_the_index_of_its_folder() throws IOException {
+  void the_users_or_the_contributors_index_lists_every_page_or_the_index_of_its_folder()
+      throws IOException {
     var index = PROJECT.resolve("docs/README.md");
     var unlisted = new HashSet<>(pages());
     unlisted.remove(index);
-    for (var listed : linkedFrom(index)) {
+    var all = new ArrayList<>(linkedFrom(index));
+    all.addAll(linkedFrom(PROJECT.resolve("CONTRIBUTING.md")));
+    for (var listed : all) {
       unlisted.remove(listed);
       var folder = listed.getParent();
       if (listed.endsWith("README.md") && index.getParent().equals(folder.getParent())) {
@@ -49,7 +52,7 @@ class DocumentLinksTest {
       }
     }
 
-    assertThat(unlisted).as("pages that docs/README.md does not lead to").isEmpty();
+    assertThat(unlisted).as("pages that no index leads to").isEmpty();
   }
 
   private static List<Path> linkedFrom(Path page) throws IOException {

@@ -56,6 +56,20 @@ class EventStoreExampleIT {
     assertThat(compared).isEqualTo(2);
   }
 
+  @Test
+  void the_front_page_shows_the_disclosure_and_the_whole_message_of_that_page() throws Exception {
+    var shown =
+        FencedBlock.in(Built.documents().resolveSibling("README.md")).stream()
+            .filter(block -> block.language().equals("text") || block.language().equals("json"))
+            .map(block -> block.text().strip())
+            .toList();
+
+    assertThat(shown).hasSize(2);
+    assertThat(FOLDER.resolve("README.md"))
+        .content()
+        .contains(shown.get(0), shown.get(1) + "\n```");
+  }
+
   private void link(String name, Path target) throws Exception {
     Files.createDirectories(directory.resolve(name).getParent());
     Files.createSymbolicLink(directory.resolve(name), target);

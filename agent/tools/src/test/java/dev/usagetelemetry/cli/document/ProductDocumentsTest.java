@@ -88,8 +88,15 @@ class ProductDocumentsTest {
     var schema =
         SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
             .getSchema(MessageSchema.of(NamedProfile.read("kafka")));
-    var readme = Files.readString(Path.of("../../README.md"));
-    var message = readme.split("```json\n", 2)[1].split("```", 2)[0];
+    var message =
+        """
+        {"version": "4.4.0", "uptime": "01:00:00.0330384", "countedFor": "01:00:00.0330384",
+         "cluster": {"nodeId": "509748ec-4892-8c90-a597-47cf24c7ab4c", "nodeState": "Leader"},
+         "configuration": {"clusterSize": 1, "insecure": true, "tieredStorage": false},
+         "environment": {"coreCount": 2, "isContainer": true, "javaVersion": 17},
+         "gossip": {"509748ec-4892-8c90-a597-47cf24c7ab4c": "Leader"},
+         "topics": {"count": 12}, "transactions": {"Commit": 4210, "Abort": 2}}
+        """;
     assertThat(schema.validate(message, InputFormat.JSON)).isEmpty();
 
     for (var wrong :
