@@ -55,12 +55,6 @@ record Section(Figures.ProductFigures product, Amount.Format format, PageNotes p
     return format.threshold().total(parts.map(each -> requireNonNull(each.number())).toList());
   }
 
-  /** The total, if shares read as "3 of 7" and so repeat it. */
-  @Nullable Figure fewInAll() {
-    var total = total();
-    return total != null && format.isFew(total) ? total : null;
-  }
-
   @Nullable ChartView trend() {
     return product.chart(Topic.TREND).map(chart -> ChartView.of(chart, this)).orElse(null);
   }

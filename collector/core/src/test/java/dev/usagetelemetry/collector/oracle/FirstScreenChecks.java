@@ -84,7 +84,7 @@ final class FirstScreenChecks {
     var what = amount.group("what");
     if (what.equals("using a deprecated feature")) {
       repeatsAFeature(words, number(amount.group("count")), number(amount.group("from")));
-    } else if (what.startsWith("on one of the ")) {
+    } else if (what.startsWith("with every node on one of the ")) {
       var headline = Oracle.find(oracle.product.path("headlines"), "id", "versions.latest");
       var percent =
           amount.group("all") == null
@@ -92,7 +92,7 @@ final class FirstScreenChecks {
               : 100.0 * number(amount.group("count")).asInt() / number(amount.group("all")).asInt();
       verdict.require(
           Math.abs(percent - headline.path("number").asDouble(-1)) < 1
-              && Verdict.text(headline, "words").endsWith(what.substring("on ".length())),
+              && Verdict.text(headline, "words").endsWith(what.substring("with every node on ".length())),
           "not as in figures.json",
           words);
     } else if (amount.group("all") != null) {

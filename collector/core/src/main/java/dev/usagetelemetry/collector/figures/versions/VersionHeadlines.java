@@ -72,7 +72,7 @@ public final class VersionHeadlines {
             Statement.Kind.UP_TO_DATE,
             upToDate.inWholePercent(),
             among.word(),
-            "on " + whichLatest()));
+            "with every node on " + whichLatest()));
   }
 
   private String whichLatest() {
