@@ -45,10 +45,14 @@ record Section(Figures.ProductFigures product, Amount.Format format, PageNotes p
     return headline("installations").filter(each -> each.number() == null).isPresent();
   }
 
-  /** All active installations, of which the shares are; null if only a range is known. */
+  /**
+   * All active installations, of which the shares are; null if only a range is known, or the shares
+   * are of nodes.
+   */
   @Nullable Figure total() {
     var lasting = installations();
-    if (lasting == null || lasting.number() == null || lasting.atMost() != null) {
+    var areNodes = product.statements().stream().anyMatch(each -> each.among().equals("nodes"));
+    if (lasting == null || lasting.number() == null || lasting.atMost() != null || areNodes) {
       return null;
     }
     var parts = Stream.concat(Stream.of(lasting), headline("tests").stream());

@@ -92,7 +92,8 @@ final class FirstScreenChecks {
               : 100.0 * number(amount.group("count")).asInt() / number(amount.group("all")).asInt();
       verdict.require(
           Math.abs(percent - headline.path("number").asDouble(-1)) < 1
-              && Verdict.text(headline, "words").endsWith(what.substring("with every node on ".length())),
+              && Verdict.text(headline, "words")
+                  .endsWith(what.substring("with every node on ".length())),
           "not as in figures.json",
           words);
     } else if (amount.group("all") != null) {

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.LongNode;
 
 /**
  * Judges exposure, support and the inventory. An installation has a risk if any of its nodes has.
@@ -353,9 +354,15 @@ final class RiskChecks {
     verdict.between("stopped reporting", row.get(6), 0, (double) silent);
     verdict.within("security unknown", row.get(7), nodes(each -> each.value(INSECURE) == null));
     verdict.within("out of support", row.get(8), nodes(components::lacksSupport));
+    // A risk counts the short-lived nodes of their worst day, and the other answers give way.
     verdict.within(
+        "out of support or unknown",
+        LongNode.valueOf(row.get(8).asLong(0) + row.get(9).asLong(0)),
+        nodes(each -> each.hasUndatedComponent() || components.lacksSupport(each)));
+    verdict.between(
         "support unknown",
         row.get(9),
-        nodes(each -> each.hasUndatedComponent() && !components.lacksSupport(each)));
+        0,
+        nodes(each -> each.hasUndatedComponent() && !components.lacksSupport(each)).most());
   }
 }
