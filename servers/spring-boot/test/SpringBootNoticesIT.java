@@ -15,23 +15,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The Tomcat inside an application. {@code -Dit.advisories=PATH} takes OSV's export in place of the
- * record here.
+ * The Tomcat and the Spring Framework inside an application. {@code -Dit.advisories=PATH} takes
+ * OSV's export in place of the records here.
  */
 class SpringBootNoticesIT {
 
-  private static final String RECORD =
+  private static final String RECORDS =
       """
-      {"id": "CVE-2024-34750", "database_specific": {"severity": "HIGH"},
+      [{"id": "CVE-2024-34750", "database_specific": {"severity": "HIGH"},
        "affected": [{"package": {"ecosystem": "Maven", "name": "org.apache.tomcat.embed:tomcat-embed-core"},
-        "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "10.1.0-M1"}, {"fixed": "10.1.25"}]}]}]}
+        "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "10.1.0-M1"}, {"fixed": "10.1.25"}]}]}]},
+       {"id": "CVE-2024-38816", "database_specific": {"severity": "HIGH"},
+       "affected": [{"package": {"ecosystem": "Maven", "name": "org.springframework:spring-webmvc"},
+        "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "6.1.0"}, {"fixed": "6.1.13"}]}]}]}]
       """;
 
   @TempDir Path directory;
 
   @Test
-  void it_logs_the_advisory_of_its_tomcat_once_and_counts_as_exposed() throws Exception {
-    var records = Files.writeString(directory.resolve("osv.json"), RECORD).toString();
+  void it_logs_the_advisories_of_a_component_and_a_library_once_and_says_what_it_has_not_checked()
+      throws Exception {
+    var records = Files.writeString(directory.resolve("osv.json"), RECORDS).toString();
     var jars =
         Artifacts.classPath(
             "spring-boot-web-3.2.5", "org.springframework.boot:spring-boot-starter-web:3.2.5");
@@ -52,15 +56,22 @@ class SpringBootNoticesIT {
       collector.awaitMessages(3);
 
       assertThat(OurLines.complaints(process.console()))
-          .filteredOn(line -> line.contains("Tomcat"))
-          .singleElement()
-          .asString()
-          .containsPattern(
-              "Apache Tomcat 10\\.1\\.20\\.0 is affected by .* Version 10\\.1\\.\\d+ fixes");
-      assertThat(Files.readString(collector.publish("--advisories=" + records)))
-          .containsPattern("<div class=\"headlines\">\\s*<p data-answer=\"exposed\"><b>[1-9]")
-          .containsPattern("<td>CVE-2024-34750</td>.*<td>Apache Tomcat</td><td>10.1.25</td>")
-          .contains("no scanner of dependencies");
+          .satisfiesOnlyOnce(
+              line ->
+                  assertThat(line)
+                      .containsPattern(
+                          "Apache Tomcat 10\\.1\\.20\\.0 is affected by .* Version 10\\.1\\.\\d+ fixes"))
+          .satisfiesOnlyOnce(
+              line ->
+                  assertThat(line)
+                      .containsPattern(
+                          "Spring 6\\.1\\.6 is affected by .* filed under org\\.springframework:spring-web"))
+          .satisfiesOnlyOnce(
+              line -> assertThat(line).containsPattern("not checked: .*Jackson 2\\.15\\.4"));
+      var page = Files.readString(collector.publish("--advisories=" + records));
+      assertThat(page.replaceAll("(<[^>]*>|\\s)+", " "))
+          .containsPattern("CVE-2024-34750 .{0,200}Apache Tomcat .{0,200}10\\.1\\.25")
+          .contains("CVE-2024-38816");
     }
   }
 }

@@ -150,7 +150,7 @@ class SpringBootOthersIT {
   }
 
   @Test
-  void of_two_deployed_applications_the_older_spring_boot_counts_until_it_is_removed()
+  void of_two_deployed_applications_each_spring_boot_counts_until_it_is_removed()
       throws IOException {
     var newest = TestedVersions.newest("spring-boot");
     var tomcat = new Tomcat(Run.newest("tomcat"), directory).deploy("old", archive("3.4.5"));
@@ -159,10 +159,13 @@ class SpringBootOthersIT {
         var process = tomcat.start(tomcat.command().agent(QuickSettings.reportingTo(receiver)))) {
       tomcat.deploy("new", later);
       process.awaitOnConsole("new.war] has finished");
-      receiver.awaitNext("{webApplications: {count: 2}, components: {springBoot: '3.4.5'}}");
+      receiver.awaitNext(
+          "{webApplications: {count: 2}, components: {springBoot: '3.4.5', springBootCopy2: '%s'}}"
+              .formatted(newest));
 
       tomcat.undeploy("old");
-      receiver.awaitNext("{components: {springBoot: '%s'}}".formatted(newest));
+      var alone = receiver.awaitNext("{components: {springBoot: '%s'}}".formatted(newest));
+      assertThat(alone.at("/components").has("springBootCopy2")).isFalse();
     }
   }
 

@@ -40,7 +40,7 @@ class TomcatNoticesIT {
 
   private static final String AFFECTED =
       "Apache Tomcat 10\\.1\\.30\\.0 is affected by \\d+ advisor\\w+; the most severe is CVE-[-\\d]+"
-          + " \\(critical\\)\\. Version 10\\.1\\.\\d+ fixes (it|them)";
+          + " \\(critical\\)\\. It is filed under org\\.apache\\.tomcat.+\\. Version 10\\.1\\.\\d+ fixes (it|them)";
 
   private static final String QUICKLY = "first-report=PT1S,interval=PT1S";
 
@@ -61,13 +61,15 @@ class TomcatNoticesIT {
 
       var lines = OurLines.complaints(tomcat.log());
       System.out.println(String.join("\n", lines));
-      assertThat(lines).hasSize(2);
+      assertThat(lines).hasSize(3);
       assertThat(lines.get(0))
           .matches("Usage telemetry: " + AFFECTED + "\\. A distributor's build may have fixes .*");
       assertThat(lines.get(1)).endsWith("Apache Tomcat 10.1.59 is available in place of 10.1.30.0");
+      assertThat(lines.get(2)).endsWith("not checked: the support of Apache Tomcat 10.1.30.0");
       assertThat(tomcat.log()).contains("unless you set USAGE_TELEMETRY_NOTICES=false");
       assertThat(command("status", process.pidOfJvm()).out())
-          .containsPattern("Notice +" + AFFECTED);
+          .containsPattern("Notice +" + AFFECTED)
+          .containsPattern("Scope +not checked: the support of Apache Tomcat");
       assertThat((Integer) attribute(process, "Advisories")).isPositive();
       assertThat(attribute(process, "Severity")).isEqualTo("critical");
       var asked = command("notices", "tomcat", "10.1.30.0", "--endpoint", collector.url());

@@ -2,7 +2,11 @@ package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.artifact.ShadedJar;
+import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.AgentPromises;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,6 +62,21 @@ class VertxIT extends ServerTrial<EmbeddedProgram> {
       node.server().user(0).send("GET", "/");
       node.awaitNext("{configuration: {insecure: false}, servers: {count: 2, secureCount: 1}}");
       node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void a_shaded_netty_that_has_lost_its_version_is_still_a_component() throws Exception {
+    var version = TestedVersions.newest("vertx");
+    var folder = Files.createDirectory(directory.resolve("shaded"));
+    var jar = ShadedJar.of(ServerFiles.of("vertx", version), folder.resolve("shop.jar"));
+    try (var files = FileSystems.newFileSystem(jar)) {
+      Files.delete(files.getPath("META-INF/io.netty.versions.properties"));
+      Files.delete(files.getPath("META-INF/maven/io.netty/netty-transport/pom.properties"));
+    }
+    var program = new EmbeddedProgram("vertx", Run.of(version), directory, folder, false);
+    try (var node = RunningServer.start(program)) {
+      node.awaitNext("{version: '%s', components: {netty: '0.0.0'}}".formatted(version));
     }
   }
 

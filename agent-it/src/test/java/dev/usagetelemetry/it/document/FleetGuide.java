@@ -33,7 +33,8 @@ public final class FleetGuide implements AutoCloseable {
   private static final Pattern VARIABLE = Pattern.compile("(?m)^ENV (\\w+)=\"?(.*?)\"?$");
 
   private static final Pattern NOTICE =
-      Pattern.compile(" is affected by |: support for | is available in place of ");
+      Pattern.compile(
+          " is affected by |: support for | is available in place of |: (not )?checked: | of these notices");
   private static final String ADVISORY =
       """
       {"id": "CVE-2026-1", "database_specific": {"severity": "HIGH"}, "affected": [{

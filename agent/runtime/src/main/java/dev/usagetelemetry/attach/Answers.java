@@ -199,6 +199,8 @@ public final class Answers {
   private static void notices(TelemetryStatus status, JsonGenerator answer) {
     answer.writeObjectPropertyStart("notices").writeArrayPropertyStart("lines");
     status.getNotices().lines().forEach(answer::writeString);
+    answer.writeEndArray().writeArrayPropertyStart("scope");
+    status.reporting().notices().scope().forEach(line -> answer.writeString(line.body()));
     answer.writeEndArray();
     var advisories = status.getAdvisories();
     if (advisories != null) {

@@ -11,9 +11,6 @@ import java.util.regex.Pattern;
  */
 final class DistributorBuilds {
 
-  /** It names nobody, and every collector takes it for a version without a place. */
-  private static final String MARK = "+build";
-
   /** Where the packages of Debian, Fedora, SUSE and their relatives put jars. */
   private static final Pattern PLACE = Pattern.compile("file:.*/usr/share/(java|maven-repo)/.*");
 
@@ -35,7 +32,7 @@ final class DistributorBuilds {
     }
     return VersionText.find(text)
         .filter(version -> PlacedVersion.of(version).isPresent())
-        .map(version -> version + MARK)
+        .map(version -> version + VersionText.BUILD)
         .filter(StringShape.VERSION::fits)
         .orElse(text);
   }

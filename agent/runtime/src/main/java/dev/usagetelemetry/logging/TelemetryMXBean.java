@@ -38,7 +38,10 @@ public interface TelemetryMXBean {
   /** The notices that hold now, one in a line; empty if there are none. */
   String getNotices();
 
-  /** How many advisories affect this version or a component; null if that is not known. */
+  /**
+   * How many advisories affect this version, a component or a library. It is 0 only if each of them
+   * was checked; null if none was found, but one of them was not checked.
+   */
   @Nullable Integer getAdvisories();
 
   /** That of the most severe one, such as {@code critical}; empty if none is known. */

@@ -11,6 +11,12 @@ import java.util.regex.Pattern;
  */
 public final class VersionText {
 
+  /**
+   * Follows the numbers of a version that is not the release with these numbers. It names nobody,
+   * and every collector takes such a version for one without a place.
+   */
+  public static final String BUILD = "+build";
+
   /** A longer text is not a version, whatever it begins with. */
   private static final int LONGEST = 200;
 

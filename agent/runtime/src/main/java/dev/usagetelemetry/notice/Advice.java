@@ -2,8 +2,8 @@ package dev.usagetelemetry.notice;
 
 import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,33 +12,88 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fixed how many advisories of the running version it fixes
  * @param added how many others it has
+ * @param nearer null unless a nearer version is as good, apart from its support
  */
-public record Advice(PlacedVersion version, int fixed, int added) {
+public record Advice(PlacedVersion version, int fixed, int added, @Nullable Nearer nearer) {
+
+  /** A smaller step, for a team that cannot change its release line at once. */
+  record Nearer(PlacedVersion version, Support support) {}
+
+  /**
+   * A later version that fixes at least one advisory.
+   *
+   * @param flaws what speaks against the version itself, the weightiest first
+   */
+  private record Candidate(Advice advice, List<Integer> flaws, Support support) {}
 
   /** Each is held against all ranges. Real answers name a few hundred at most. */
   private static final int MOST_TRIED = 1_000;
 
   /**
-   * The nearest later version without a known advisory, in a supported line if there is one. If
-   * each has some, those with the least severe ones count.
+   * The nearest later version without a known advisory, in a line whose support lasts if there is
+   * one. If each has some, those with the least severe ones count.
    *
    * @param own the advisories of the running version
    * @return null if no version is known to fix any of them
    */
   static @Nullable Advice of(
       Notices notices, PlacedVersion running, List<Advisory> own, LocalDate today) {
-    Advice best = null;
-    var lowest = new int[0];
+    Candidate nearest = null;
+    Candidate best = null;
     for (var version : laterVersions(notices, running)) {
       var left = (int) own.stream().filter(advisory -> advisory.affects(version)).count();
+      if (left == own.size()) {
+        continue;
+      }
       var all = notices.known().stream().filter(advisory -> advisory.affects(version)).toList();
-      var drawbacks = drawbacks(notices, version, all, today);
-      if (left < own.size() && (best == null || isLower(drawbacks, lowest))) {
-        best = new Advice(version, own.size() - left, all.size() - left);
-        lowest = drawbacks;
+      var next =
+          new Candidate(
+              new Advice(version, own.size() - left, all.size() - left, null),
+              flaws(notices, version, all),
+              notices.supportOf(version));
+      if (best == null || isLower(next.flaws(), best.flaws())) {
+        nearest = next;
+        best = next;
+      } else if (next.flaws().equals(best.flaws())
+          && rank(next.support(), today) < rank(best.support(), today)) {
+        best = next;
       }
     }
-    return best;
+    return best == null || nearest == null ? null : best.advice().orNearer(nearest);
+  }
+
+  private Advice orNearer(Candidate nearest) {
+    var other = nearest.advice();
+    return other.version.equals(version) || other.fixed != fixed
+        ? this
+        : new Advice(version, fixed, added, new Nearer(other.version, nearest.support()));
+  }
+
+  /**
+   * The advice as a sentence.
+   *
+   * @param advisories how many affect the running version
+   */
+  String describe(int advisories, LocalDate today) {
+    var all = advisories == 1 ? "it" : "them";
+    return "Version "
+        + version
+        + " fixes "
+        + (fixed == advisories ? all : fixed + " of them")
+        + (added == 0 ? "" : ", but has " + added + " of its own")
+        + (nearer == null
+            ? ""
+            : ". So does "
+                + nearer.version()
+                + ", whose support "
+                + drawback(nearer.support(), today));
+  }
+
+  private static String drawback(Support support, LocalDate today) {
+    if (support.hasEnded(today)) {
+      return "has ended";
+    }
+    return support instanceof Support.Ends ends ? "ends on " + ends.day() : "is not known";
   }
 
   /** Only a version that the answer names is known to exist. The nearest first. */
@@ -53,29 +108,29 @@ public record Advice(PlacedVersion version, int fixed, int added) {
         .toList();
   }
 
-  /** What speaks against a version, the weightiest first. */
-  private static int[] drawbacks(
-      Notices notices, PlacedVersion version, List<Advisory> advisories, LocalDate today) {
-    var bySeverity =
-        Stream.of(Severity.values())
-            .mapToInt(
-                severity ->
-                    (int) advisories.stream().filter(each -> each.severity() == severity).count());
-    var support = notices.supportOf(version);
-    return IntStream.concat(
-            bySeverity,
-            IntStream.of(
-                notices.isUnclear(version) ? 1 : 0,
-                version.isPreview() ? 1 : 0,
-                support != null && support.hasEnded(today) ? 1 : 0,
-                support == null ? 1 : 0))
-        .toArray();
+  private static List<Integer> flaws(
+      Notices notices, PlacedVersion version, List<Advisory> advisories) {
+    var flaws = new ArrayList<Integer>();
+    for (var severity : Severity.values()) {
+      flaws.add((int) advisories.stream().filter(each -> each.severity() == severity).count());
+    }
+    flaws.add(notices.isUnclear(version) ? 1 : 0);
+    flaws.add(version.isPreview() ? 1 : 0);
+    return flaws;
   }
 
-  private static boolean isLower(int[] one, int[] other) {
-    for (var at = 0; at < one.length; at++) {
-      if (one[at] != other[at]) {
-        return one[at] < other[at];
+  /** Lower is better. A line without dates may last, but one that ends soon does not. */
+  private static int rank(Support support, LocalDate today) {
+    if (support.endsSoon(today)) {
+      return support.hasEnded(today) ? 3 : 2;
+    }
+    return support.lasts(today) ? 0 : 1;
+  }
+
+  private static boolean isLower(List<Integer> one, List<Integer> other) {
+    for (var at = 0; at < one.size(); at++) {
+      if (!one.get(at).equals(other.get(at))) {
+        return one.get(at) < other.get(at);
       }
     }
     return false;

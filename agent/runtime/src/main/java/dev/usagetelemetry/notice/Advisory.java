@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A vulnerability and the versions that have it.
  *
  * @param id such as {@code CVE-2025-24813}; empty if it has none of a known shape
+ * @param packages their URLs as the answer has them, which only {@link PackageNames} may show
  */
-public record Advisory(String id, Severity severity, List<Range> ranges) {
+public record Advisory(String id, Severity severity, List<Range> ranges, List<String> packages) {
 
   static final Comparator<Advisory> WORST_FIRST =
       Comparator.comparing(Advisory::severity).thenComparing(advisory -> advisory.id().isEmpty());

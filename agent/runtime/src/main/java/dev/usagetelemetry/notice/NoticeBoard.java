@@ -1,5 +1,6 @@
 package dev.usagetelemetry.notice;
 
+import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.report.RunningVersion;
 import dev.usagetelemetry.version.PlacedVersion;
@@ -10,18 +11,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what is known about the versions of a server and its components, and says each change once.
+ * Keeps what is known about the versions of a server, its components and its libraries, and says
+ * each change once.
  */
 public final class NoticeBoard {
 
-  /** For all components together, beside the server's own three. */
-  private static final int MOST_LINES_OF_COMPONENTS = 4;
+  /** In the log, for all components and libraries together, beside the server's own three. */
+  private static final int MOST_LINES_OF_PARTS = 4;
 
   private static final String REMARK = ". " + Standing.BY_NUMBER;
 
@@ -32,10 +35,23 @@ public final class NoticeBoard {
   /** Used only by the agent's thread. */
   private final List<String> said = new ArrayList<>(3);
 
-  private volatile Standing answered = Standing.UNKNOWN;
+  private volatile Known known;
 
-  /** By their names, the one with the most severe advisory first. */
-  private volatile List<Map.Entry<String, Standing>> components = List.of();
+  /** A version that runs, with what is known about it. */
+  private record Verdict(RunningVersion running, Standing standing) {}
+
+  /**
+   * What the last answer has said.
+   *
+   * @param parts the components and libraries, the one with the most severe advisory first
+   */
+  private record Known(Answer answer, Verdict server, List<Verdict> parts) {}
+
+  private enum Answer {
+    NONE_YET,
+    WITHOUT_NOTICES,
+    WITH_NOTICES
+  }
 
   /**
    * Knows only what the jar says.
@@ -47,40 +63,41 @@ public final class NoticeBoard {
     this.product = product;
     this.supportEnds = supportEnds;
     this.clock = clock;
+    var server = new RunningVersion("", product, "", List.of());
+    this.known = new Known(Answer.NONE_YET, new Verdict(server, Standing.NOT_CHECKED), List.of());
   }
 
   /**
    * Takes the answer to a message in place of the one before, so that nothing stale stays.
    *
-   * @param version of the server; empty if it is not known
+   * @param inside the components and libraries
    */
-  public void answered(Optional<Notices> notices, String version, List<RunningVersion> inside) {
-    var found = new ArrayList<Map.Entry<String, Standing>>();
-    for (var each : inside) {
-      var own = notices.map(all -> all.components().get(each.id()));
-      if (own.isPresent()) {
-        found.add(Map.entry(each.name(), about(own.get(), each.version())));
-      } else if (notices.isPresent() && each.version().isEmpty()) {
-        // The message has not named it, so the answer cannot clear it.
-        found.add(Map.entry(each.name(), Standing.UNKNOWN));
-      }
-    }
-    found.sort(Comparator.comparing(each -> worst(each.getValue())));
-    components = List.copyOf(found);
-    answered = notices.map(all -> about(all, version)).orElse(Standing.UNKNOWN);
+  public void answered(
+      Optional<Notices> notices, RunningVersion server, List<RunningVersion> inside) {
+    var parts =
+        inside.stream()
+            .map(each -> verdict(notices.map(all -> all.components().get(each.id())), each))
+            .sorted(Comparator.comparing(NoticeBoard::worst))
+            .toList();
+    var named = new RunningVersion(server.id(), product, server.version(), server.packages());
+    known =
+        new Known(
+            notices.isPresent() ? Answer.WITH_NOTICES : Answer.WITHOUT_NOTICES,
+            verdict(notices, named),
+            parts);
   }
 
-  private Standing about(Notices notices, String version) {
-    return PlacedVersion.ofServer(version)
-        .map(placed -> notices.about(placed, today()))
-        .orElse(Standing.UNKNOWN);
+  private Verdict verdict(Optional<Notices> notices, RunningVersion running) {
+    return new Verdict(
+        running,
+        PlacedVersion.ofServer(running.version())
+            .flatMap(placed -> notices.map(own -> own.about(placed, today())))
+            .orElse(Standing.NOT_CHECKED));
   }
 
-  private static Severity worst(Standing of) {
-    var advisories = of.advisories();
-    return advisories == null || advisories.isEmpty()
-        ? Severity.UNKNOWN
-        : advisories.get(0).severity();
+  private static Severity worst(Verdict verdict) {
+    var advisories = verdict.standing().exposure().advisories();
+    return advisories.isEmpty() ? Severity.UNKNOWN : advisories.get(0).severity();
   }
 
   private LocalDate today() {
@@ -89,52 +106,120 @@ public final class NoticeBoard {
 
   /** That of the server itself. */
   public Standing standing() {
-    return answered.orSupportedUntil(supportEnds, today());
+    return server(known).standing();
   }
 
-  /**
-   * Those of the server and of its components, each id once, the most severe first.
-   *
-   * @return null if none is known, but there may be some
-   */
-  public @Nullable List<Advisory> advisories() {
-    var parts = new ArrayList<>(List.of(answered));
-    components.forEach(each -> parts.add(each.getValue()));
-    var all = new ArrayList<Advisory>();
-    parts.forEach(part -> Optional.ofNullable(part.advisories()).ifPresent(all::addAll));
-    all.sort(Advisory.WORST_FIRST);
+  private Verdict server(Known now) {
+    var answered = now.server();
+    return new Verdict(
+        answered.running(), answered.standing().orSupportedUntil(supportEnds, today()));
+  }
+
+  private List<Verdict> all(Known now) {
+    return Stream.concat(Stream.of(server(now)), now.parts().stream()).toList();
+  }
+
+  /** That of the server with all its parts, each id once. It is clear only if each of them is. */
+  public Exposure exposure() {
+    var each = all(known).stream().map(verdict -> verdict.standing().exposure()).toList();
+    var advisories = new ArrayList<Advisory>();
+    each.forEach(exposure -> advisories.addAll(exposure.advisories()));
+    advisories.sort(Advisory.WORST_FIRST);
     var ids = new HashSet<String>();
-    all.removeIf(each -> !each.id().isEmpty() && !ids.add(each.id()));
-    var isKnown =
-        parts.get(0).advisories() != null && parts.stream().allMatch(Standing::isComplete);
-    return all.isEmpty() && !isKnown ? null : all;
+    advisories.removeIf(advisory -> !advisory.id().isEmpty() && !ids.add(advisory.id()));
+    var isComplete =
+        each.stream()
+            .allMatch(
+                exposure ->
+                    exposure instanceof Exposure.Affected affected
+                        ? affected.isComplete()
+                        : exposure == Exposure.NoFinding.CLEAR);
+    if (advisories.isEmpty()) {
+      return isComplete ? Exposure.NoFinding.CLEAR : Exposure.NoFinding.NOT_CHECKED;
+    }
+    return new Exposure.Affected(advisories, isComplete, null);
   }
 
-  /**
-   * What holds today, whether it has been said or not. A component's newer release is no news: it
-   * comes with one of the server.
-   */
+  /** What needs attention today, whether it has been said or not. */
   public List<LogText> lines() {
-    var inside = new ArrayList<LogText>();
-    for (var each : components) {
-      each.getValue().aboutAdvisories(each.getKey(), REMARK).ifPresent(inside::add);
-    }
-    for (var each : components) {
-      each.getValue().aboutSupport(each.getKey(), today()).ifPresent(inside::add);
-    }
-    var lines = new ArrayList<>(standing().lines(product, REMARK, today()));
-    lines.addAll(inside.subList(0, Math.min(inside.size(), MOST_LINES_OF_COMPONENTS)));
-    return lines;
+    var now = known;
+    return Stream.concat(linesOfServer(now).stream(), linesOfParts(now).stream()).toList();
+  }
+
+  private List<LogText> linesOfServer(Known now) {
+    var server = server(now);
+    return server.standing().lines(server.running(), REMARK, today());
+  }
+
+  /** A newer release of a part is no news: it comes with one of the server. */
+  private List<LogText> linesOfParts(Known now) {
+    return Stream.concat(
+            now.parts().stream()
+                .map(each -> each.standing().aboutAdvisories(each.running(), REMARK, today())),
+            now.parts().stream().map(each -> each.standing().aboutSupport(each.running(), today())))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /**
-   * Says what is new. An answer without notices is no change, so nothing is repeated after it.
+   * What {@link #lines} is silent about: one line for what was checked and is clear, and one for
+   * what was not checked. There are none before the first answer.
+   */
+  public List<LogText> scope() {
+    var now = known;
+    if (now.answer() == Answer.NONE_YET) {
+      return List.of();
+    }
+    var all = all(now);
+    var clear =
+        Stream.of(
+            clause(
+                "no known advisory affects ",
+                all,
+                each -> each.exposure() == Exposure.NoFinding.CLEAR),
+            clause("support goes on for ", all, each -> each.support().lasts(today())));
+    var notChecked =
+        Stream.of(
+            clause(
+                "the advisories of ",
+                all,
+                each -> each.exposure() == Exposure.NoFinding.NOT_CHECKED),
+            clause("the support of ", all, each -> each.support() == Support.Undated.NOT_CHECKED));
+    return Stream.of(line(LogLine.CHECKED, clear), line(LogLine.NOT_CHECKED, notChecked))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<String> clause(
+      String beginning, List<Verdict> all, Predicate<Standing> holds) {
+    var names =
+        all.stream()
+            .filter(each -> holds.test(each.standing()))
+            .map(each -> each.running().describe())
+            .collect(Collectors.joining(", "));
+    return names.isEmpty() ? Optional.empty() : Optional.of(beginning + names);
+  }
+
+  private static Optional<LogText> line(LogLine line, Stream<Optional<String>> clauses) {
+    var text = clauses.flatMap(Optional::stream).collect(Collectors.joining("; "));
+    return text.isEmpty() ? Optional.empty() : Optional.of(line.with(text));
+  }
+
+  /**
+   * Says what is new. After an answer without notices, what was said before is not repeated.
    *
    * @param log tells whether a line was shown
    */
   public void sayChanges(Predicate<LogText> log) {
-    var lines = lines();
-    if (answered.version() != null || !components.isEmpty()) {
+    var now = known;
+    var lines = new ArrayList<>(linesOfServer(now));
+    var ofParts = linesOfParts(now);
+    lines.addAll(ofParts.subList(0, Math.min(ofParts.size(), MOST_LINES_OF_PARTS)));
+    if (ofParts.size() > MOST_LINES_OF_PARTS) {
+      lines.add(LogLine.MORE_NOTICES.with(String.valueOf(ofParts.size() - MOST_LINES_OF_PARTS)));
+    }
+    lines.addAll(scope());
+    if (now.answer() == Answer.WITH_NOTICES) {
       said.retainAll(lines.stream().map(LogText::toString).toList());
     }
     for (var line : lines) {

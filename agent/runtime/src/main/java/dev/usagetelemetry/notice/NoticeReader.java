@@ -140,9 +140,14 @@ public final class NoticeReader {
   private Optional<Line> line() {
     var values = scalars();
     var ends = date(values.getOrDefault("supportEnds", ""));
-    var supported = values.getOrDefault("supported", "");
-    var isKnown = ends != null || supported.equals("true") || supported.equals("false");
-    var support = isKnown ? new Support(ends, supported.equals("false")) : null;
+    Support support =
+        ends != null
+            ? new Support.Ends(ends)
+            : switch (values.getOrDefault("supported", "")) {
+              case "true" -> Support.Undated.GOES_ON;
+              case "false" -> Support.Undated.ENDED;
+              default -> Support.Undated.NOT_CHECKED;
+            };
     return Optional.ofNullable(version(values, "line"))
         .map(numbers -> new Line(numbers, version(values, "latest"), support));
   }
@@ -150,9 +155,15 @@ public final class NoticeReader {
   private Optional<Advisory> advisory() {
     var values = new HashMap<String, String>();
     List<Range> ranges = null;
+    var packages = new ArrayList<String>();
     for (var key = json.nextName(); key != null; key = json.nextName()) {
-      if (json.nextToken() == JsonToken.START_ARRAY && key.equals("ranges")) {
+      var isArray = json.nextToken() == JsonToken.START_ARRAY;
+      if (isArray && key.equals("ranges")) {
         ranges = entries(this::range, true);
+      } else if (isArray && key.equals("packages")) {
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+          packages.add(scalar());
+        }
       } else {
         values.put(key, scalar());
       }
@@ -160,7 +171,10 @@ public final class NoticeReader {
     var id = values.getOrDefault("id", "");
     var severity = Severity.of(values.getOrDefault("severity", ""));
     return Optional.ofNullable(ranges)
-        .map(all -> new Advisory(ID.matcher(id).matches() ? id : "", severity, all));
+        .map(
+            all ->
+                new Advisory(
+                    ID.matcher(id).matches() ? id : "", severity, all, List.copyOf(packages)));
   }
 
   /** Without a bound that cannot be read, the range would affect too many versions. */

@@ -10,13 +10,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an endpoint says about all versions of a product. It has no place for a free text.
+ * What an endpoint says about all versions of a product. It has no place for a text that is shown
+ * as it is.
  *
  * @param endedBefore no earlier version has support, unless a line says so
  * @param advisories null if it says nothing about any
  * @param isComplete false if there are more advisories or affected versions than these
  * @param unclear the versions for which alone that is so
- * @param components by the ids of their profiles, which are only looked up and never shown
+ * @param components by the ids of their profiles and the keys of libraries, which are only looked
+ *     up and never shown
  */
 public record Notices(
     List<Line> lines,
@@ -26,14 +28,22 @@ public record Notices(
     List<Advisory.Range> unclear,
     Map<String, Notices> components) {
 
-  /** The versions that begin with some numbers. What is not known about them is null. */
-  public record Line(
-      PlacedVersion numbers, @Nullable PlacedVersion latest, @Nullable Support support) {}
+  /** The versions that begin with some numbers. Their latest release may be unknown. */
+  public record Line(PlacedVersion numbers, @Nullable PlacedVersion latest, Support support) {}
 
   /** What they mean for one version on a day. */
   public Standing about(PlacedVersion version, LocalDate today) {
+    var newer =
+        linesOf(version).stream()
+            .flatMap(line -> Stream.ofNullable(line.latest()))
+            .findFirst()
+            .filter(latest -> version.isBefore(latest) && !version.mayStandFor(latest));
+    return new Standing(exposureOf(version, today), supportOf(version), newer.orElse(null));
+  }
+
+  private Exposure exposureOf(PlacedVersion version, LocalDate today) {
     var found = new ArrayList<Advisory>();
-    var isCertain = isComplete && !isUnclear(version);
+    var isCertain = advisories != null && isComplete && !isUnclear(version);
     for (var advisory : known()) {
       if (advisory.splits(version)) {
         isCertain = false;
@@ -41,17 +51,12 @@ public record Notices(
         found.add(advisory);
       }
     }
+    if (found.isEmpty()) {
+      return isCertain ? Exposure.NoFinding.CLEAR : Exposure.NoFinding.NOT_CHECKED;
+    }
     found.sort(Advisory.WORST_FIRST);
-    var latest =
-        linesOf(version).stream().flatMap(line -> Stream.ofNullable(line.latest())).findFirst();
-    return new Standing(
-        version,
-        latest.filter(each -> version.isBefore(each) && !version.mayStandFor(each)).orElse(null),
-        supportOf(version),
-        // None of an incomplete list is not none.
-        (isCertain && advisories != null) || !found.isEmpty() ? List.copyOf(found) : null,
-        isCertain,
-        found.isEmpty() ? null : Advice.of(this, version, found, today));
+    return new Exposure.Affected(
+        List.copyOf(found), isCertain, Advice.of(this, version, found, today));
   }
 
   List<Advisory> known() {
@@ -62,12 +67,14 @@ public record Notices(
     return unclear.stream().anyMatch(range -> range.has(version) || range.splits(version));
   }
 
-  @Nullable Support supportOf(PlacedVersion version) {
+  Support supportOf(PlacedVersion version) {
     var own = linesOf(version);
-    var stated = own.isEmpty() ? null : own.get(0).support();
+    if (!own.isEmpty()) {
+      return own.get(0).support();
+    }
     var isTooOld =
         endedBefore != null && version.isBefore(endedBefore) && !version.mayStandFor(endedBefore);
-    return own.isEmpty() && isTooOld ? new Support(null, true) : stated;
+    return isTooOld ? Support.Undated.ENDED : Support.Undated.NOT_CHECKED;
   }
 
   /** The narrowest first. */

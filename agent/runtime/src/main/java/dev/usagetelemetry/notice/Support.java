@@ -1,18 +1,39 @@
 package dev.usagetelemetry.notice;
 
 import java.time.LocalDate;
-import org.jspecify.annotations.Nullable;
 
-/**
- * How long a version gets fixes.
- *
- * @param ends the first day without support; null if no day is known
- * @param hasEndedUndated whether it has ended on a day that is not known
- */
-public record Support(@Nullable LocalDate ends, boolean hasEndedUndated) {
+/** How long a version gets fixes. */
+public sealed interface Support {
 
-  /** Whether there is none on a day. */
-  public boolean hasEnded(LocalDate day) {
-    return ends == null ? hasEndedUndated : !ends.isAfter(day);
+  /** For how many days the end of support is announced. */
+  int SOON = 90;
+
+  /**
+   * Support that ends, or has ended, on a known day.
+   *
+   * @param day the first day without support
+   */
+  record Ends(LocalDate day) implements Support {}
+
+  /** What is known without a date. */
+  enum Undated implements Support {
+    GOES_ON,
+    ENDED,
+    NOT_CHECKED
+  }
+
+  /** Whether there is known to be none on a day. */
+  default boolean hasEnded(LocalDate today) {
+    return this instanceof Ends ends ? !ends.day().isAfter(today) : this == Undated.ENDED;
+  }
+
+  /** Whether it has ended, or ends so soon that the log says it. */
+  default boolean endsSoon(LocalDate today) {
+    return hasEnded(today.plusDays(SOON));
+  }
+
+  /** Whether it is known to go on for longer than that. */
+  default boolean lasts(LocalDate today) {
+    return this != Undated.NOT_CHECKED && !endsSoon(today);
   }
 }

@@ -1,6 +1,8 @@
 package dev.usagetelemetry.report;
 
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.version.PlacedVersion;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  *       in three stood out among ten thousand (docs/decisions/0011).
  *   <li>Uptime is rounded down to the hour, the time that counts cover to the nearest.
  *   <li>A version keeps its first three numbers; a commit id is left out, since it identifies a
- *       build.
+ *       build. If the version is no release, {@code +build} says so: a fix in 3.8.0 may be missing
+ *       in 3.8.0-RC1. That does not hold for the build tag and for tallies, which nobody holds
+ *       against advisories.
  *   <li>Flags, tokens and pseudonyms stay, but not the Java version and the operating system.
  * </ul>
  */
@@ -80,7 +84,13 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   @Override
   public Optional<? extends MessagePart> version(Value.Version part) {
-    return shortened(part.text());
+    if (key.equals("tag")) {
+      return shortened(part.text());
+    }
+    var coarse = releaseOrBuild(part);
+    return key.startsWith(ComponentVersions.PREFIX)
+        ? Optional.of(coarse.orElse(Value.Version.MASK))
+        : coarse;
   }
 
   @Override
@@ -135,8 +145,7 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     var versions = new TreeMap<String, Value.Version>();
     part.versions()
         .forEach(
-            (name, exact) ->
-                shortened(exact.text()).ifPresent(version -> versions.put(name, version)));
+            (name, exact) -> versions.put(name, releaseOrBuild(exact).orElse(Value.Version.MASK)));
     return Optional.of(new MessagePart.Versions(versions));
   }
 
@@ -165,6 +174,15 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     var below = roundDown(size);
     var above = Long.toString(below).startsWith("2") ? below / 2 * 5 : below * 2;
     return below == size ? negative : above < 0 ? Long.MIN_VALUE : -above;
+  }
+
+  /** The first numbers, which pass for a release only if the exact version is one. */
+  private static Optional<Value.Version> releaseOrBuild(Value.Version exact) {
+    var isRelease =
+        PlacedVersion.of(exact.text()).filter(placed -> !placed.isPreview()).isPresent();
+    return shortened(exact.text())
+        .map(
+            numbers -> isRelease ? numbers : new Value.Version(numbers.text() + VersionText.BUILD));
   }
 
   /** {@code 4.4.0} for {@code 4.4.0-91-g2091bb932}; empty for a commit id. */

@@ -2,109 +2,127 @@ package dev.usagetelemetry.report;
 
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.version.PlacedVersion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The section {@code "components": {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions of the
- * other products in a JVM, by the ids of their profiles, which come from a fixed list.
+ * other products in a JVM, by the ids of their profiles, which come from a fixed list. A product
+ * that is missing there does not run, so one without a readable version has the mask.
  */
 final class ComponentVersions {
 
   private static final String SECTION = "components";
-  private static final String PREFIX = SECTION + ".";
+  static final String PREFIX = SECTION + ".";
 
-  private ComponentVersions() {}
+  /** Follows the key of a product for each further version, with a number from 2. */
+  private static final String COPY = "Copy";
 
-  /** For {@code kafka-connect}, it is {@code components.kafkaConnect}. */
-  private static String nameOf(Profile component) {
-    return PREFIX
-        + Pattern.compile("-+(.?)")
-            .matcher(component.id())
-            .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
+  private static final int MOST_VERSIONS = 4;
+
+  /** The copies of each product, by its key in the section. */
+  private final Map<String, List<Reporter.Embedded>> copies = new LinkedHashMap<>();
+
+  ComponentVersions(List<Reporter.Embedded> others) {
+    for (var other : others) {
+      copies.computeIfAbsent(keyOf(other.profile()), none -> new ArrayList<>()).add(other);
+    }
   }
 
-  /** Each product has a reading of its own, so that one that fails or hangs costs no other. */
-  static Map<String, Callable<PartResult>> readings(
-      List<Reporter.Embedded> others, Supplier<Pseudonyms> pseudonyms, boolean explains) {
-    var copies = new LinkedHashMap<String, List<Reporter.Embedded>>();
-    for (var other : others) {
-      if (other.profile().message().get("version") instanceof Field) {
-        copies.computeIfAbsent(nameOf(other.profile()), none -> new ArrayList<>()).add(other);
-      }
-    }
+  /** For {@code kafka-connect}, it is {@code kafkaConnect}. */
+  private static String keyOf(Profile component) {
+    return Pattern.compile("-+(.?)")
+        .matcher(component.id())
+        .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
+  }
+
+  private static String nameOfReading(String key, int copy) {
+    return PREFIX + key + (copy == 0 ? "" : " of application " + (copy + 1));
+  }
+
+  /** Each copy has a reading of its own, so that one that fails or hangs costs no other. */
+  Map<String, Callable<PartResult>> readings(Supplier<Pseudonyms> pseudonyms, boolean explains) {
     var all = new LinkedHashMap<String, Callable<PartResult>>();
-    copies.forEach((name, each) -> all.put(name, () -> oldest(each, pseudonyms, explains)));
+    copies.forEach(
+        (key, ofProduct) -> {
+          for (var at = 0; at < ofProduct.size(); at++) {
+            var name = nameOfReading(key, at);
+            var copy = ofProduct.get(at);
+            if (copy.profile().message().get("version") instanceof Field field) {
+              all.put(
+                  name,
+                  () -> {
+                    var version = copy.gate(pseudonyms).read(field);
+                    var isExplained = explains && version.isEmpty();
+                    return new PartResult(
+                        version,
+                        Map.of(),
+                        isExplained ? Map.of(name, copy.whyAbsent(field)) : Map.of());
+                  });
+            }
+          }
+        });
     return all;
   }
 
-  /** A message has one version of a product, and the oldest copy is the likeliest to be exposed. */
-  private static PartResult oldest(
-      List<Reporter.Embedded> copies, Supplier<Pseudonyms> pseudonyms, boolean explains) {
-    var first = copies.get(0);
-    var oldest =
-        copies.stream()
-            .flatMap(each -> each.gate(pseudonyms).read(versionOf(each)).stream())
-            .reduce((kept, next) -> mayBeOlder(next, kept) ? next : kept);
-    return new PartResult(
-        oldest,
-        Map.of(),
-        explains && oldest.isEmpty()
-            ? Map.of(nameOf(first.profile()), first.whyAbsent(versionOf(first)))
-            : Map.of());
-  }
-
-  private static Field versionOf(Reporter.Embedded component) {
-    return (Field) Objects.requireNonNull(component.profile().message().get("version"));
-  }
-
-  /** A version without a place in the order may be the oldest, and clears nobody. */
-  private static boolean mayBeOlder(MessagePart one, MessagePart other) {
-    return PlacedVersion.ofServer(text(one))
-        .map(placed -> PlacedVersion.ofServer(text(other)).filter(placed::isBefore).isPresent())
-        .orElse(true);
-  }
-
-  private static String text(@Nullable MessagePart version) {
-    return version instanceof Value.Version exact ? exact.text() : "";
-  }
-
-  /** Those whose profile has a version, with the one among parts that have such names. */
-  static List<RunningVersion> running(
-      List<Reporter.Embedded> others, Map<String, MessagePart> parts) {
-    var running = new LinkedHashMap<String, RunningVersion>();
-    for (var other : others) {
-      var of = other.profile();
-      if (of.message().containsKey("version")) {
-        running.put(
-            of.id(), new RunningVersion(of.id(), of.product(), text(parts.get(nameOf(of)))));
-      }
-    }
-    return List.copyOf(running.values());
-  }
-
-  /** Replaces the parts that have such names with the one section. */
-  static void gather(Map<String, MessagePart> parts) {
-    var versions = new TreeMap<String, Value>();
-    parts.forEach(
-        (name, part) -> {
-          if (name.startsWith(PREFIX)) {
-            versions.put(name.substring(PREFIX.length()), (Value) part);
+  /**
+   * Replaces the results of the readings with the one section.
+   *
+   * @return each version that runs, also those for which the section has no room
+   */
+  List<RunningVersion> gather(Map<String, MessagePart> parts) {
+    var section = new TreeMap<String, Value>();
+    var running = new ArrayList<RunningVersion>();
+    copies.forEach(
+        (key, ofProduct) -> {
+          var read = new ArrayList<Value.Version>();
+          for (var at = 0; at < ofProduct.size(); at++) {
+            read.add(Value.Version.orMask(parts.remove(nameOfReading(key, at))));
           }
+          var versions = oldestFirst(read);
+          put(key, versions, section);
+          var profile = ofProduct.get(0).profile();
+          versions.forEach(version -> running.add(RunningVersion.of(profile, version)));
         });
-    if (!versions.isEmpty()) {
-      parts.keySet().removeIf(name -> name.startsWith(PREFIX));
-      parts.put(SECTION, new MessagePart.Section(versions));
+    parts.put(SECTION, new MessagePart.Section(section));
+    return running;
+  }
+
+  /**
+   * Each version once. A collector up to 1.1.0 judges only the first, so that is the likeliest to
+   * be exposed. A version without a place in the order may be the oldest, and the mask comes last.
+   */
+  private static List<Value.Version> oldestFirst(List<Value.Version> versions) {
+    Comparator<Value.Version> byPlace =
+        Comparator.comparing(
+            version -> PlacedVersion.ofServer(version.text()).orElse(null),
+            Comparator.nullsFirst(Comparator.<PlacedVersion>naturalOrder()));
+    return versions.stream()
+        .distinct()
+        .sorted(
+            Comparator.<Value.Version, Boolean>comparing(Value.Version.MASK::equals)
+                .thenComparing(byPlace))
+        .toList();
+  }
+
+  /** If there are too many versions, the last key has the mask for all that remain. */
+  private static void put(String key, List<Value.Version> versions, Map<String, Value> section) {
+    var room = StringShape.KEY.fits(key + COPY + MOST_VERSIONS) ? MOST_VERSIONS : 1;
+    for (var number = 1; number <= Math.min(room, versions.size()); number++) {
+      var standsForSeveral = number == room && versions.size() > room;
+      section.put(
+          number == 1 ? key : key + COPY + number,
+          standsForSeveral ? Value.Version.MASK : versions.get(number - 1));
     }
   }
 }

@@ -8,10 +8,12 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.Library;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.PseudonymKeys;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,8 +62,8 @@ public final class Reporter {
   private final DeprecatedFeatures deprecated = new DeprecatedFeatures();
   private boolean hasLoadedLibraries;
 
-  private volatile String version = "";
-  private volatile List<RunningVersion> components = List.of();
+  private volatile Value.Version version = Value.Version.MASK;
+  private volatile List<RunningVersion> inside = List.of();
 
   /**
    * A reporter for the server that a profile has recognized.
@@ -136,7 +138,11 @@ public final class Reporter {
       var absent = new LinkedHashMap<String, String>();
       var own = newReadings.apply(occasion);
       var others = embedded.apply(occasion);
-      collect(readings(own, others, occasion == Occasion.PREVIEW), slow(others), leftOut)
+      var components = new ComponentVersions(others);
+      collect(
+              readings(own, others, components, occasion == Occasion.PREVIEW),
+              slow(others),
+              leftOut)
           .forEach(
               (key, part) -> {
                 leftOut.putAll(part.leftOut());
@@ -144,15 +150,16 @@ public final class Reporter {
                 part.value()
                     .ifPresent(value -> parts.put(key, SizeLimits.apply(key, value, leftOut)));
               });
-      components = ComponentVersions.running(others, parts);
-      ComponentVersions.gather(parts);
+      var running = new ArrayList<>(components.gather(parts));
+      running.addAll(RunningVersion.ofLibraries(Library.in(entries(others)), parts));
+      inside = List.copyOf(running);
       if (uptime >= 0) {
         parts.put("uptime", new Value.Uptime(TimeSpan.of(Duration.ofNanos(uptime))));
       }
       if (detail.hasReceipt()) {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
-      version = parts.get("version") instanceof Value.Version exact ? exact.text() : "";
+      version = Value.Version.orMask(parts.get("version"));
       var message = detail.of(new Message(parts));
       if (occasion == Occasion.PREVIEW) {
         absent.putAll(detail.removedFrom(new Message(parts)));
@@ -185,14 +192,14 @@ public final class Reporter {
     return runner.collect(Map.of(UNUSED, reading), failures).getOrDefault(UNUSED, failures);
   }
 
-  /** That of the last report, exact even if messages are coarse; empty if it had none. */
-  public String version() {
-    return version;
+  /** The server's own version in the last report. */
+  public RunningVersion version() {
+    return RunningVersion.of(profile, version);
   }
 
-  /** The components of the last report. */
-  public List<RunningVersion> components() {
-    return components;
+  /** The components and the libraries of the last report, once for each version. */
+  public List<RunningVersion> inside() {
+    return inside;
   }
 
   /** The deprecated features that were found in use so far. */
@@ -310,12 +317,12 @@ public final class Reporter {
 
   /** How to read each part of a message. */
   private Map<String, Callable<PartResult>> readings(
-      Readings readings, List<Embedded> others, boolean explains) {
+      Readings readings, List<Embedded> others, ComponentVersions components, boolean explains) {
     var all = readingsOf(entries(others), readings, others, explains);
     if (profile.hasCounters() || others.stream().anyMatch(other -> other.profile().hasCounters())) {
       all.putIfAbsent(Profile.COUNTED_FOR, () -> countedFor(readings, others));
     }
-    all.putAll(ComponentVersions.readings(others, ofThisProcess, explains));
+    all.putAll(components.readings(ofThisProcess, explains));
     all.put(
         "environment",
         () -> {

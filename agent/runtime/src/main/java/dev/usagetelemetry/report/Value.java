@@ -2,6 +2,7 @@ package dev.usagetelemetry.report;
 
 import dev.usagetelemetry.model.StringShape;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One value that may leave the process. There are only these seven kinds; data that fits none of
@@ -69,6 +70,11 @@ public sealed interface Value extends MessagePart {
      * released schema, and no collector takes it for a release.
      */
     static final Version MASK = new Version("0.0.0");
+
+    /** The version that was read, or else the mask. */
+    static Version orMask(@Nullable MessagePart read) {
+      return read instanceof Version version ? version : MASK;
+    }
 
     /**
      * Checks the shape.

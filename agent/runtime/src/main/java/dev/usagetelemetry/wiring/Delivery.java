@@ -14,7 +14,6 @@ import dev.usagetelemetry.transmit.Transmission;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +51,10 @@ final class Delivery {
       transmission = ready;
     }
     var outcome = ready.send(consent, payload);
-    if (payload.asksForNotices() && outcome instanceof Outcome.Delivered delivered) {
-      notices()
-          .answered(
-              delivered.notices(),
-              reporter == null ? "" : reporter.version(),
-              reporter == null ? List.of() : reporter.components());
+    if (reporter != null
+        && payload.asksForNotices()
+        && outcome instanceof Outcome.Delivered delivered) {
+      notices().answered(delivered.notices(), reporter.version(), reporter.inside());
     }
     return outcome;
   }

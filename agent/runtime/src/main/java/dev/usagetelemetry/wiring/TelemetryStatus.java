@@ -5,6 +5,8 @@ import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.logging.Management;
 import dev.usagetelemetry.logging.TelemetryMXBean;
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.notice.Exposure;
+import dev.usagetelemetry.notice.Support;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
@@ -161,14 +163,16 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public @Nullable Integer getAdvisories() {
-    var advisories = reporting.notices().advisories();
-    return advisories == null ? null : Integer.valueOf(advisories.size());
+    var exposure = reporting.notices().exposure();
+    return exposure == Exposure.NoFinding.NOT_CHECKED
+        ? null
+        : Integer.valueOf(exposure.advisories().size());
   }
 
   @Override
   public String getSeverity() {
-    var advisories = reporting.notices().advisories();
-    return advisories == null || advisories.isEmpty() ? "" : advisories.get(0).severity().word();
+    var advisories = reporting.notices().exposure().advisories();
+    return advisories.isEmpty() ? "" : advisories.get(0).severity().word();
   }
 
   @Override
@@ -178,7 +182,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getSupportEnds() {
-    var support = reporting.notices().standing().support();
-    return support == null ? "" : Objects.toString(support.ends(), "");
+    return reporting.notices().standing().support() instanceof Support.Ends ends
+        ? ends.day().toString()
+        : "";
   }
 }

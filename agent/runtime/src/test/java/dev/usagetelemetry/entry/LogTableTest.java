@@ -147,10 +147,23 @@ class LogTableTest {
                   + "the profile and the problem: the class of an exception, a wrong type, or a "
                   + "timeout. `capture NAME (this version does not have it)`: the server does not "
                   + "have the method that the profile hooks");
+      case MORE_NOTICES ->
+          inLog(
+              "the log has at most four notices about components and libraries, the most severe first");
+      case CHECKED ->
+          inLog(
+              "names each version that no known advisory affects, and each whose support goes on. "
+                  + "It says nothing about software that it does not name");
+      case NOT_CHECKED ->
+          inLog(
+              "names each version whose advisories or support are unknown: the version cannot be read or is no release, "
+                  + "or the endpoint has too little about it. This is no all-clear");
       case KEY_NOT_USED ->
           inLog(
               "the id of the cluster is too easy to guess for a [key of pseudonyms](privacy.md#pseudonyms). PROBLEM says why, and that ids change at each start. Logged once");
-      case ADVISORIES -> inLog("a [notice](notices.md), with the version to update to");
+      case ADVISORIES ->
+          inLog(
+              "a [notice](notices.md) about the server, a component or a library, with the package and the version to update to");
       case SUPPORT_ENDS -> inLog("a notice, from 90 days before");
       case SUPPORT_ENDED, NEWER_RELEASE -> inLog("a notice");
       case NO_FURTHER_ATTEMPT -> inLog("you have opted out between two attempts to send a message");

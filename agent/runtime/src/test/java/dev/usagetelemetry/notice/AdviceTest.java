@@ -26,19 +26,35 @@ class AdviceTest {
     assertThat(advice(running, "", ADVISORIES)).isEqualTo("Version " + advised + " fixes it");
   }
 
+  /** The 90th day after today is 2026-04-01. */
   @ParameterizedTest
-  @CsvSource({
-    "true, true, 3.8.4",
-    "false, true, 3.9.2",
-    "null, true, 3.9.2",
-    "false, null, 3.9.2",
-    "false, false, 3.8.4"
-  })
-  void it_prefers_a_supported_line(String earlier, String later, String advised) {
-    var lines = "{\"line\": \"3.8\", \"supported\": %s}, {\"line\": \"3.9\", \"supported\": %s}";
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true       | true       | 3.8.4 fixes it
+          false      | true       | 3.9.2 fixes it. So does 3.8.4, whose support has ended
+          null       | true       | 3.9.2 fixes it. So does 3.8.4, whose support is not known
+          false      | null       | 3.9.2 fixes it. So does 3.8.4, whose support has ended
+          false      | false      | 3.8.4 fixes it
+          2026-04-02 | 2030-01-01 | 3.8.4 fixes it
+          2026-04-01 | 2030-01-01 | 3.9.2 fixes it. So does 3.8.4, whose support ends on 2026-04-01
+          2026-04-01 | null       | 3.9.2 fixes it. So does 3.8.4, whose support ends on 2026-04-01
+          2026-04-01 | false      | 3.8.4 fixes it
+          false      | 2026-01-03 | 3.9.2 fixes it. So does 3.8.4, whose support has ended
+          """)
+  void it_prefers_a_line_that_lasts_and_also_names_the_nearest_fix(
+      String earlier, String later, String advice) {
+    assertThat(advice("3.7.2", line("3.8", earlier) + ", " + line("3.9", later), ADVISORIES))
+        .isEqualTo("Version " + advice);
+  }
 
-    assertThat(advice("3.7.2", lines.formatted(earlier, later), ADVISORIES))
-        .isEqualTo("Version " + advised + " fixes it");
+  private static String line(String numbers, String support) {
+    var value =
+        support.contains("-")
+            ? "\"supportEnds\": \"" + support + "\""
+            : "\"supported\": " + support;
+    return "{\"line\": \"" + numbers + "\", " + value + "}";
   }
 
   @Test
@@ -69,6 +85,10 @@ class AdviceTest {
             .formatted(lines, advisories);
     var standing =
         Answer.read(answer).orElseThrow().about(PlacedVersion.of(running).orElseThrow(), TODAY);
-    return standing.lines("Kafka", "", TODAY).get(0).body().replaceFirst(".*\\)\\. ", "");
+    return standing
+        .lines(Answer.running("Kafka", running), "", TODAY)
+        .get(0)
+        .body()
+        .replaceFirst(".*\\)\\. ", "");
   }
 }

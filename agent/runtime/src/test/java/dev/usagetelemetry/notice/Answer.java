@@ -2,6 +2,9 @@ package dev.usagetelemetry.notice;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usagetelemetry.report.RunningVersion;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** What an endpoint answers for a product with the id {@code kafka}. */
@@ -18,7 +21,7 @@ public final class Answer {
        "advisories": [
         {"id": "CVE-2025-1111", "severity": "medium", "ranges": [
           {"introduced": "0", "fixed": "3.9.1"}, {"introduced": "4.0.0-rc1", "fixed": "4.1.4"}]},
-        {"id": "GHSA-83qj-6fr2-vhqg", "severity": "critical", "ranges": [
+        {"id": "GHSA-83qj-6fr2-vhqg", "severity": "critical", "packages": ["pkg:maven/org.apache.kafka/kafka_2.13"], "ranges": [
           {"introduced": "3.2.0", "fixed": "4.1.1"}]},
         {"id": "ACME-SA-2026-7", "severity": "low", "ranges": [
           {"introduced": "1.0.0", "lastAffected": "1.4.0"}, {"introduced": "5.0", "limit": "6.0"}]}]}
@@ -39,6 +42,11 @@ public final class Answer {
           """;
 
   private Answer() {}
+
+  /** A version of something whose profile names no packages. */
+  static RunningVersion running(String name, String version) {
+    return new RunningVersion(name.toLowerCase(Locale.ROOT), name, version, List.of());
+  }
 
   static Optional<Notices> read(String text) {
     return NoticeReader.read(text.getBytes(UTF_8), "kafka");

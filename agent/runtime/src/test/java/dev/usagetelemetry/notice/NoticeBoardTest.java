@@ -1,5 +1,7 @@
 package dev.usagetelemetry.notice;
 
+import static dev.usagetelemetry.notice.Exposure.NoFinding.CLEAR;
+import static dev.usagetelemetry.notice.Exposure.NoFinding.NOT_CHECKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.report.RunningVersion;
@@ -55,7 +57,7 @@ class NoticeBoardTest {
   @ValueSource(strings = {"4.1.9", "4.1.9.0", "v4.1.10", "6.0.0"})
   void says_nothing_about_a_version_that_needs_no_attention(String version) {
     assertThat(said(Answer.TEXT, version)).isEmpty();
-    assertThat(board.standing().advisories()).isEmpty();
+    assertThat(board.exposure()).isEqualTo(CLEAR);
   }
 
   @ParameterizedTest
@@ -71,7 +73,7 @@ class NoticeBoardTest {
       })
   void knows_nothing_about_a_version_that_it_cannot_place(String version) {
     assertThat(said(Answer.TEXT, version)).isEmpty();
-    assertThat(board.standing()).isEqualTo(Standing.UNKNOWN);
+    assertThat(board.standing()).isEqualTo(Standing.NOT_CHECKED);
   }
 
   @Test
@@ -85,7 +87,7 @@ class NoticeBoardTest {
     var incomplete = Answer.TEXT.replace("\"lines\"", "\"incomplete\": true, \"lines\"");
     assertThat(said(incomplete, "4.1.3").get(0)).contains("by at least 1 advisory");
     said(incomplete, "4.1.9");
-    assertThat(board.standing().advisories()).isNull();
+    assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
   }
 
   @Test
@@ -100,7 +102,7 @@ class NoticeBoardTest {
 
   @Test
   void says_a_line_again_if_nobody_could_read_it() {
-    board.answered(Answer.read(Answer.TEXT), "4.1.8", List.of());
+    board.answered(Answer.read(Answer.TEXT), Answer.running("Kafka", "4.1.8"), List.of());
     board.sayChanges(line -> false);
     assertThat(changes(board)).hasSize(1);
   }
@@ -120,7 +122,7 @@ class NoticeBoardTest {
   @Test
   void an_answer_can_extend_the_support_that_the_jar_states() {
     var ofAVendor = new NoticeBoard("Kafka", LocalDate.of(2025, 1, 1), NEW_YEAR);
-    ofAVendor.answered(Answer.read(Answer.TEXT), "4.1.9", List.of());
+    ofAVendor.answered(Answer.read(Answer.TEXT), Answer.running("Kafka", "4.1.9"), List.of());
     assertThat(changes(ofAVendor)).isEmpty();
   }
 
@@ -133,7 +135,10 @@ class NoticeBoardTest {
   void an_answer_without_a_date_does_not_erase_that_of_the_jar(
       String supported, LocalDate day, String words) {
     var ofAVendor = new NoticeBoard("Kafka", day, NEW_YEAR);
-    ofAVendor.answered(Answer.read(Answer.TEXT.replace("false", supported)), "2.8.0", List.of());
+    ofAVendor.answered(
+        Answer.read(Answer.TEXT.replace("false", supported)),
+        Answer.running("Kafka", "2.8.0"),
+        List.of());
 
     assertThat(changes(ofAVendor)).last().asString().endsWith(words);
   }
@@ -141,7 +146,7 @@ class NoticeBoardTest {
   @Test
   void a_version_that_is_cut_short_has_only_what_all_its_releases_have() {
     assertThat(said(Answer.TEXT, "4.1")).isEmpty();
-    assertThat(board.advisories()).isNull();
+    assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
     assertThat(said(Answer.TEXT, "3.9").get(0)).contains("by at least 1 advisory;");
     assertThat(said(Answer.TEXT, "3.8").get(0)).contains("by 2 advisories;");
   }
@@ -157,28 +162,101 @@ class NoticeBoardTest {
             line ->
                 assertThat(line)
                     .isEqualTo("support for this version of Jetty ended on 2025-02-19"));
-    assertThat(board.advisories()).extracting(Advisory::id).containsExactly("CVE-2024-8184");
+    assertThat(board.exposure().advisories())
+        .extracting(Advisory::id)
+        .containsExactly("CVE-2024-8184");
     assertThat(saidOfJetty("9.4.50")).isEmpty();
   }
 
-  @Test
-  void a_component_whose_version_is_unknown_is_not_cleared() {
-    var answer = Answer.read(Answer.WITH_COMPONENTS);
-    board.answered(answer, "4.1.9", List.of(new RunningVersion("tomcat", "Tomcat", "9.0.1")));
-    assertThat(board.advisories()).isEmpty();
+  @ParameterizedTest
+  @CsvSource({
+    "Netty, 0.0.0, Netty (version unknown)",
+    "Netty, 4.1.43+build, Netty 4.1.43+build",
+    "Tomcat, 9.0.1, Tomcat 9.0.1"
+  })
+  void a_part_without_a_placed_version_or_without_advisories_is_not_checked(
+      String name, String version, String named) {
+    board.answered(
+        Answer.read(Answer.WITH_COMPONENTS),
+        Answer.running("Kafka", "4.1.9"),
+        List.of(Answer.running("Jetty", "12.0.9"), Answer.running(name, version)));
 
-    board.answered(answer, "4.1.9", List.of(new RunningVersion("tomcat", "Tomcat", "")));
-    assertThat(board.advisories()).isNull();
+    assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
+    assertThat(everyChange(board))
+        .containsExactly(
+            "checked: no known advisory affects Kafka 4.1.9, Jetty 12.0.9; support goes on for Kafka 4.1.9, Jetty 12.0.9",
+            "not checked: the advisories of " + named + "; the support of " + named);
+    assertThat(everyChange(board)).isEmpty();
+    assertThat(board.lines()).isEmpty();
+  }
+
+  @Test
+  void a_part_without_dates_is_clear_of_advisories_but_not_supported() {
+    board.answered(
+        Answer.read(Answer.WITH_COMPONENTS),
+        Answer.running("Kafka", "4.1.9"),
+        List.of(Answer.running("Netty", "4.1.44")));
+
+    assertThat(board.exposure()).isEqualTo(CLEAR);
+    assertThat(everyChange(board))
+        .containsExactly(
+            "checked: no known advisory affects Kafka 4.1.9, Netty 4.1.44; support goes on for Kafka 4.1.9",
+            "not checked: the support of Netty 4.1.44");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{\"product\": \"kafka\"}"})
+  void an_answer_that_has_lost_its_advisories_withdraws_the_all_clear(String answer) {
+    said(Answer.TEXT, "4.1.9");
+
+    board.answered(Answer.read(answer), Answer.running("Kafka", "4.1.9"), List.of());
+
+    assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
+    assertThat(everyChange(board))
+        .containsExactly("not checked: the advisories of Kafka 4.1.9; the support of Kafka 4.1.9");
+  }
+
+  @Test
+  void each_version_of_a_component_is_checked() {
+    board.answered(
+        Answer.read(Answer.WITH_COMPONENTS),
+        Answer.running("Kafka", "4.1.9"),
+        List.of(Answer.running("Jetty", "9.4.56"), Answer.running("Jetty", "12.0.1")));
+
+    assertThat(changes(board)).first().asString().startsWith("Jetty 12.0.1 is affected");
+  }
+
+  @Test
+  void a_library_gets_the_advisories_under_its_key_with_their_package() {
+    var answer =
+        """
+        {"product": "kafka", "advisories": [], "components": [{"product": "libraries.Log4j", "advisories": [
+          {"id": "CVE-2021-44228", "severity": "critical", "packages": ["pkg:maven/org.apache.logging.log4j/log4j-core"],
+           "ranges": [{"introduced": "2.13.0", "fixed": "2.15.0"}]}]}]}
+        """;
+    var packages = List.of("pkg:maven/org.apache.logging.log4j/log4j-core");
+
+    board.answered(
+        Answer.read(answer),
+        Answer.running("Kafka", "4.1.9"),
+        List.of(new RunningVersion("libraries.Log4j", "Log4j", "2.14.1", packages)));
+
+    assertThat(changes(board))
+        .singleElement()
+        .asString()
+        .startsWith(
+            "Log4j 2.14.1 is affected by 1 advisory; the most severe is CVE-2021-44228 (critical). It is filed"
+                + " under org.apache.logging.log4j:log4j-core. Version 2.15.0 fixes it.");
   }
 
   @Test
   void an_unclear_range_puts_only_its_own_versions_in_doubt() {
     assertThat(saidOfJetty("12.0.9")).isEmpty();
-    assertThat(board.advisories()).isEmpty();
+    assertThat(board.exposure()).isEqualTo(CLEAR);
 
     assertThat(saidOfJetty("6.1.0"))
         .containsExactly("support for this version of Jetty ended on an unknown day");
-    assertThat(board.advisories()).isNull();
+    assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
   }
 
   @Test
@@ -186,13 +264,19 @@ class NoticeBoardTest {
     var inside =
         new ArrayList<>(
             IntStream.range(0, 9)
-                .mapToObj(at -> new RunningVersion("jetty", "Jetty" + at, "9.4.50"))
+                .mapToObj(at -> new RunningVersion("jetty", "Jetty" + at, "9.4.50", List.of()))
                 .toList());
-    inside.add(new RunningVersion("netty", "Netty", "4.1.43.Final"));
-    board.answered(Answer.read(Answer.WITH_COMPONENTS), "", inside);
+    inside.add(Answer.running("Netty", "4.1.43.Final"));
+    board.answered(Answer.read(Answer.WITH_COMPONENTS), Answer.running("Kafka", ""), inside);
 
-    assertThat(changes(board)).hasSize(4).first().asString().startsWith("Netty 4.1.43.Final is");
-    assertThat(board.advisories())
+    assertThat(changes(board))
+        .hasSize(5)
+        .endsWith("the command status has 15 more of these notices")
+        .first()
+        .asString()
+        .startsWith("Netty 4.1.43.Final is");
+    assertThat(board.lines()).hasSize(19);
+    assertThat(board.exposure().advisories())
         .extracting(Advisory::severity)
         .containsExactly(Severity.CRITICAL, Severity.HIGH);
   }
@@ -200,17 +284,22 @@ class NoticeBoardTest {
   private List<String> saidOfJetty(String version) {
     board.answered(
         Answer.read(Answer.WITH_COMPONENTS),
-        "4.1.9",
-        List.of(new RunningVersion("jetty", "Jetty", version)));
+        Answer.running("Kafka", "4.1.9"),
+        List.of(Answer.running("Jetty", version)));
     return changes(board);
   }
 
   private List<String> said(String answer, String version) {
-    board.answered(Answer.read(answer), version, List.of());
+    board.answered(Answer.read(answer), Answer.running("Kafka", version), List.of());
     return changes(board);
   }
 
+  /** Those that need attention. */
   private static List<String> changes(NoticeBoard of) {
+    return everyChange(of).stream().filter(line -> !line.matches("(not )?checked: .*")).toList();
+  }
+
+  private static List<String> everyChange(NoticeBoard of) {
     var lines = new ArrayList<String>();
     of.sayChanges(line -> lines.add(line.body()));
     return lines;

@@ -22,7 +22,9 @@ class NoticeReaderTest {
           ("Usage telemetry: ((Kafka|Jetty|Netty) V is affected by (at least )?\\d+ advisor(y|ies); the most severe"
                   + " is ([A-Z-]{3,16}\\d{4}-\\d+|GHSA(-[a-z2-9]{4}){3}|one without an id)"
                   + " \\((critical|high|medium|low|not rated)\\)\\."
-                  + " (No fix is known|Version V fixes (it|them|\\d+ of them)(, but has \\d+ of its own)?)"
+                  + "( It is filed under org\\.apache\\.kafka:kafka_(\\*|2\\.\\d+)\\.)?"
+                  + " (No fix is known|Version V fixes (it|them|\\d+ of them)(, but has \\d+ of its own)?"
+                  + "(\\. So does V, whose support (has ended|is not known|ends on [-\\d]{10}))?)"
                   + "\\. A distributor's build may have fixes that its number does not show"
                   + "|support for this version of (Kafka|Jetty|Netty) end(s|ed) on (\\d{4}-\\d\\d-\\d\\d|an unknown day)"
                   + "|Kafka V is available in place of V)")
@@ -66,10 +68,8 @@ class NoticeReaderTest {
     var lines = 0;
     var ofComponents = 0;
     var dropped = 0;
-    var inside =
-        List.of(
-            new RunningVersion("jetty", "Jetty", "9.4.50"),
-            new RunningVersion("netty", "Netty", "4.1.43"));
+    var inside = List.of(Answer.running("Jetty", "9.4.50"), Answer.running("Netty", "4.1.43"));
+    var packages = List.of("pkg:maven/org.apache.kafka/kafka_*");
     for (var round = 0; round < 4_000; round++) {
       var answer = Answer.WITH_COMPONENTS;
       for (var changes = 1 + random.nextInt(3); changes > 0; changes--) {
@@ -77,7 +77,8 @@ class NoticeReaderTest {
       }
       var notices = NoticeReader.read(answer.getBytes(ISO_8859_1), "kafka");
       var board = new NoticeBoard("Kafka", null, Clock.systemUTC());
-      board.answered(notices, List.of("3.8.0", "4.1.2", "1.2", "5.1").get(round % 4), inside);
+      var version = List.of("3.8.0", "4.1.2", "1.2", "5.1").get(round % 4);
+      board.answered(notices, new RunningVersion("kafka", "Kafka", version, packages), inside);
       assertThat(board.lines())
           .hasSizeLessThanOrEqualTo(7)
           .filteredOn(line -> line.body().contains("Kafka"))
@@ -147,8 +148,8 @@ class NoticeReaderTest {
     assertThat(
             notices
                 .about(PlacedVersion.of("4.1.3").orElseThrow(), LocalDate.of(2026, 1, 1))
-                .advisories())
-        .isNull();
+                .exposure())
+        .isEqualTo(Exposure.NoFinding.NOT_CHECKED);
   }
 
   @Test

@@ -106,4 +106,35 @@ class CoarseTest {
     assertThat(Coarse.of("tag", new Value.Version(exact)))
         .isEqualTo(coarse == null ? null : new Value.Version(coarse));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.1.30.0, 10.1.30",
+    "4.1.100.Final, 4.1.100",
+    "483, 483",
+    "0.0.0, 0.0.0",
+    "3.8.0+build, 3.8.0+build",
+    "3.8.0-RC1, 3.8.0+build",
+    "3.8.0-SNAPSHOT, 3.8.0+build",
+    "7.5.0-ccs, 7.5.0+build",
+    "4.4.0-91-g2091bb932, 4.4.0+build"
+  })
+  void only_a_release_passes_for_one(String exact, String coarse) {
+    assertThat(Coarse.of("version", new Value.Version(exact))).isEqualTo(new Value.Version(coarse));
+    assertThat(
+            Coarse.of(
+                "libraries", new MessagePart.Versions(Map.of("Json", new Value.Version(exact)))))
+        .isEqualTo(new MessagePart.Versions(Map.of("Json", new Value.Version(coarse))));
+  }
+
+  @Test
+  void a_component_or_a_library_that_has_only_a_commit_stays_with_the_mask() {
+    var commit = new Value.Version("2091bb932");
+    var mask = new Value.Version("0.0.0");
+
+    assertThat(Coarse.of("version", commit)).isNull();
+    assertThat(Coarse.of("components.netty", commit)).isEqualTo(mask);
+    assertThat(Coarse.of("libraries", new MessagePart.Versions(Map.of("Json", commit))))
+        .isEqualTo(new MessagePart.Versions(Map.of("Json", mask)));
+  }
 }

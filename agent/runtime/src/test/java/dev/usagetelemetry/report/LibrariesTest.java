@@ -35,7 +35,7 @@ class LibrariesTest {
 
   private static final Profile PROFILE = OneServer.profile(MESSAGE);
 
-  private record Plugin(String name, @Nullable String version) {}
+  private record Plugin(@Nullable String name, @Nullable String version) {}
 
   @Test
   void a_library_is_named_after_its_token_its_field_or_its_section() {
@@ -90,6 +90,22 @@ class LibrariesTest {
     assertThat(json(first, first)).contains("plugins:{Json:2.20.1}");
     assertThat(json(first, new Plugin("Json", "3.1.4"), first)).contains("plugins:{Json:0.0.0}");
     assertThat(json(first, new Plugin("Json", null))).contains("plugins:{Json:0.0.0}");
+  }
+
+  @Test
+  void only_a_list_that_was_read_says_that_a_library_does_not_run() {
+    var without = reporter(new Plugin("Mail", "1.2.3"));
+    var unread = reporter(new Plugin(null, null));
+    var with = reporter(new Plugin("Json", "2.0.1"), new Plugin("Mail", "1.2.3"));
+
+    assertThat(running(without)).containsExactly("Engine 1.2.3", "Store (version unknown)");
+    assertThat(running(unread)).contains("Json (version unknown)");
+    assertThat(running(with)).containsExactly("Engine 2.0.1", "Store 1.2.3", "Json 2.0.1");
+  }
+
+  private static List<String> running(Reporter reporter) {
+    var unused = reporter.report(Occasion.MESSAGE);
+    return reporter.inside().stream().map(RunningVersion::describe).toList();
   }
 
   /** The name is the one that release 1.1.0 gave. */

@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -190,34 +191,55 @@ class ReporterTest {
   }
 
   @Test
-  void a_component_whose_version_cannot_be_read_costs_no_other() throws Exception {
+  void a_component_whose_version_cannot_be_read_has_the_mask_and_costs_no_other() throws Exception {
     var web = inside("web", "container", "\"version\": { \"version\": \"server.product()\" }");
     var pool = inside("pool", "component", "\"version\": { \"version\": \"'4.5'\" }");
 
     var report = reporter(new Server(null), "", List.of(web, pool)).report(Occasion.MESSAGE);
 
-    assertThat(MessageJson.compact(report.message())).contains("\"components\":{\"pool\":\"4.5\"}");
+    assertThat(MessageJson.compact(report.message()))
+        .contains("\"components\":{\"pool\":\"4.5\",\"web\":\"0.0.0\"}");
     assertThat(report.leftOut()).containsOnlyKeys("components.web");
   }
 
+  /** A dash is a copy without a version, and a question mark one with a text that is none. */
   @ParameterizedTest
-  @CsvSource({
-    "3.10.1, 3.9.2, 3.9.2",
-    "3.9.2, 3.10.1, 3.9.2",
-    "3.9.2, 4.0.0-ccs, 4.0.0-ccs",
-    "4.0.0-ccs, 3.9.2, 4.0.0-ccs"
-  })
-  void of_two_copies_of_a_component_the_one_that_may_be_older_is_reported(
-      String first, String second, String expected) throws Exception {
-    var version = "\"version\": { \"version\": \"'@'\" }";
-    var copies =
-        List.of(
-            inside("web", "framework", version.replace("@", first)),
-            inside("web", "framework", version.replace("@", second)));
-    var reporter = reporter(new Server(null), "", copies);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3.10.1 3.9.2          | web:3.9.2,webCopy2:3.10.1                        | 2
+          3.9.2 3.10.1 3.9.2    | web:3.9.2,webCopy2:3.10.1                        | 2
+          3.9.2 4.0.0-ccs       | web:4.0.0-ccs,webCopy2:3.9.2                     | 2
+          - 3.9.2 ?             | web:3.9.2,webCopy2:0.0.0                         | 2
+          -                     | web:0.0.0                                        | 1
+          4.0 3.0 2.0 1.0       | web:1.0,webCopy2:2.0,webCopy3:3.0,webCopy4:4.0   | 4
+          5.0 4.0 3.0 2.0 1.0   | web:1.0,webCopy2:2.0,webCopy3:3.0,webCopy4:0.0.0 | 5
+          """)
+  void each_version_of_a_component_is_reported_and_the_one_that_may_be_oldest_has_its_key(
+      String versions, String section, int checked) throws Exception {
+    var reporter = reporter(new Server(null), "", copies("web", versions));
 
-    assertThat(compact(reporter)).contains("\"components\":{\"web\":\"" + expected + "\"}");
-    assertThat(reporter.components()).extracting(RunningVersion::version).containsExactly(expected);
+    assertThat(compact(reporter).replace("\"", "")).contains("components:{" + section + "}");
+    assertThat(reporter.inside()).hasSize(checked);
+  }
+
+  @Test
+  void a_component_whose_key_has_no_room_for_a_suffix_has_the_mask_for_several_versions()
+      throws Exception {
+    var id = "w".repeat(40);
+
+    assertThat(compact(reporter(new Server(null), "", copies(id, "1.0 2.0"))))
+        .contains("\"components\":{\"" + id + "\":\"0.0.0\"}");
+  }
+
+  private static List<Embedded> copies(String id, String versions) throws Exception {
+    var copies = new ArrayList<Embedded>();
+    for (var version : versions.split(" ", -1)) {
+      var expression = version.equals("-") ? "server.missing" : "'" + version + "'";
+      copies.add(inside(id, "framework", "\"version\": { \"version\": \"" + expression + "\" }"));
+    }
+    return copies;
   }
 
   @Test
@@ -228,7 +250,7 @@ class ReporterTest {
             new Server(null),
             "\"queues\": { \"count\": { \"count\": \"3\" } }",
             List.of(component));
-    assertThat(compact(reporter)).contains("\"queues\":{\"count\":3}").doesNotContain("components");
+    assertThat(compact(reporter)).contains("\"queues\":{\"count\":3}").doesNotContain(":7}");
   }
 
   /** Its only section has a count of 7. */

@@ -6,8 +6,13 @@ import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Policy;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.notice.Exposure;
 import dev.usagetelemetry.notice.Notices;
+import dev.usagetelemetry.notice.PackageNames;
 import dev.usagetelemetry.notice.Standing;
+import dev.usagetelemetry.notice.Support;
+import dev.usagetelemetry.report.RunningVersion;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.ProcessValues;
@@ -18,6 +23,7 @@ import dev.usagetelemetry.transmit.Transmission;
 import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,12 +67,18 @@ public final class NoticesCommand extends Command {
     var settings = Settings.read(null, process(), Brand.read());
     var today = LocalDate.now(ZoneOffset.UTC);
     var standing = fetch(id, settings).about(placed, today);
-    var name = settings.product().orElseGet(() -> nameOf(id));
-    print(standing, name, placed, today);
-    var support = standing.support();
-    var advisories = standing.advisories();
-    return (advisories != null && !advisories.isEmpty())
-            || (support != null && support.hasEnded(today))
+    var profile = Optional.of(id).filter(BuiltIn.ids()::contains).map(NamedProfile::read);
+    var running =
+        new RunningVersion(
+            id,
+            settings.product().or(() -> profile.map(Profile::product)).orElse(id),
+            placed.toString(),
+            profile.map(Profile::packages).orElse(List.of()));
+    printVerdicts(standing, running, today);
+    if (standing.exposure() instanceof Exposure.Affected affected) {
+      printAdvisories(affected, placed, running.packages());
+    }
+    return standing.exposure() instanceof Exposure.Affected || standing.support().hasEnded(today)
         ? FAILURE
         : SUCCESS;
   }
@@ -79,10 +91,6 @@ public final class NoticesCommand extends Command {
     } catch (IllegalArgumentException problem) {
       throw usageError("--endpoint " + problem.getMessage());
     }
-  }
-
-  private static String nameOf(String id) {
-    return BuiltIn.ids().contains(id) ? NamedProfile.read(id).product() : id;
   }
 
   /** An organization's policy decides whom its machines may contact, also here. */
@@ -111,28 +119,48 @@ public final class NoticesCommand extends Command {
         .orElseThrow(() -> new Failed(asked + " has no notices about " + id));
   }
 
-  private void print(Standing standing, String name, PlacedVersion placed, LocalDate today) {
-    var advisories = standing.advisories();
-    if (advisories == null) {
-      out().printf("The endpoint does not say whether an advisory affects %s %s.%n", name, placed);
-    } else if (advisories.isEmpty()) {
-      out().printf("No known advisory affects %s %s.%n", name, placed);
+  private void printVerdicts(Standing standing, RunningVersion running, LocalDate today) {
+    if (standing.exposure() == Exposure.NoFinding.NOT_CHECKED) {
+      out()
+          .printf(
+              "The endpoint does not say whether an advisory affects %s.%n", running.describe());
+    } else if (standing.exposure() == Exposure.NoFinding.CLEAR) {
+      out().printf("No known advisory affects %s.%n", running.describe());
     }
-    for (var line : standing.lines(name, "", today)) {
+    for (var line : standing.lines(running, "", today)) {
       out().println(Character.toUpperCase(line.body().charAt(0)) + line.body().substring(1) + ".");
     }
     var support = standing.support();
-    if (support != null && support.ends() != null && !standing.losesSupportSoon(today)) {
-      out().println("Its support ends on " + support.ends() + ".");
+    if (support == Support.Undated.NOT_CHECKED) {
+      out().println("The endpoint does not say whether it has support.");
+    } else if (support.lasts(today)) {
+      out()
+          .println(
+              support instanceof Support.Ends ends
+                  ? "Its support ends on " + ends.day() + "."
+                  : "It has support.");
     }
-    if (advisories != null && !advisories.isEmpty()) {
-      out().println(Standing.BY_NUMBER + ".");
-      out().printf("%n%-22s%-10s%s%n", "advisory", "severity", "fixed in");
-      for (var each : advisories) {
-        var fix = each.fixFor(placed).map(String::valueOf).orElse("-");
-        var id = each.id().isEmpty() ? "-" : each.id();
-        out().printf("%-21s %-10s%s%n", id, each.severity().word(), fix);
-      }
+    out().println("Not checked: the components and libraries that run in it.");
+  }
+
+  private void printAdvisories(
+      Exposure.Affected affected, PlacedVersion placed, List<String> packages) {
+    out().println(Standing.BY_NUMBER + ".");
+    out().println();
+    var hasPackages =
+        affected.advisories().stream()
+            .anyMatch(each -> PackageNames.of(each, packages).isPresent());
+    printRow("advisory", "severity", "fixed in", hasPackages ? "package" : "");
+    for (var each : affected.advisories()) {
+      printRow(
+          each.id().isEmpty() ? "-" : each.id(),
+          each.severity().word(),
+          each.fixFor(placed).map(String::valueOf).orElse("-"),
+          PackageNames.of(each, packages).orElse(""));
     }
+  }
+
+  private void printRow(String id, String severity, String fix, String packages) {
+    out().println("%-21s %-10s%-17s %s".formatted(id, severity, fix, packages).stripTrailing());
   }
 }

@@ -39,6 +39,7 @@ public final class StatusCommand extends AskingCommand {
     line("Next", orNone(answer.at("/nextReport").asString()));
     answer.path("deprecated").forEach(use -> line("Deprecated", use.path("text").asString()));
     answer.at("/notices/lines").forEach(notice -> line("Notice", notice.asString()));
+    answer.at("/notices/scope").forEach(scope -> line("Scope", scope.asString()));
     line("Advisories", answer.at("/notices/advisories").asInt(-1) == 0 ? "none known" : "");
     line("Support", support(answer.at("/notices/supportEnds").asString("")));
     if (!isOptedOut) {

@@ -18,21 +18,38 @@ class NoticesCommandTest {
     assertThat(run.out())
         .isEqualTo(
             """
-            Apache Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg (critical). Version 4.1.4 fixes them.
+            Apache Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg (critical). It is filed under org.apache.kafka:kafka_2.13. Version 4.1.4 fixes them.
             Support for this version of Apache Kafka ended on 2025-06-30.
             Apache Kafka 3.9.2 is available in place of 3.8.0.
+            Not checked: the components and libraries that run in it.
             A distributor's build may have fixes that its number does not show.
 
-            advisory              severity  fixed in
-            GHSA-83qj-6fr2-vhqg   critical  4.1.1
+            advisory              severity  fixed in          package
+            GHSA-83qj-6fr2-vhqg   critical  4.1.1             org.apache.kafka:kafka_2.13
             CVE-2025-1111         medium    3.9.1
             """);
   }
 
   @Test
-  void says_so_if_no_advisory_affects_it() throws Exception {
-    assertThat(ask(ANSWER, "kafka", "6.0.0"))
-        .isEqualTo(new CommandRun(0, "No known advisory affects Apache Kafka 6.0.0.\n", ""));
+  void says_what_is_clear_and_what_it_has_not_checked() throws Exception {
+    var run = ask(ANSWER, "kafka", "6.0.0");
+
+    assertThat(run.exit()).isZero();
+    assertThat(run.out().lines())
+        .containsExactly(
+            "No known advisory affects Apache Kafka 6.0.0.",
+            "The endpoint does not say whether it has support.",
+            "Not checked: the components and libraries that run in it.");
+  }
+
+  @Test
+  void an_answer_without_advisories_is_no_all_clear() throws Exception {
+    var run = ask(ANSWER.replace("advisories", "other"), "kafka", "4.1.9");
+
+    assertThat(run.out().lines())
+        .startsWith(
+            "The endpoint does not say whether an advisory affects Apache Kafka 4.1.9.",
+            "Its support ends on 2030-01-01.");
   }
 
   @Test

@@ -1,0 +1,53 @@
+package dev.usagetelemetry.notice;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Names the packages of an advisory, so that its reader can judge it. The names come from the
+ * network, so only those count that the profile has too.
+ */
+public final class PackageNames {
+
+  private static final int MOST = 3;
+
+  /**
+   * What an endpoint may put in place of a profile's star: two short words and a version of Scala,
+   * which are too few for a sentence or an address.
+   */
+  private static final Pattern REST =
+      Pattern.compile("(-?[a-z0-9]{1,14}(-[a-z0-9]{1,14})?)?(_?[23]\\.\\d\\d?)?");
+
+  private PackageNames() {}
+
+  /**
+   * The names as Maven writes them, such as {@code org.apache.kafka:kafka-clients}.
+   *
+   * @param named the package URLs of the profile
+   * @return empty if the advisory has none of these
+   */
+  public static Optional<String> of(Advisory advisory, List<String> named) {
+    var names =
+        advisory.packages().stream()
+            .flatMap(url -> shown(url, named).stream())
+            .map(url -> url.replaceFirst("^pkg:maven/(.*)/", "$1:").replaceFirst("^pkg:", ""))
+            .distinct()
+            .toList();
+    var first = String.join(", ", names.subList(0, Math.min(MOST, names.size())));
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(names.size() > MOST ? first + " and others" : first);
+  }
+
+  /** A name of another shape is shown as the profile has it, with the star. */
+  private static Optional<String> shown(String url, List<String> named) {
+    if (named.contains(url)) {
+      return Optional.of(url);
+    }
+    return named.stream()
+        .filter(own -> own.endsWith("*") && url.startsWith(own.substring(0, own.length() - 1)))
+        .findFirst()
+        .map(own -> REST.matcher(url.substring(own.length() - 1)).matches() ? url : own);
+  }
+}
