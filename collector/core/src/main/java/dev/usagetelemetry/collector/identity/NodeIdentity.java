@@ -90,7 +90,7 @@ public final class NodeIdentity {
       return hasLastingId;
     }
     var share = share();
-    var isPlaced = share.least() + (leaders == Leaders.ONE ? " = " + share.most() : " > 0");
+    var isPlaced = share.least() + " = " + (leaders == Leaders.ONE ? share.most() : "1");
     return "(%s AND (%s OR %s))".formatted(hasLastingId, fields.hasClusterId(), isPlaced);
   }
 

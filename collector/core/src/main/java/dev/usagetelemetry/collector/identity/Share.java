@@ -8,6 +8,12 @@ import dev.usagetelemetry.collector.schema.Leaders;
  */
 public record Share(String least, String most) {
 
+  /**
+   * The most leaders that a cluster is taken to have if they do not name it. Without any limit, a
+   * fleet of any size could be one installation, and would get no page for others.
+   */
+  private static final int MOST_LEADERS = 100;
+
   /** Peers share their installation equally. The size counts neither clients nor observers. */
   static Share ofPeers(ClusterFields fields) {
     var isOutside =
@@ -33,8 +39,8 @@ public record Share(String least, String most) {
   static Share ofLeaders(ClusterFields fields, Leaders leaders) {
     var isOnly = leaders == Leaders.ONE ? "true" : fields.hasClusterId();
     return new Share(
-        "(%s OR (%s AND %s))::INTEGER"
-            .formatted(fields.isIn("Single"), fields.isIn("Leader"), isOnly),
+        "(CASE WHEN %s THEN 1 WHEN %s THEN if(%s, 1, 1 / %s) ELSE 0 END)"
+            .formatted(fields.isIn("Single"), fields.isIn("Leader"), isOnly, MOST_LEADERS),
         "(%s IS NULL OR %s)::INTEGER"
             .formatted(fields.state(), fields.isIn("Single", "Leader", "Client", "Unknown")));
   }
