@@ -40,7 +40,9 @@ final class NamelessNodes {
     SELECT day,
       sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
       sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0))
-    FROM (SELECT day, _weight AS low, _max_weight AS high, uptime // 86400 AS age FROM messages)
+    FROM (
+      SELECT day, uptime // 86400 AS age, sum(_weight) AS low, sum(_max_weight) AS high
+      FROM messages GROUP BY 1, 2)
     GROUP BY 1
     """;
 

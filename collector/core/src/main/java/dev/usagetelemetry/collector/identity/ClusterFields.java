@@ -64,10 +64,11 @@ record ClusterFields(
   }
 
   private static String first(List<SchemaField> stored, Kind kind, String... names) {
-    return Stream.of(names)
-        .filter(name -> stored.stream().anyMatch(field -> is(field, kind, name)))
-        .map(name -> DuckDb.quoteIdentifier(name) + ", ")
-        .collect(Collectors.joining("", "coalesce(", "NULL::" + kind.type() + ")"));
+    var columns =
+        Stream.of(names)
+            .filter(name -> stored.stream().anyMatch(field -> is(field, kind, name)))
+            .map(DuckDb::quoteIdentifier);
+    return columns.reduce("coalesce(%s, %s)"::formatted).orElse("NULL::" + kind.type());
   }
 
   private static boolean is(SchemaField field, Kind kind, String name) {

@@ -29,9 +29,9 @@ public final class Links {
             list_filter(list_concat(members, [%1$s]), lambda id: id <> '%2$s'),
             lambda id: %3$s) AS keys
           FROM (
-            SELECT DISTINCT members, CASE WHEN list_contains(members, id0) IS NOT TRUE THEN id0 END AS id0,
-              * EXCLUDE (members, id0)
-            FROM (SELECT %4$s AS members, node AS id0, %5$s FROM %6$s WHERE %7$s))))
+            SELECT DISTINCT ON (hash(members, %1$s)) * FROM (
+              SELECT %4$s AS members, CASE WHEN list_contains(members, node) IS NOT TRUE THEN node END AS id0, %5$s
+              FROM %6$s WHERE %7$s))))
       WHERE one <> other
       """;
 

@@ -111,10 +111,11 @@ public final class ActiveInstallations {
         week.derive(CANDIDATES.formatted(Messages.NODE, Links.key(kind), week)).materialized();
     var units =
         week.derive(
-            UNITS.formatted(
-                DaySpan.DAYS_OF_IDS,
-                Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"),
-                candidates));
+                UNITS.formatted(
+                    DaySpan.DAYS_OF_IDS,
+                    Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"),
+                    candidates))
+            .materialized();
     var sizes =
         Records.of(
             Cohorts.Size.class,
@@ -130,6 +131,7 @@ public final class ActiveInstallations {
                 .map(ActiveInstallations::row));
     var members = week.derive(MEMBERS.formatted(candidates, units, quotas)).materialized();
     candidates.drop();
+    units.drop();
     return members;
   }
 

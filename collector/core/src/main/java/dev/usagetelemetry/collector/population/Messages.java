@@ -27,9 +27,10 @@ import java.util.Optional;
  *       least and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of three.
  *   <li>{@code _share}: the node's part of that weight. Its sum over any nodes of a day is a lower
  *       bound of their installations.
- *   <li>{@code _slot}: one of {@link #SLOTS} small numbers for a whole linked installation, or
- *       NULL. The number of different slots is a lower bound too, and exact in a fleet of up to
- *       that many installations. Unlike an exact distinct count, it costs no more than a sum.
+ *   <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The
+ *       number of different slots, plus the shares of the nodes without one, is a lower bound too,
+ *       and exact in a fleet of up to that many clusters. Unlike an exact distinct count, it costs
+ *       little more than a sum.
  *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
  *       seen on no other day.
  *   <li>{@code _is_coarse}: whether its numbers may be rounded down.
@@ -224,7 +225,12 @@ public final class Messages {
   /** Cached rows hold only while the view has this definition. */
   private String definition() {
     return String.join(
-        " ", VIEW, identity.isLinked(), identity.standsForCluster(), identity.share().least());
+        " ",
+        VIEW,
+        Roster.DEFINITION,
+        identity.isLinked(),
+        identity.standsForCluster(),
+        identity.share().least());
   }
 
   private static <T> List<T> read(Class<T> type, String name, Relation table, List<String> queries)

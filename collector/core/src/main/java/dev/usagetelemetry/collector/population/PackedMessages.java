@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 /** The days of a product in their Parquet files. It opens only those that a query needs. */
 public final class PackedMessages implements Days {
 
-  /** Many queries read the last day. Up to this size of its file, they read a copy in memory. */
-  private static final long SMALL_BYTES = 500_000;
+  /** Files of up to this size together are read once, and many queries read a copy in memory. */
+  private static final long SMALL_BYTES = 2_000_000;
 
   private final Connection connection;
   private final Product product;
@@ -34,7 +34,7 @@ public final class PackedMessages implements Days {
       Connection connection, Product product, NavigableMap<LocalDate, Path> files) {
     this.connection = connection;
     this.product = product;
-    this.files = files;
+    this.files = new TreeMap<>(files);
   }
 
   /** Files by the days that they are named after. */
@@ -65,26 +65,32 @@ public final class PackedMessages implements Days {
   /** It has a column for each field of the product, so the same SQL fits any days. */
   @Override
   public Relation during(DaySpan span) throws SQLException {
-    var wanted = List.copyOf(in(span).values());
+    var wanted = in(span);
     if (wanted.isEmpty()) {
       return during(DaySpan.day(files.lastKey())).where("false");
     }
-    var view = views.get(wanted);
+    var period = DaySpan.ofIds(wanted.lastKey());
+    var read = period.contains(wanted.firstKey()) && isSmall(in(period)) ? in(period) : wanted;
+    // Even the wanted files may have other days, if somebody has renamed one.
+    return view(read)
+        .where(
+            "day BETWEEN DATE '%s' AND DATE '%s'".formatted(wanted.firstKey(), wanted.lastKey()));
+  }
+
+  private Relation view(Map<LocalDate, Path> days) throws SQLException {
+    var paths = List.copyOf(days.values());
+    var view = views.get(paths);
     if (view == null) {
-      view = withAllFields(MessageView.of(connection, product, wanted));
-      // Queries count days from the first one, and somebody may have renamed an older file.
-      view =
-          view.where(
-              "day BETWEEN DATE '%s' AND DATE '%s'"
-                  .formatted(in(span).firstKey(), in(span).lastKey()));
-      if (wanted.size() == 1
-          && wanted.get(0).toFile().length() < SMALL_BYTES
-          && product.fields().size() <= DuckDb.MANY_COLUMNS) {
-        view = view.materialized();
-      }
-      views.put(wanted, view);
+      view = withAllFields(MessageView.of(connection, product, paths));
+      view = isSmall(days) ? view.materialized() : view;
+      views.put(paths, view);
     }
     return view;
+  }
+
+  private boolean isSmall(Map<LocalDate, Path> days) {
+    return product.fields().size() <= DuckDb.MANY_COLUMNS
+        && days.values().stream().mapToLong(file -> file.toFile().length()).sum() < SMALL_BYTES;
   }
 
   private Relation withAllFields(Relation view) throws SQLException {

@@ -24,27 +24,29 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
   private static final String NODES =
       """
       SELECT *, %8$s AS installation, if(root IS NULL, share, stands::DOUBLE) AS weight FROM (
-        SELECT CASE WHEN %1$s THEN %12$s END AS member, any_value(%11$s) AS own_id,
-          bit_or(day_bit) AS days, bit_or(if(%2$s, 0::HUGEINT, day_bit)) AS old_days,
-          coalesce(bool_or(uptime // 86400 > nth), false) AS older,
+        SELECT CASE WHEN %1$s THEN %12$s END AS member, any_value(node) AS node,
+          bit_or(day_bit) AS days, bit_or(CASE WHEN NOT %2$s THEN day_bit ELSE 0 END) AS old_days,
+          coalesce(max(uptime - 86400 * nth) >= 86400, false) AS older,
           min(day) AS first_day, max(day) AS last_day,
           max(CASE WHEN day <= DATE '%3$s' THEN day END) AS last_closed_day,
           max(%4$s)::DOUBLE AS share, bool_or(%5$s) AS stands, bool_or(%6$s) AS has_id
-        FROM (SELECT *, (day - DATE '%7$s')::INTEGER AS nth, 1::HUGEINT << nth AS day_bit FROM %9$s)
+        FROM (SELECT *, day - DATE '%7$s' AS nth, 1::HUGEINT << nth AS day_bit FROM %9$s)
         GROUP BY 1)
-      LEFT JOIN %10$s ON id = own_id
+      LEFT JOIN %10$s ON id = %11$s
       """;
 
+  /** Clients or workers are no installation without a server, however many they are. */
   private static final String INSTALLATIONS =
       """
-      SELECT *, CASE WHEN weight = 1 THEN (row_number() OVER (ORDER BY installation) %% %s)::INTEGER END AS slot
+      SELECT *, CASE WHEN nodes > 1 AND weight = 1 THEN (row_number() OVER (ORDER BY nodes = 1, installation) %% %s)::INTEGER END AS slot
       FROM (
         SELECT installation, bit_or(days) AS days, bit_or(old_days) AS old_days, bool_or(older) AS older,
-          max(last_closed_day) AS last_closed_day, count(*) AS nodes,
-          if(count(*) > 1, 1, max(weight)) AS weight
+          max(last_closed_day) AS last_closed_day, count(*) AS nodes, min(node) AS least_node,
+          if(count(*) > 1, bool_or(stands)::DOUBLE, max(weight)) AS weight
         FROM %s WHERE member IS NOT NULL GROUP BY 1)
       """;
 
+  /** In the order of a packed day, so that a join finds the next row in the processor's cache. */
   private static final String MEMBERS =
       """
       SELECT member AS _member, installation AS _key, slot AS _slot,
@@ -53,8 +55,11 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
         first_day AS _first_day, last_day AS _last_day,
         (n.old_days & n.days & -n.days) = 0 AS _began,
         CASE WHEN last_day >= coalesce(i.last_closed_day, last_day) THEN last_day END AS _current_day
-      FROM %s n JOIN %s i USING (installation)
+      FROM %s n JOIN %s i USING (installation) ORDER BY least_node, node
       """;
+
+  /** A text that changes whenever the same messages may give another roster. */
+  static final String DEFINITION = NODES + INSTALLATIONS + MEMBERS;
 
   /**
    * Reads the messages of one period.
@@ -76,7 +81,9 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
                     identity.standsForCluster(),
                     NodeIdentity.HAS_ID,
                     period.from(),
-                    Links.key("coalesce(root, own_id), DATE '%s'".formatted(period.from())),
+                    Links.key(
+                        "coalesce(root, %s), DATE '%s'"
+                            .formatted(Links.key("node"), period.from())),
                     messages,
                     Links.of(messages, identity),
                     Links.key("node"),

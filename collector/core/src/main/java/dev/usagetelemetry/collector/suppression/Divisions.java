@@ -28,9 +28,6 @@ public final class Divisions {
   private static final int MOST_WORDS = 12;
   private static final int MOST_COMPONENTS = 30;
 
-  /** In place of no value. It is the lower end of no step, and no word begins with a minus. */
-  private static final int MISSING = -2;
-
   /**
    * One chart for both: a node in Kubernetes is also in a container, so a reader could subtract one
    * chart from the other.
@@ -50,12 +47,7 @@ public final class Divisions {
   private record Words(Division empty, String value, UnaryOperator<String> naming)
       implements Plan {}
 
-  private record Sizes(SchemaField field, String number, Unit unit) implements Plan {
-    @Override
-    public String value() {
-      return Steps.lowerEnd(number);
-    }
-  }
+  private record Sizes(SchemaField field, String value, Unit unit) implements Plan {}
 
   private record Components(SchemaField field, Predicate<String> isNamed) implements Plan {
     @Override
@@ -116,7 +108,7 @@ public final class Divisions {
 
   /** Divides by a number of each node, which is given as SQL, in steps. */
   public Plan sizes(SchemaField field, String number, Unit unit) {
-    return new Sizes(field, number, unit);
+    return new Sizes(field, "(%s)::BIGINT".formatted(number), unit);
   }
 
   /** Compares each component that may be named with all nodes that lack it. */
@@ -129,15 +121,14 @@ public final class Divisions {
     var divisions = new HashMap<Plan, Division>();
     // Numbers are counted apart from words, since they are much faster.
     for (var alike : plans.stream().collect(groupingBy(Plan::getClass)).values()) {
+      var values = alike.stream().map(Plan::value).toList();
       var histograms =
-          Histograms.of(
-              nodes,
-              alike.stream()
-                  .map(plan -> "coalesce(%s, '%s')".formatted(plan.value(), MISSING))
-                  .toList());
+          alike.get(0) instanceof Sizes
+              ? Histograms.ofSteps(nodes, values)
+              : Histograms.of(nodes, values);
       for (var at = 0; at < alike.size(); at++) {
         var absent =
-            requireNonNullElse(histograms.get(at).remove(String.valueOf(MISSING)), Headcount.NONE);
+            requireNonNullElse(histograms.get(at).remove(Histograms.MISSING), Headcount.NONE);
         divisions.put(alike.get(at), divide(alike.get(at), histograms.get(at), absent));
       }
     }
@@ -202,13 +193,13 @@ public final class Divisions {
           new Group(
               range.cell().label(),
               new Figure(range.cell().nodes()),
-              range.condition(plan.number()),
+              range.condition(plan.value()),
               Quantity.range(range.from(), range.to(), plan.unit())));
     }
     if (absent.isSmall(minGroup) || shown.isEmpty()) {
       return division(field, List.of());
     } else if (absent.count() > 0) {
-      shown.addAll(withoutValue(field, "(" + plan.number() + ") IS NULL", absent));
+      shown.addAll(withoutValue(field, "(" + plan.value() + ") IS NULL", absent));
     }
     return division(field, shown);
   }

@@ -19,6 +19,16 @@ public record Headcount(long count, double installations, double shares) {
 
   public static final Headcount NONE = new Headcount(0, 0, 0);
 
+  /** The aggregates of some nodes, which {@link #MERGED} joins without reading the nodes again. */
+  public static final String PARTIAL =
+      ("count(*) AS nodes, bitstring_agg(_slot, 0, %s) AS slots,"
+              + " sum(if(_slot IS NULL, _share, 0)) AS unslotted, sum(_share) AS shares")
+          .formatted(Messages.SLOTS - 1);
+
+  /** The aggregates of its three components, over rows with the columns of {@link #PARTIAL}. */
+  public static final String MERGED =
+      "sum(nodes), coalesce(bit_count(bit_or(slots)), 0) + sum(unslotted), sum(shares)";
+
   /** Parts of installations do not add up exactly. */
   private static final double EPSILON = 1e-6;
 

@@ -42,7 +42,7 @@ public final class Sum implements Records.Aggregate {
 
   /** The aggregates of the first step, over a number that is not negative. */
   public static String partial(String name, String number) {
-    return ("count(%2$s) AS %1$s_reporters, count(nullif(%2$s, 0)) AS %1$s_contributors,"
+    return ("count(%2$s) AS %1$s_reporters, sum((%2$s) <> 0) AS %1$s_contributors,"
             + " sum((%2$s)::DOUBLE) AS %1$s_total, max(%2$s)::DOUBLE AS %1$s_largest")
         .formatted(name, number);
   }

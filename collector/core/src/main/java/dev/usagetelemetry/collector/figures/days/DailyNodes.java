@@ -25,8 +25,8 @@ public final class DailyNodes {
 
   private static final String SQL =
       """
-      SELECT day, grouping(version) = 0, grouping(java) = 0, coalesce(version, java), %s
-      FROM (SELECT day, version, %s::VARCHAR AS java, _slot, _share FROM messages)
+      SELECT day, grouping(version) = 0, grouping(java) = 0, coalesce(version, java::VARCHAR), %s
+      FROM (SELECT day, version, %s AS java, %s FROM messages GROUP BY 1, 2, 3)
       GROUP BY GROUPING SETS ((day), (day, version), (day, java))
       """;
 
@@ -46,7 +46,9 @@ public final class DailyNodes {
             : "NULL";
     this.rows =
         messages.daily(
-            NodesByDay.class, messages.shown(), List.of(SQL.formatted(Headcount.sql("1"), java)));
+            NodesByDay.class,
+            messages.shown(),
+            List.of(SQL.formatted(Headcount.MERGED, java, Headcount.PARTIAL)));
   }
 
   /** A day without a message is missing. */

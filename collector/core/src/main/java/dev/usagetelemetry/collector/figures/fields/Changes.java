@@ -37,6 +37,10 @@ public final class Changes {
   private static final double CHANCE = 4;
 
   private static final double SMALLEST = 0.02;
+
+  /** In a sample of so many nodes, chance rarely moves a share by half of the smallest change. */
+  private static final int SAMPLE = 50_000;
+
   private static final Comparator<Change> LARGEST = Comparator.comparingDouble(Change::size);
 
   private record Change(String words, double size) {}
@@ -69,19 +73,44 @@ public final class Changes {
     for (int ago : DAYS_AGO) {
       var earlier = DaySpan.day(last.minusDays(ago));
       if (!messages.stored(earlier).isEmpty()) {
-        var before = count(messages.during(earlier), divisions);
-        var now = count(messages.during(DaySpan.day(last)), divisions);
-        return IntStream.range(0, divisions.size())
-            .boxed()
-            .flatMap(
-                at -> largest(divisions.get(at), before.get(at), now.get(at), threshold).stream())
-            .sorted(LARGEST.reversed())
-            .limit(MOST)
-            .map(Change::words)
-            .toList();
+        var every = messages.stored(DaySpan.day(last)).count() / SAMPLE;
+        var before = messages.during(earlier);
+        var now = messages.during(DaySpan.day(last));
+        return words(
+            before, now, every > 1 ? moving(before, now, divisions, every) : divisions, threshold);
       }
     }
     return List.of();
+  }
+
+  /** The divisions that change in a sample of the installations. Most change in no month. */
+  private static List<Division> moving(
+      Relation earlier, Relation later, List<Division> divisions, long every) throws SQLException {
+    var isSampled = "_installation %% %s = 0".formatted(every);
+    var before = count(earlier.where(isSampled), divisions);
+    var now = count(later.where(isSampled), divisions);
+    return IntStream.range(0, divisions.size())
+        .filter(
+            at ->
+                !IntStream.rangeClosed(1, divisions.get(at).groups().size())
+                    .mapToDouble(group -> now.get(at).share(group) - before.get(at).share(group))
+                    .allMatch(growth -> Math.abs(growth) < SMALLEST / 2))
+        .mapToObj(divisions::get)
+        .toList();
+  }
+
+  private static List<String> words(
+      Relation earlier, Relation later, List<Division> divisions, Threshold threshold)
+      throws SQLException {
+    var before = count(earlier, divisions);
+    var now = count(later, divisions);
+    return IntStream.range(0, divisions.size())
+        .boxed()
+        .flatMap(at -> largest(divisions.get(at), before.get(at), now.get(at), threshold).stream())
+        .sorted(LARGEST.reversed())
+        .limit(MOST)
+        .map(Change::words)
+        .toList();
   }
 
   private static List<Day> count(Relation nodes, List<Division> divisions) throws SQLException {

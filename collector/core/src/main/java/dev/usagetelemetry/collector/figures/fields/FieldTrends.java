@@ -13,6 +13,7 @@ import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Expressions;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
@@ -57,14 +58,11 @@ public final class FieldTrends {
       Map<String, String> conditions,
       boolean hasEachNodeOnce) {}
 
-  /** So that the groups of a query fit into memory. */
-  private static final int AT_A_TIME = 100;
-
   /** A day on which no message tells has no row for a condition. */
   private static final String SQL =
       """
       SELECT day, place, %s, %s FROM (
-        SELECT day, _slot, _share, nodes, unnest(range(%s, %s)) AS place, unnest(counts) AS meeting
+        SELECT day, _slot, _share, nodes, unnest(%s) AS place, unnest(counts) AS meeting
         FROM (SELECT day, _slot, _share, count(*) AS nodes, %s AS counts FROM messages GROUP BY 1, 2, 3))
       GROUP BY 1, 2 HAVING count(meeting) > 0
       """;
@@ -97,22 +95,17 @@ public final class FieldTrends {
       }
     }
     var all = lines(fields, headings);
-    var counts =
-        all.stream()
-            .flatMap(lines -> lines.conditions().values().stream())
-            .map("sum((%s)::TINYINT)::BIGINT"::formatted)
+    var conditions = all.stream().flatMap(lines -> lines.conditions().values().stream()).toList();
+    var queries =
+        Expressions.split(conditions).stream()
+            .map(
+                some ->
+                    SQL.formatted(
+                        Headcount.sql("meeting"),
+                        Headcount.sql("nodes - coalesce(meeting, 0)"),
+                        some.places(),
+                        some.list("sum(%s)::BIGINT")))
             .toList();
-    var queries = new ArrayList<String>();
-    for (var from = 0; from < counts.size(); from += AT_A_TIME) {
-      var to = Math.min(counts.size(), from + AT_A_TIME);
-      queries.add(
-          SQL.formatted(
-              Headcount.sql("meeting"),
-              Headcount.sql("nodes - coalesce(meeting, 0)"),
-              from,
-              to,
-              counts.subList(from, to)));
-    }
     var rows =
         days.daily(ValueOfDay.class, days.span(), queries).stream()
             .collect(groupingBy(ValueOfDay::place));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The sums of the counts of the active nodes. */
 public final class Totals {
 
-  private record Summed(int place, boolean areSharesKnown, RoundedSum sum, Sum weighted) {}
+  private record Summed(int place, RoundedSum sum, Sum weighted) {}
 
   private final Map<String, Total> byField = new LinkedHashMap<>();
   private final Map<String, Unit> units = new HashMap<>();
@@ -35,23 +35,20 @@ public final class Totals {
             ", ",
             FieldRows.PLACE,
             Sum.BY_INSTALLATION,
-            "count(*) AS nodes, count(*) FILTER (_share = _max_share AND _share > 0) AS placed",
             RoundedSum.partial(FieldRows.VALUE, UnaryOperator.identity()),
             // A client has no share, so it does not contribute to the sum over installations.
             Sum.partial("once", FieldRows.VALUE + " * _max_share"));
-    var columns =
-        String.join(
-            ", ",
-            FieldRows.PLACE,
-            "sum(placed) >= 0.9 * sum(nodes)",
-            RoundedSum.SQL,
-            Sum.sql("once"));
+    var columns = String.join(", ", FieldRows.PLACE, RoundedSum.SQL, Sum.sql("once"));
+    var nodes = reporters.active().nodes();
+    // A leader's count is not a mean of its workers' counts.
+    var hasMeans =
+        reporters.messages().arePeers()
+            && nodes.where("_share = _max_share AND _share > 0").count()
+                >= 0.9 * reporters.active().all().nodes();
     for (var batch :
-        FieldRows.of(
-            reporters.active().nodes(), "_is_coarse, _max_share, " + Sum.BY_INSTALLATION, counts)) {
-      for (var row : Records.of(Summed.class, batch.grouped(partial), columns, "GROUP BY 1")) {
-        // A leader's count is not a mean of its workers' counts.
-        var hasMeans = row.areSharesKnown() && reporters.messages().arePeers();
+        FieldRows.of(nodes, "_is_coarse, _max_share, " + Sum.BY_INSTALLATION, counts)) {
+      var reported = batch.where(FieldRows.VALUE + " IS NOT NULL").grouped(partial);
+      for (var row : Records.of(Summed.class, reported, columns, "GROUP BY 1")) {
         add(
             counts.get(row.place()),
             row.sum(),

@@ -45,13 +45,16 @@ public final class InstallationHeadlines {
         counted == Population.IN_USE
             && threshold.partOrAll(lasting.atMost(), all.atMost()) < all.atMost();
     var shown = isApart ? lasting : all;
+    var hasShortLived = lasting.atMost() < all.atMost();
+    var hasStarts = hasShortLived && !installations.areNamed();
     var words =
         (shown.atMost() == 1 ? "installation " : "installations ")
+            + (hasStarts && !all.isRange() && all.atMost() > 1 ? bound(isApart) : "")
             + (active.week().days() == Messages.ACTIVE_DAYS
                 ? "in the 7 days until " + active.week().to()
                 : active.week().words())
             + (installations.areNamed() ? "" : ", estimated from starts and uptimes")
-            + (counted == Population.IN_USE && !isApart && lasting.atMost() < all.atMost()
+            + (counted == Population.IN_USE && !isApart && hasShortLived
                 ? ", short-lived ones included"
                 : "");
     if (threshold.count(all.atLeast()) == null && !threshold.hidesNothing()) {
@@ -74,6 +77,14 @@ public final class InstallationHeadlines {
                   + (installations.areNamed() ? "" : ", counted by their starts")));
     }
     return headlines;
+  }
+
+  /**
+   * Without ids, a server that restarts several times a day looks like as many short-lived ones. A
+   * number without those may lack that server, and a number with them may have it several times.
+   */
+  private static String bound(boolean areShortLivedApart) {
+    return areShortLivedApart ? "or more " : "or fewer at a time ";
   }
 
   /**

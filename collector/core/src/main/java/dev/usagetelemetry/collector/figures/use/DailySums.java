@@ -32,6 +32,13 @@ final class DailySums {
 
   private static final int DAYS = 60;
 
+  /** Of the omitted nodes, it only matters whether any has a count above zero. */
+  private static final String SQL =
+      """
+      SELECT day, %1$s, sum(weights), max(most) = 0 AND max(max(most)) OVER (PARTITION BY day, %1$s) > 0, %2$s
+      FROM %3$s GROUP BY day, %1$s, omitted QUALIFY NOT omitted
+      """;
+
   private record Summed(
       LocalDate day, int place, double installations, boolean isFalseZero, RoundedSum sum) {}
 
@@ -51,23 +58,19 @@ final class DailySums {
                 Sum.BY_INSTALLATION,
                 counts.estimates().areNamed() ? "0" : "_max_weight",
                 reporters.withShortLived() ? "false" : "_short_lived");
-    var value = "if(omitted, NULL, %s)".formatted(FieldRows.VALUE);
     for (var alike : fields.stream().collect(groupingBy(SchemaField::meaning)).values()) {
       var partial =
-          "day, %s, %s, sum(if(omitted, 0, weight)) AS weights, max(%s) AS counted, max(%s) AS seen, %s"
+          "day, %s, omitted, %s, sum(weight) AS weights, max(%s) AS most, %s"
               .formatted(
                   FieldRows.PLACE,
                   Sum.BY_INSTALLATION,
-                  value,
                   FieldRows.VALUE,
                   RoundedSum.partial(
-                      value,
+                      FieldRows.VALUE,
                       count -> alike.get(0).meaning() == Meaning.USES ? UseRate.of(count) : count));
-      var columns =
-          "day, %s, sum(weights), max(counted) = 0 AND max(seen) > 0, %s"
-              .formatted(FieldRows.PLACE, RoundedSum.SQL);
       for (var batch : FieldRows.of(messages, kept, alike)) {
-        for (var row : Records.of(Summed.class, batch.grouped(partial), columns, "GROUP BY 1, 2")) {
+        var sql = SQL.formatted(FieldRows.PLACE, RoundedSum.SQL, batch.grouped(partial));
+        for (var row : Records.of(Summed.class, batch.derive(sql))) {
           var sum = row.sum().times(factor(counts, row.day(), row.installations()));
           if (row.isFalseZero() || sum.isReported()) {
             lines

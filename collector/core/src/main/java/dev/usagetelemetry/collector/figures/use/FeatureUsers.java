@@ -2,12 +2,12 @@ package dev.usagetelemetry.collector.figures.use;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.usagetelemetry.collector.figures.days.FieldRows;
+import dev.usagetelemetry.collector.identity.Links;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Messages;
-import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.Expressions;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import java.sql.SQLException;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,38 +29,43 @@ import java.util.stream.Stream;
  */
 public final class FeatureUsers {
 
-  private static final String KEPT =
+  /** The messages, each with a bit for each span that has its day. */
+  private static final String MESSAGES =
       """
-      1::HUGEINT << least(day - DATE %1$s, %2$d)::INTEGER AS day_bit, _short_lived,
-      CASE WHEN %3$s THEN _installation END AS unit, %3$s AND NOT _short_lived AS lasting,
-      (day - DATE '1970-01-01') // (CASE WHEN %3$s AND NOT _short_lived THEN %4$d ELSE 1 END) AS stretch,
-      %5$s AS size, if(%3$s, _weight, _share) AS weight
+      SELECT *, %1$s[day - DATE '%2$s' + 1]::BIGINT AS in_spans, %3$s AS is_linked,
+        %4$s AS unit_size, if(is_linked, _weight, _share) AS unit_weight
+      FROM %5$s
       """;
 
   /**
-   * Each installation gets a bit for each day, so the messages are read once for all spans.
-   * Unlinked nodes that are alike share a row, or the memory would grow with each day.
+   * A unit is a linked installation, or the unlinked nodes of a day that are alike, so that the
+   * memory does not grow with each message. Its answer about a feature has the spans with a "no" in
+   * the lower 32 bits, and those with a "yes" above them.
    */
+  private static final String UNITS =
+      """
+      SELECT is_linked AND NOT _short_lived AS lasting, _short_lived,
+        (max(day) - DATE '1970-01-01') // if(lasting, %1$s, 1) AS stretch,
+        bit_or(in_spans) AS seen, %2$s AS answers, if(is_linked, 1, count(*)) AS alike,
+        alike * avg(unit_size) AS sizes, alike * avg(unit_weight) AS weights
+      FROM (%3$s) GROUP BY is_linked, _short_lived, if(is_linked, _installation, %4$s)
+      """;
+
+  private static final String ANSWER = "bit_or(in_spans << 32 * (%s)::TINYINT)";
+
   private static final String SQL =
       """
-      WITH units AS (
-        SELECT %1$s AS place, lasting, stretch, _short_lived, bit_or(day_bit) AS seen,
-          bit_or(CASE WHEN %2$s IS NOT NULL THEN day_bit END) AS told,
-          bit_or(CASE WHEN %2$s THEN day_bit END) AS used,
-          if(unit IS NULL, count(*), 1) AS alike,
-          if(unit IS NULL, sum(size), max(size))::DOUBLE AS sizes,
-          if(unit IS NULL, sum(weight), max(weight))::DOUBLE AS weights
-        FROM %3$s
-        GROUP BY place, lasting, stretch, _short_lived, unit, CASE WHEN unit IS NULL THEN %2$s END)
       SELECT place, span, lasting, stretch, _short_lived, sum(n), sum(s), sum(w),
         sum(n) FILTER (tells), sum(s) FILTER (tells), sum(w) FILTER (tells),
         sum(n) FILTER (uses), sum(s) FILTER (uses), sum(w) FILTER (uses)
       FROM (
-        SELECT *, (told & bits) <> 0 AS tells, (used & bits) <> 0 AS uses
-        FROM (SELECT * EXCLUDE (alike, sizes, weights), sum(alike) AS n, sum(sizes) AS s, sum(weights) AS w
-              FROM units GROUP BY ALL),
-          (VALUES %4$s) spans(span, bits)
-        WHERE (seen & bits) <> 0)
+        SELECT *, (answer >> 32 >> span) & 1 = 1 AS uses, uses OR (answer >> span) & 1 = 1 AS tells
+        FROM (
+          SELECT place, lasting, stretch, _short_lived, seen, answer,
+            sum(alike) AS n, sum(sizes) AS s, sum(weights) AS w
+          FROM (SELECT *, unnest(%s) AS place, unnest(answers) AS answer FROM (%s)) GROUP BY ALL),
+          range(%s) spans(span)
+        WHERE (seen >> span) & 1 = 1)
       GROUP BY 1, 2, 3, 4, 5
       """;
 
@@ -77,7 +83,7 @@ public final class FeatureUsers {
    * Reads the messages.
    *
    * @param features whether a message shows a use, as SQL; NULL if it cannot tell
-   * @param spans within {@link Messages#RECENT} days and today
+   * @param spans at most 31, within {@link Messages#RECENT} days and today
    */
   public FeatureUsers(
       Messages messages, ActiveInstallations active, List<String> features, List<DaySpan> spans)
@@ -88,26 +94,32 @@ public final class FeatureUsers {
     var read =
         new DaySpan(spans.stream().map(DaySpan::from).min(LocalDate::compareTo).orElse(last), last);
     var isNodes = active.among() == Among.NODES;
-    var kept =
-        KEPT.formatted(
-            DuckDb.quoteLiteral(read.from()),
-            Messages.RECENT,
-            isNodes ? "false" : "_linked",
-            DaySpan.DAYS_OF_IDS,
-            isNodes ? "1" : "_max_weight");
-    var values = new ArrayList<String>();
-    for (var span : this.spans) {
-      values.add("(%s, %s::HUGEINT)".formatted(values.size(), span.bits(read.from())));
-    }
     // No installation outlives its ids, so only those of one period have to be in memory.
     for (var ids : read.byIds()) {
-      for (var batch : FieldRows.ofExpressions(messages.during(ids), kept, features)) {
-        var sql = SQL.formatted(FieldRows.PLACE, FieldRows.VALUE, batch, String.join(", ", values));
-        for (var row : Records.of(Found.class, batch.derive(sql))) {
+      var view = messages.during(ids);
+      var rows =
+          MESSAGES.formatted(
+              ids.dates().stream().map(this::spansWith).toList(),
+              ids.from(),
+              isNodes ? "false" : "_linked",
+              isNodes ? "1" : "_max_weight",
+              view);
+      for (var some : Expressions.split(features)) {
+        var alike = Links.key("day, " + String.join(", ", some.values()));
+        var units = UNITS.formatted(DaySpan.DAYS_OF_IDS, some.list(ANSWER), rows, alike);
+        var sql = SQL.formatted(some.places(), units, this.spans.size());
+        for (var row : Records.of(Found.class, view.derive(sql))) {
           found.computeIfAbsent(row.key(), none -> new ArrayList<>()).add(row);
         }
       }
     }
+  }
+
+  /** A bit for each span that has a day. */
+  private int spansWith(LocalDate day) {
+    return IntStream.range(0, spans.size())
+        .map(at -> spans.get(at).contains(day) ? 1 << at : 0)
+        .sum();
   }
 
   /** The users of the feature at a place, in one of the spans. */

@@ -1,0 +1,145 @@
+package dev.usagetelemetry.collector.population;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Who is an installation, who is short-lived, and what the first headlines say about them. */
+@Tag("full")
+class WhoIsCountedTest {
+
+  private static final LocalDate LAST = JobMq.TODAY.minusDays(1);
+  private static final String HOUR = "01:00:00";
+  private static final String DAYS = "9.01:00:00";
+
+  @TempDir Path folder;
+  private JobMq product;
+
+  @BeforeEach
+  void open() throws Exception {
+    var schema = JsonMapper.shared().readTree(JobMq.SCHEMA);
+    schema
+        .withObject("/properties/cluster/properties/nodeState")
+        .putArray("enum")
+        .add("Single")
+        .add("Client");
+    product =
+        new JobMq(
+            folder.resolve("data"),
+            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+  }
+
+  @Test
+  void a_server_that_was_seen_before_its_restart_is_no_test_and_tests_are_in_the_bars()
+      throws Exception {
+    product.store(
+        LAST.minusDays(1),
+        List.of(server(1, DAYS, "1.0"), server(2, DAYS, "1.0"), server(3, HOUR, "1.0")));
+    product.store(LAST, lastDay());
+
+    var figures = figures(1, false);
+
+    assertThat(headlines(figures)).containsExactly("installations 4", "tests 2");
+    assertThat(figures.chart("version").orElseThrow().rows())
+        .map(row -> row.name() + "=" + row.figure(1))
+        .containsExactly("1.2=2", "1.1=1", "1.0=3");
+    assertThat(headlines(figures(1, true))).as("with tests").containsExactly("installations 6");
+    assertThat(headlines(figures(3, false)))
+        .as("too few to be set apart")
+        .containsExactly("installations 6");
+  }
+
+  @Test
+  void nobody_is_a_test_after_a_single_day() throws Exception {
+    product.store(LAST, lastDay());
+
+    assertThat(headlines(figures(1, false))).containsExactly("installations 6");
+  }
+
+  @Test
+  void clients_are_no_installation_even_if_they_list_each_other() throws Exception {
+    var client =
+        "{'version':'1.0','uptime':'9.01:00:00','cluster':{'nodeId':'%s','nodeState':'Client'},'gossip':{'%s':'Alive','%s':'Alive'}}";
+    product.store(
+        LAST,
+        Stream.concat(
+                Stream.of(server(1, DAYS, "1.0")),
+                Stream.of(8, 9)
+                    .map(node -> client.formatted(id(node), id(8), id(9)).replace('\'', '"')))
+            .toList());
+
+    var figures = figures(1, false);
+
+    assertThat(headlines(figures)).containsExactly("installations 1");
+    assertThat(figures.nodes()).hasToString("3");
+  }
+
+  /** Ten servers run for days, and five restart four times a day. */
+  @Test
+  void without_ids_the_number_of_installations_says_which_bound_it_is() throws Exception {
+    for (var ago = 0; ago < 3; ago++) {
+      var old = (9 - ago) + ".01:00:00";
+      product.store(
+          LAST.minusDays(ago),
+          IntStream.range(0, 30)
+              .mapToObj(
+                  node ->
+                      "{\"version\":\"1.0\",\"uptime\":\"%s.%07d\"}"
+                          .formatted(node < 10 ? old : HOUR, node))
+              .toList());
+    }
+
+    assertThat(Stream.of(figures(1, false), figures(1, true)))
+        .map(each -> each.headlines().get(0))
+        .map(each -> each.number() + " " + each.words().replaceFirst(" from .*", ""))
+        .containsExactly("10 installations or more", "30 installations or fewer at a time");
+  }
+
+  /** Node 1 has restarted, 2 has updated, 3 is in its first day again, and 5 and 6 are new. */
+  private static List<String> lastDay() {
+    return List.of(
+        server(1, HOUR, "1.0"),
+        server(2, HOUR, "1.1"),
+        server(3, HOUR, "v1.0"),
+        server(4, DAYS, "1.0"),
+        server(5, HOUR, "v1.2"),
+        server(6, HOUR, "1.2"));
+  }
+
+  private static String server(int node, String uptime, String version) {
+    return "{'version':'%s','uptime':'%s','cluster':{'nodeId':'%s'}}"
+        .formatted(version, uptime, id(node))
+        .replace('\'', '"');
+  }
+
+  private static UUID id(int node) {
+    return new UUID(0x8000, Long.MIN_VALUE + node);
+  }
+
+  private ProductFigures figures(int minGroup, boolean withTests) throws Exception {
+    var policy = new PublicationPolicy(new Threshold(minGroup), null, List.of(), withTests);
+    return product.figures(policy, JobMq.TODAY).products().get(0);
+  }
+
+  private static List<String> headlines(ProductFigures figures) {
+    return figures.headlines().stream()
+        .filter(each -> !each.id().startsWith("versions"))
+        .map(each -> each.id() + " " + each.number())
+        .toList();
+  }
+}
