@@ -2,6 +2,8 @@ package dev.usagetelemetry.collector.suppression;
 
 import static dev.usagetelemetry.collector.suppression.RandomFleet.LAST;
 import static dev.usagetelemetry.collector.suppression.RandomFleet.STATE;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -12,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,7 +32,8 @@ final class Judge {
       Pattern.compile(
           "About (\\d+) nodes were never seen again after version (\\S+), (?:(where \\d+ would be)|far more than) usual");
   private static final Pattern SHARE =
-      Pattern.compile(".*: (\\d+)( to \\d+)?% of the nodes, \\w+ from (\\d+)( to \\d+)?%");
+      Pattern.compile(
+          "(.*): (\\d+)(?: to (\\d+))?% of the nodes, \\w+ from (\\d+)(?: to (\\d+))?%");
   private static final Pattern AVERAGE =
       Pattern.compile("(\\d+) installations on a typical day, \\w+ from (\\d+)");
 
@@ -54,11 +59,11 @@ final class Judge {
 
     this.fleet = fleet;
     this.minGroup = minGroup;
-    var tests = count(on(LAST).and(Report::isTest));
-    var keepsTests = withTests || fleet.days().size() == 1 || tests == count(on(LAST));
+    var tests = nodes(on(LAST).and(Report::isTest));
+    var keepsTests = withTests || fleet.days().size() == 1 || tests == nodes(on(LAST));
     this.isInUse = report -> keepsTests || !report.isTest();
     if (product.path("tests").asLong(0) > 0) {
-      enough("short-lived nodes", tests);
+      enough("short-lived nodes", count(on(LAST).and(Report::isTest)));
     }
   }
 
@@ -70,6 +75,10 @@ final class Judge {
         .filter(each -> List.of("installations", "tests").contains(each.path("id").asString()))
         .mapToLong(each -> each.path("number").asLong(0))
         .sum();
+  }
+
+  long active() {
+    return count(isCharted);
   }
 
   /** The most installations that any day had. */
@@ -86,14 +95,16 @@ final class Judge {
       case "installations", "installations.at_most" ->
           enough(id, Math.min(number, count(isCharted)));
       case "tests" -> enough(id, Math.min(number, count(Report::isTest)));
-      case "versions.latest" -> share(id, number, running(RandomFleet.VERSIONS.subList(1, 5)));
-      case "versions.unsupported" -> share(id, number, running(RandomFleet.VERSIONS.subList(0, 1)));
-      case "versions.ending" -> share(id, number, running(RandomFleet.VERSIONS));
+      case "versions.latest", "versions.unsupported", "versions.ending" -> {
+        assertThat(number).as(id).isEqualTo(headline(id).path("number").asLong(-1));
+        ofVersions(id);
+      }
       case "versions.latest.at_most",
           "versions.unsupported.at_most",
           "versions.ending.at_most",
           "versions.affected.at_most" ->
-          assertThat(number).isBetween(2L, 99L);
+          assertThat(number)
+              .isEqualTo(headline(id.replace(".at_most", "")).path("atMost").asLong(-1));
       case "installations.fewer_than",
           "versions.latest.fewer_than",
           "versions.unsupported.fewer_than",
@@ -107,6 +118,36 @@ final class Judge {
     }
   }
 
+  private JsonNode headline(String id) {
+    return product
+        .path("headlines")
+        .valueStream()
+        .filter(each -> each.path("id").asString().equals(id))
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** A headline about versions. Its words name the latest ones. */
+  private void ofVersions(String id) {
+    var headline = headline(id);
+    var hasBars = countsNodes() || !chart("version").path("installations").isEmpty();
+    var who =
+        version(
+            switch (id) {
+              case "versions.latest" ->
+                  RandomFleet.VERSIONS.stream()
+                      .filter(headline.path("words").asString()::contains)
+                      .toList();
+              case "versions.unsupported" -> RandomFleet.VERSIONS.subList(0, 1);
+              default -> RandomFleet.VERSIONS;
+            });
+    share(
+        id,
+        headline.path("number").asLong(),
+        headline.path("atMost").asLong(0),
+        part(LAST, who, countsNodes(), hasBars ? bars("version").keySet() : Set.of()));
+  }
+
   void trend(String chart, String series, LocalDate day, long number) {
     var what = chart + " " + series + " on " + day;
     switch (chart) {
@@ -114,7 +155,7 @@ final class Judge {
       case "versions" -> {
         var who = on(day).and(among("version", series, versionsOn(day).keySet()));
         exactly(what, number, who);
-        noneOrEnough("all but " + what, count(on(day).and(who.negate())));
+        noneOrEnough("all but " + what, on(day).and(who.negate()));
       }
       case "installations" -> enough(what, Math.min(number, count(on(day))));
       case "installations.weeks" ->
@@ -128,11 +169,14 @@ final class Judge {
           share(
               what,
               number,
-              on(day)
-                  .and(
-                      version(
-                          ExposureOutputs.VERSIONS.get(
-                              series + (series.endsWith("1") ? " critical" : " low")))));
+              0,
+              part(
+                  day,
+                  version(
+                      ExposureOutputs.VERSIONS.get(
+                          series + (series.endsWith("1") ? " critical" : " low"))),
+                  true,
+                  versionsOn(day).keySet()));
       default -> fail("unknown chart " + chart);
     }
   }
@@ -146,19 +190,23 @@ final class Judge {
       var who = running(versions);
       enough("those that run " + versions, Math.min(number, count(who)));
       var rest =
-          count(
-              isCharted
-                  .and(who.negate())
-                  .and(
-                      whole == all()
-                          ? any -> true
-                          : version(ExposureOutputs.VERSIONS.get("affected"))));
+          isCharted
+              .and(who.negate())
+              .and(
+                  whole == all() ? any -> true : version(ExposureOutputs.VERSIONS.get("affected")));
       var areBars =
           bars("version").keySet().stream()
               .map(bar -> isCharted.and(among("version", bar, bars("version").keySet())))
-              .allMatch(bar -> count(bar.and(who)) == 0 || count(bar.and(who.negate())) == 0);
-      assertThat(areBars || isRounded(number, whole, rest))
-          .as("%d that run %s are rounded", number, versions)
+              .allMatch(bar -> nodes(bar.and(who)) == 0 || nodes(bar.and(who.negate())) == 0);
+      // It may have to absorb those without a version, if they are a few installations.
+      var unknown = running(List.of("absent"));
+      var absorbs =
+          countsNodes()
+              && count(unknown) < minGroup
+              && nodes(unknown) >= minGroup
+              && (number + minGroup / 2 - 1) % minGroup == 0;
+      assertThat(areBars || absorbs || isRounded(number, whole, rest))
+          .as("%d of %d that run %s are rounded", number, whole, versions)
           .isTrue();
     }
   }
@@ -179,18 +227,18 @@ final class Judge {
     }
   }
 
-  /** Some of a whole that is shown, with a rest of so many installations. */
-  private boolean isRounded(long number, long whole, long rest) {
+  /** Some of a whole that is shown, beside a rest. */
+  private boolean isRounded(long number, long whole, Predicate<Report> rest) {
     // Beside the many nodes of a small rest, it is a lower bound: whole steps below the least that
     // the whole can be.
     var isBound =
-        rest > 0
-            && rest < 2L * minGroup
+        nodes(rest) > 0
+            && count(rest) < 2L * minGroup
             && LongStream.of(1, 1 - minGroup / 2, 2 + minGroup / 2)
                 .anyMatch(least -> (whole + least - number) % minGroup == 0);
     return number % minGroup == 0
         || number == whole - minGroup / 2
-        || (number == whole && rest == 0)
+        || (number == whole && nodes(rest) == 0)
         || (isBound && countsNodes());
   }
 
@@ -206,20 +254,26 @@ final class Judge {
     if (number > 0) {
       var days = during(first, last.plusDays(1));
       enough(what, Math.min(number, count(days.and(who))));
-      assertThat(isRounded(number, whole, count(days.and(ofWhole).and(who.negate()))))
+      var some = fleet.reports().stream().filter(days.and(who)).map(Report::node).collect(toSet());
+      assertThat(
+              isRounded(number, whole, days.and(ofWhole).and(each -> !some.contains(each.node()))))
           .as("%s is rounded: %d of %d", what, number, whole)
           .isTrue();
     }
   }
 
   /**
-   * A limit on the nodes of a few installations is whole steps, or all nodes, and never their
-   * number.
+   * A limit on the nodes of a few installations. It is true, and does not follow their number: it
+   * is the smallest group, the nodes of that many average installations, or all nodes.
    */
-  void limitOfNodes(long limit) {
-    assertThat(limit % minGroup == 0 || limit == nodes(isCharted))
-        .as("the limit %d", limit)
-        .isTrue();
+  void limitOfNodes(List<String> versions, long limit) {
+    var hidden = running(versions);
+    var average = (double) nodes(isCharted) / count(isCharted);
+    var allowed = List.of((long) minGroup, minGroup * Math.round(average), nodes(isCharted));
+    assertThat(count(hidden)).as("installations below the limit").isLessThan(minGroup);
+    assertThat(limit)
+        .as("the limit on %d nodes", nodes(hidden))
+        .isEqualTo(allowed.stream().filter(each -> nodes(hidden) < each).findFirst().orElseThrow());
   }
 
   int minGroup() {
@@ -256,10 +310,12 @@ final class Judge {
     var what = field + " " + value;
     var members = isCharted.and(among(field, value, bars(field).keySet()));
     if (List.of("clients", "jobs").contains(field)) {
-      noneOrEnough(what, Math.min(nodes, count(members)));
+      if (nodes > 0) {
+        enough(what, Math.min(nodes, count(members)));
+      }
     } else {
       exactly(what, nodes, members);
-      noneOrEnough("all but " + what, count(isCharted.and(members.negate())));
+      noneOrEnough("all but " + what, isCharted.and(members.negate()));
     }
   }
 
@@ -282,13 +338,13 @@ final class Judge {
     var who = isCharted.and(report -> report.number(field) > 0);
     if (users > 0) {
       enough("users of " + field, Math.min(users, count(who)));
-      var reporting = count(isCharted.and(report -> report.value(field) != null));
+      var reporting = isCharted.and(report -> report.value(field) != null);
       var wholes =
-          reporting == count(isCharted)
+          nodes(reporting) == nodes(isCharted)
               ? LongStream.of(all())
               : LongStream.of(
                   all() - minGroup / 2, Math.round((double) users / minGroup + 0.25) * minGroup);
-      assertThat(wholes.anyMatch(whole -> isRounded(users, whole, reporting - count(who))))
+      assertThat(wholes.anyMatch(whole -> isRounded(users, whole, reporting.and(who.negate()))))
           .as("%d users of %s are rounded", users, field)
           .isTrue();
     }
@@ -316,13 +372,7 @@ final class Judge {
   }
 
   void total(String field, String version, Over over, long total) {
-    Predicate<Report> contributes =
-        switch (over) {
-          case NODES -> report -> true;
-          case COARSE_NODES -> Judge::isCoarse;
-          case INSTALLATIONS ->
-              report -> !report.has(STATE, "Client") || report.members().size() > 1;
-        };
+    Predicate<Report> contributes = report -> over != Over.COARSE_NODES || isCoarse(report);
     sum(version.isEmpty() ? field : field + "/" + version, total, isCharted.and(contributes));
   }
 
@@ -338,12 +388,32 @@ final class Judge {
         noneOrEnough("the nodes behind: " + words, gone(runsIt.negate()));
       }
     } else if (share.matches()) {
-      enough(words, count(on(LAST.minusDays(30))));
+      var who = group(share.group(1));
+      for (var day : List.of(LAST, LAST.minusDays(30))) {
+        var at = day.equals(LAST) ? 2 : 4;
+        var atMost = Long.parseLong(requireNonNullElse(share.group(at + 1), "0"));
+        share(words, Long.parseLong(share.group(at)), atMost, part(day, who, true, Set.of()));
+      }
     } else if (average.matches()) {
       enough(words, Math.min(Long.parseLong(average.group(1)), Long.parseLong(average.group(2))));
     } else {
       fail("unknown sentence: " + words);
     }
+  }
+
+  /** The nodes of the bar that a sentence names by its chart's title and its label. */
+  private Predicate<Report> group(String name) {
+    for (var chart : product.path("charts")) {
+      var field = chart.path("id").asString();
+      var title = field.equals("version") ? "Version" : chart.path("title").asString();
+      for (var at = 0; at < chart.path("rows").size(); at++) {
+        var value = chart.path("rows").get(at).get(0).asString();
+        if (name.equals(title + " " + chart.path("labels").path(at).asString(value))) {
+          return having(field, value);
+        }
+      }
+    }
+    return fail("unknown group " + name);
   }
 
   /**
@@ -377,10 +447,40 @@ final class Judge {
     return count(servers) - count(servers.and(since(LAST.minusDays(6))));
   }
 
-  private void share(String what, long percent, Predicate<Report> who) {
-    if (percent > 0) {
-      enough(what, count(who));
+  /**
+   * Some of the nodes or installations of a day.
+   *
+   * @param bars of a chart of versions that a reader has
+   */
+  private Part part(LocalDate day, Predicate<Report> who, boolean inNodes, Set<String> bars) {
+    ToLongFunction<Predicate<Report>> size =
+        which -> inNodes ? nodes(on(day).and(which)) : count(on(day).and(which));
+    Predicate<Report> inWholeBar = any -> false;
+    for (var bar : bars) {
+      var members = among("version", bar, bars);
+      if (nodes(on(day).and(members).and(who)) == 0
+          || nodes(on(day).and(members).and(who.negate())) == 0) {
+        inWholeBar = inWholeBar.or(members);
+      }
     }
+    var open = inWholeBar.negate();
+    return new Part(
+        count(on(day).and(who)),
+        size.applyAsLong(who),
+        size.applyAsLong(any -> true),
+        size.applyAsLong(who.negate().and(version(List.of("absent")))),
+        size.applyAsLong(who.and(open)),
+        size.applyAsLong(open),
+        Stream.of(who.negate(), who.and(open), who.negate().and(open))
+            .anyMatch(
+                few -> count(on(day).and(few)) < minGroup && size.applyAsLong(few) >= minGroup));
+  }
+
+  private void share(String what, long percent, long atMost, Part part) {
+    if (percent > 0) {
+      enough(what, part.installations());
+    }
+    part.judge(what, percent, atMost, minGroup);
   }
 
   static long wholePercent(long part, long all) {
@@ -485,10 +585,10 @@ final class Judge {
     return since(first).and(since(end).negate());
   }
 
-  /** The installations that have such a node. */
+  /** The installations that have such a node. Clients are none, even if they list each other. */
   private long count(Predicate<Report> which) {
     return fleet.reports().stream()
-        .filter(which)
+        .filter(which.and(report -> !report.has(STATE, "Client")))
         .mapToInt(report -> report.members().get(0))
         .distinct()
         .count();
@@ -501,6 +601,12 @@ final class Judge {
   private void exactly(String what, long published, Predicate<Report> who) {
     assertThat(published).as(what).isEqualTo(nodes(who));
     enough(what, count(who));
+  }
+
+  private void noneOrEnough(String what, Predicate<Report> who) {
+    if (nodes(who) > 0) {
+      enough(what, count(who));
+    }
   }
 
   private void noneOrEnough(String what, long nodes) {

@@ -275,7 +275,12 @@ final class Outputs {
       case "deprecated_time_counted_percent" -> deprecations.period("timeCounted", labels, number);
       case "fleet_nodes" ->
           inventory.answer(text(labels, "question"), text(labels, "answer"), number);
-      case "fleet_nodes_fewer_than" -> judge.limitOfNodes(number);
+      case "fleet_nodes_fewer_than" ->
+          judge.limitOfNodes(
+              text(labels, "question").equals("exposed")
+                  ? ExposureOutputs.VERSIONS.get("affected")
+                  : RandomFleet.VERSIONS.subList(0, 1),
+              number);
       case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
       case "fleet_java_nodes" -> inventory.java(text(labels, "java"), number);
       case "advisories_timestamp_seconds", "support_timestamp_seconds" ->

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -89,21 +88,18 @@ class SmallGroupsTest {
     var inventory = new InventoryOutputs(judge, policy.versions() != null);
     var outputs = new Outputs(judge, shown, inventory);
 
-    // A client alone is no installation, and up to a tenth of them are clients.
-    assertThat(
-            shown.isObject()
-                ? judge.mostOnADay() >= minGroup
-                : judge.mostOnADay() < minGroup * 1.2 + 1)
-        .as("the product is shown: %s", shown.isObject())
-        .isTrue();
+    assertThat(shown.isObject())
+        .as("the product is shown")
+        .isEqualTo(judge.mostOnADay() >= minGroup);
     assertThat(tables.isEmpty()).isEqualTo(!shown.isObject());
     if (shown.isObject()) {
       outputs.json(shown);
-      JsonMapper.shared()
-          .readTree(json)
-          .optional("inventory")
-          .filter(JsonNode::isObject)
-          .ifPresent(inventory::json);
+    }
+    // A product that has lost its installations keeps only its past.
+    var census = JsonMapper.shared().readTree(json).path("inventory");
+    assertThat(census.isObject()).as("there is an inventory").isEqualTo(judge.active() >= minGroup);
+    if (census.isObject()) {
+      inventory.json(census);
     }
     outputs.page(page, json);
     outputs.metrics(metrics);
