@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,10 +28,10 @@ class ReleasedDaysIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
-  /** a9317359 counted tests as installations if a product has no ids, and the tests of a month. */
-  private static final Set<String> WRONG = Set.of("tomcat installations", "kafka tests");
+  /** a9317359 counted tests as installations if a product has no ids. */
+  private static final String WRONG = "a9317359 tomcat installations";
 
-  /** In this release's days, all active nodes are in the last day, so its bars stay exact. */
+  /** In this release's days, all active nodes are in the last day, so every figure stays. */
   private static final String SAME_NODES = "1.1.0";
 
   @TempDir Path temporary;
@@ -42,46 +42,101 @@ class ReleasedDaysIT {
     }
   }
 
+  static List<Path> releasesThatCountedOtherNodes() throws IOException {
+    return releases().stream().filter(release -> !release.endsWith(SAME_NODES)).toList();
+  }
+
+  /** What is about the active installations is held against the messages themselves instead. */
   @ParameterizedTest
   @MethodSource("releases")
   void theDaysOfAReleaseGiveTheSameFigures(Path release) throws Exception {
+    var today = openDay(release).plusDays(1);
     var data = copyOf(release.resolve("data"));
-    var page = temporary.resolve("page");
-    var words =
-        new ArrayList<>(List.of("publish", "--data=" + data, "--to=" + page, "--min-group=1"));
-    if (Files.exists(release.resolve("versions.txt"))) {
-      words.add("--versions=" + release.resolve("versions.txt"));
-    }
-    if (Files.exists(release.resolve("depot.json"))) {
-      words.add("--schema=" + release.resolve("depot.json"));
-    }
-    RunningCollector.command(words.toArray(String[]::new));
-    var figures = JsonMapper.shared().readTree(page.resolve("figures.json").toFile());
-    var expected = JsonMapper.shared().readTree(release.resolve("figures.json").toFile());
+    var products = publish(release, data, today);
+    var isSame = release.endsWith(SAME_NODES);
 
-    for (var product : expected.path("products")) {
-      var now = sameId(figures.path("products"), product);
+    for (var product :
+        JsonMapper.shared().readTree(release.resolve("figures.json")).path("products")) {
+      var now = sameId(products, product);
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
       assertThat(now.path("day")).isEqualTo(product.path("day"));
-      for (var headline : unchanged(product, "headlines")) {
-        var number = sameId(now.path("headlines"), headline).path("number");
-        if (headline.path("id").asString().equals("versions.latest")) {
-          // This share is of all active installations, which the release did not count.
-          assertThat(number.asInt(-1)).as("%s", headline).isBetween(1, 100);
-        } else {
-          assertThat(number).as("%s", headline).isEqualTo(headline.path("number"));
+      for (var headline : product.path("headlines")) {
+        var id = headline.path("id").asString();
+        var shown = sameId(now.path("headlines"), headline);
+        var isOfIds =
+            id.equals("installations") && now.path("counted").asString().equals("servers");
+        if (isSame || isOfIds || id.equals("versions.age")) {
+          assertThat(shown.path("number")).as("%s", headline).isEqualTo(headline.path("number"));
         }
       }
-      for (var chart : unchanged(product, "charts")) {
-        var rows = sameId(now.path("charts"), chart).path("rows");
-        if (!release.endsWith(SAME_NODES)
-            && List.of("BARS", "SHARES").contains(chart.path("kind").asString())) {
-          assertNoBarHasShrunk(chart, rows);
-        } else {
-          assertThat(rows).as("%s", chart.path("title")).isEqualTo(chart.path("rows"));
+      for (var key : List.of("charts", "trends")) {
+        for (var chart : product.path(key)) {
+          var rows = sameId(now.path(key), chart).path("rows");
+          var name =
+              String.join(
+                  " ",
+                  release.getFileName().toString(),
+                  product.path("id").asString(),
+                  chart.path("id").asString());
+          if (isSame
+              || !(List.of("BARS", "SHARES").contains(chart.path("kind").asString())
+                  || name.equals(WRONG))) {
+            assertThat(rows).as(name).isEqualTo(chart.path("rows"));
+          }
         }
+      }
+      assertThat(usesADay(now)).containsAll(usesADay(product));
+      if (!isSame) {
+        check(now, release, data, today);
       }
     }
+  }
+
+  /** Nobody tops up the last day then, so each figure has exactly one right value. */
+  @ParameterizedTest
+  @MethodSource("releasesThatCountedOtherNodes")
+  void aWeekLaterOnlyThoseOfTheLastDayAreActive(Path release) throws Exception {
+    var today = openDay(release).plusDays(7);
+    var data = copyOf(release.resolve("data"));
+    var products = publish(release, data, today);
+
+    assertThat(products).hasSize(2);
+    for (var product : products) {
+      check(product, release, data, today);
+    }
+  }
+
+  private static void check(JsonNode product, Path release, Path data, LocalDate today)
+      throws Exception {
+    var fleet = new ReleasedFleet(data, product.path("id").asString(), openDay(release), today);
+    new ReleasedFigures(product, fleet).check();
+  }
+
+  /** The products in figures.json. Who is active depends on the day, so the clock is set. */
+  private JsonNode publish(Path release, Path data, LocalDate today) throws Exception {
+    var page = temporary.resolve("page");
+    var command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "TZ=UTC",
+                "LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1",
+                "FAKETIME=@" + today + " 12:00:00",
+                "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                "FAKETIME_FORCE_MONOTONIC_FIX=0"));
+    command.addAll(
+        RunningCollector.jar("publish", "--data=" + data, "--to=" + page, "--min-group=1"));
+    if (Files.exists(release.resolve("versions.txt"))) {
+      command.add("--versions=" + release.resolve("versions.txt"));
+    }
+    if (Files.exists(release.resolve("depot.json"))) {
+      command.add("--schema=" + release.resolve("depot.json"));
+    }
+    var result = RunningCollector.attempt(command);
+    assertThat(result.status()).as(result.said()).isZero();
+    var figures = JsonMapper.shared().readTree(page.resolve("figures.json"));
+    assertThat(figures.path("made").asString()).as("needs faketime").isEqualTo(today.toString());
+    return figures.path("products");
   }
 
   /** The given schema is that of Depot 1.0, which has coreCount and lacks shelfCount. */
@@ -123,27 +178,18 @@ class ReleasedDaysIT {
     }
   }
 
-  /** The active nodes include all that a release counted, so a bar can only grow. */
-  private static void assertNoBarHasShrunk(JsonNode released, JsonNode rows) {
-    for (var bar : released.path("rows")) {
-      if (!bar.get(0).asString().equals("other")) {
-        assertThat(rows.valueStream().filter(row -> row.get(0).equals(bar.get(0))).toList())
-            .as("%s: %s", released.path("title"), bar)
-            .singleElement()
-            .matches(row -> row.get(1).asLong(-1) >= bar.get(1).asLong(0), "has not shrunk");
-      }
+  private static LocalDate openDay(Path release) throws IOException {
+    try (var files = Files.newDirectoryStream(release.resolve("data"), "*.duckdb.gz")) {
+      return LocalDate.parse(
+          files.iterator().next().getFileName().toString().replace(".duckdb.gz", ""));
     }
   }
 
-  private static String name(JsonNode product, JsonNode figure) {
-    return product.path("id").asString() + " " + figure.path("id").asString();
-  }
-
-  private static List<JsonNode> unchanged(JsonNode product, String figures) {
+  private static List<String> usesADay(JsonNode product) {
     return product
-        .path(figures)
+        .path("uses")
         .valueStream()
-        .filter(each -> !WRONG.contains(name(product, each)))
+        .map(use -> use.path("field") + " " + use.path("perDay"))
         .toList();
   }
 

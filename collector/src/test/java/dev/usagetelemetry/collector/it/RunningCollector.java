@@ -108,7 +108,7 @@ final class RunningCollector implements AutoCloseable {
     return attempt(command);
   }
 
-  private static Result attempt(List<String> command) throws IOException, InterruptedException {
+  static Result attempt(List<String> command) throws IOException, InterruptedException {
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     var said = new String(process.getInputStream().readAllBytes(), UTF_8);
     return new Result(process.waitFor(), said);
