@@ -61,9 +61,31 @@ final class InstallationChecks {
           shown,
           world.hasIds() ? lasting : new Range(lasting.least(), lasting.truth(), all.most()));
     }
-    oracle.measure(
-        "installations in percent",
-        100 * (shown.asDouble() / (tests > 0 ? lasting : all).truth() - 1));
+    var truth = (tests > 0 ? lasting : all).truth();
+    if (world.hasIds()) {
+      oracle.measure("installations in percent", 100 * (shown.asDouble() / truth - 1));
+    } else {
+      withoutIds(text(headline, "words"), shown, truth);
+    }
+  }
+
+  /** The number is an estimate of those at a time, unless its words say that it is only a bound. */
+  private void withoutIds(String words, JsonNode shown, double truth) {
+    var atATime =
+        world.lately(7).stream()
+            .filter(each -> each.day().isBefore(world.today()))
+            .collect(groupingBy(Message::day))
+            .values()
+            .stream()
+            .mapToDouble(day -> installations(day, each -> true))
+            .max()
+            .orElse(0);
+    var from = words.contains("or more") ? 0 : atATime;
+    var to = words.contains("or fewer at a time") ? Double.POSITIVE_INFINITY : truth;
+    verdict.between(words, shown, from == 0 ? 0 : least(from), most(to));
+    var beyond = Math.max(0, Math.max(from - shown.asDouble(), shown.asDouble() - to));
+    oracle.measure("installations in percent", 100 * beyond / truth);
+    oracle.measure("a bound of installations in percent", 100 * (shown.asDouble() / truth - 1));
   }
 
   /** Without ids, it is between those that were up for a day and all starts. */
@@ -135,15 +157,17 @@ final class InstallationChecks {
     return truth * (1 - ERROR) - Math.sqrt(truth);
   }
 
+  private static double most(double truth) {
+    return truth * (1 + ERROR) + Math.sqrt(truth);
+  }
+
   private void estimate(String kind, JsonNode shown, double from, double to, LocalDate day) {
-    verdict.between(kind + ", " + day, shown, least(from), to * (1 + ERROR) + Math.sqrt(to));
+    verdict.between(kind + ", " + day, shown, least(from), most(to));
     if (shown.isNumber()) {
       verdict.measure(
-          "a week or month across a change of ids in percent, "
-              + (from < 100 ? "10 to 99" : from < 500 ? "100 to 499" : "500 or more"),
-          from < 10
-              ? 0
-              : 100 * Math.max(0, Math.max(from - shown.asDouble(), shown.asDouble() - to)) / from);
+          "a week or month across a change of ids in percent",
+          from,
+          100 * Math.max(0, Math.max(from - shown.asDouble(), shown.asDouble() - to)) / from);
     }
   }
 }

@@ -40,12 +40,8 @@ final class Oracle {
 
   /** Notes an error for the manual, by the kind and the size of the fleet. */
   void measure(String figure, double error) {
-    var size = active.all(Active.Unit.INSTALLATIONS).truth();
     var ids = active.isLinked ? "ids" : world.hasIds() ? "new ids" : "no ids";
-    verdict.measure(
-        String.join(
-            ", ", figure, ids, size < 100 ? "10 to 99" : size < 500 ? "100 to 499" : "500 or more"),
-        size < 10 ? 0 : error);
+    verdict.measure(figure + ", " + ids, active.all(Active.Unit.INSTALLATIONS).truth(), error);
   }
 
   /** Judges a share of the active installations, and what stands in place of a hidden one. */

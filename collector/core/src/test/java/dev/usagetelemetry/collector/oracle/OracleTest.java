@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class OracleTest {
   void so_it_is_in_many_worlds_and_hardly_any_uneventful_one_is_said_to_change() throws Exception {
     var faults = new ArrayList<String>();
     var falseClaims = new ArrayList<String>();
-    var errors = new TreeMap<String, Double>();
+    var errors = new TreeMap<String, DoubleSummaryStatistics>();
     var first = Integer.getInteger("oracle.seed", 1);
     for (int seed = first; seed < first + WORLDS; seed++) {
       var world = RandomWorld.of(seed);
@@ -62,13 +63,22 @@ class OracleTest {
       System.out.println(world + " " + changes);
       verdict.faults().forEach(fault -> System.out.println("  " + fault));
       verdict.faults().stream().limit(3).forEach(fault -> faults.add(world + ": " + fault));
-      verdict.errors().forEach((kind, error) -> errors.merge(kind, error, Math::max));
+      verdict
+          .errors()
+          .forEach(
+              (kind, error) ->
+                  errors
+                      .computeIfAbsent(kind, none -> new DoubleSummaryStatistics())
+                      .accept(error));
       if (world.isUneventful() && !changes.isEmpty()) {
         falseClaims.add(world + ": " + changes);
       }
     }
     errors.forEach(
-        (kind, error) -> System.out.printf("The largest error of %s: %.1f%n", kind, error));
+        (kind, error) ->
+            System.out.printf(
+                "The error of %s: at most %.1f, on average %.1f, in %d worlds%n",
+                kind, error.getMax(), error.getAverage(), error.getCount()));
     System.out.println("False claims: " + falseClaims);
     assertThat(faults).isEmpty();
     assertThat(falseClaims).hasSizeLessThanOrEqualTo(WORLDS / 2 / 100);

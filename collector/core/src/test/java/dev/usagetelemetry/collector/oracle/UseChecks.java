@@ -144,12 +144,9 @@ final class UseChecks {
         && reporting.truth() >= 10) {
       var truth = 100 * users.truth() / reporting.truth();
       var from = figure.path("percent").asDouble();
-      if (oracle.active.isLinked) {
-        oracle.measure(
-            "users in points",
-            Math.max(
-                0, Math.max(from - truth, truth - figure.path("percentAtMost").asDouble(from))));
-      }
+      oracle.measure(
+          "users in points",
+          Math.max(0, Math.max(from - truth, truth - figure.path("percentAtMost").asDouble(from))));
     }
   }
 

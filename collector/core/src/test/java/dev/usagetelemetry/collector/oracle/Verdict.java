@@ -140,9 +140,15 @@ final class Verdict {
     }
   }
 
-  /** Notes an error for the table in the manual. */
-  void measure(String kind, double error) {
-    errors.merge(kind, Math.abs(error), Math::max);
+  /** Notes an error for the table in the manual, by the number of installations in the fleet. */
+  void measure(String kind, double installations, double error) {
+    var sizes =
+        new TreeMap<>(
+            Map.of(10.0, "10 to 29", 30.0, "30 to 99", 100.0, "100 to 499", 500.0, "500 or more"));
+    if (installations >= sizes.firstKey()) {
+      errors.merge(
+          kind + ", " + sizes.floorEntry(installations).getValue(), Math.abs(error), Math::max);
+    }
   }
 
   static double count(List<Message> messages, Predicate<Message> which) {

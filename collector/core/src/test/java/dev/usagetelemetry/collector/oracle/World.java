@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * @param isUneventful whether nothing changes in it but by chance
  * @param isPosted whether its messages go through the intake, and are not written as packed days
  * @param days a day without a message is missing
+ * @param last the last day that is over
  */
 record World(
     String name,
@@ -34,7 +35,31 @@ record World(
     String badRelease,
     boolean isUneventful,
     boolean isPosted,
-    NavigableMap<LocalDate, List<Message>> days) {
+    NavigableMap<LocalDate, List<Message>> days,
+    LocalDate last) {
+
+  World(
+      String name,
+      LocalDate today,
+      boolean hasIds,
+      int minGroup,
+      boolean withTests,
+      String badRelease,
+      boolean isUneventful,
+      boolean isPosted,
+      NavigableMap<LocalDate, List<Message>> days) {
+    this(
+        name,
+        today,
+        hasIds,
+        minGroup,
+        withTests,
+        badRelease,
+        isUneventful,
+        isPosted,
+        days,
+        days.lowerKey(today));
+  }
 
   /** A day keeps the last message of each id with all its uses, and each message that has none. */
   static NavigableMap<LocalDate, List<Message>> play(
@@ -85,11 +110,6 @@ record World(
 
   boolean hidesNothing() {
     return minGroup == 1;
-  }
-
-  /** The last day that is over. */
-  LocalDate last() {
-    return days.lowerKey(today);
   }
 
   /** The last day that the figures may tell of. */
