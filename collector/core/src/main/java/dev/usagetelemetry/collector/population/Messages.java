@@ -34,8 +34,7 @@ import java.util.Optional;
  *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
  *       seen on no other day.
  *   <li>{@code _is_coarse}: whether its numbers may be rounded down.
- *   <li>{@code _stated_size}: the nodes of its installation, if the message knows; {@code _size}:
- *       the nodes that a linked installation has had with these ids.
+ *   <li>{@code _stated_size}: the nodes of its installation, if the message knows.
  *   <li>{@code _first_day}, {@code _last_day}: of a linked node with these ids, and {@code _began}:
  *       whether it had been up for less than a day on the first.
  *   <li>{@code _current_day}: the last day of a linked node that is still part of its installation.
@@ -64,7 +63,7 @@ public final class Messages {
         coalesce(_own_weight, %2$s) AS _weight, coalesce(_own_weight, %3$s) AS _max_weight,
         coalesce(_own_share, %2$s) AS _share, _slot,
         coalesce(_was_brief, %4$s) AS _short_lived, %5$s AS _is_coarse,
-        %6$s AS _stated_size, _size, _first_day, _last_day, _began, _current_day
+        %6$s AS _stated_size, _first_day, _last_day, _began, _current_day
       FROM %7$s m LEFT JOIN %8$s ON CASE WHEN %10$s THEN %9$s END = _member
       """;
 

@@ -50,7 +50,7 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
   private static final String MEMBERS =
       """
       SELECT member AS _member, installation AS _key, slot AS _slot,
-        i.weight AS _own_weight, i.weight / nodes AS _own_share, nodes AS _size,
+        i.weight AS _own_weight, i.weight / nodes AS _own_share,
         i.old_days = 0 AND bit_count(i.days) = 1 AS _was_brief,
         first_day AS _first_day, last_day AS _last_day,
         (n.old_days & n.days & -n.days) = 0 AS _began,

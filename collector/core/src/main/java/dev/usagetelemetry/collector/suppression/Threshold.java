@@ -211,13 +211,13 @@ public final class Threshold {
   }
 
   /**
-   * How many there would be in one exposure, at the rate of a group in another. A reader may know
-   * both exposures, so the group must not be small.
+   * How many there would be in one exposure, at the rate of a group's installations in another. A
+   * reader may know both exposures, so the group must not be small.
    */
   public @Nullable Figure extrapolated(Headcount group, double fromExposure, double toExposure) {
     return group.isSmall(minGroup)
         ? null
-        : new Figure(Math.round(toExposure * group.count() / fromExposure));
+        : new Figure(Math.round(toExposure * group.shares() / fromExposure));
   }
 
   /** A value that half of a group reaches. */

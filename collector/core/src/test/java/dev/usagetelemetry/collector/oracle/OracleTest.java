@@ -29,11 +29,14 @@ class OracleTest {
     assertTrue(RandomWorld.of(seed));
   }
 
-  /** In 66 the outage ends today, and in 77 the ids change during it. */
+  /**
+   * In 66 and 106 the outage ends today, and in 77 the ids change during it. In 95, 148 and 177,
+   * servers restart with new ids. In 112 and 178, large clusters stay while others leave.
+   */
   @Tag("full")
   @ParameterizedTest
-  @ValueSource(ints = {66, 77})
-  void so_it_is_after_an_outage(int seed) throws Exception {
+  @ValueSource(ints = {66, 77, 95, 106, 112, 148, 177, 178})
+  void so_it_is_in_the_worlds_that_have_found_faults(int seed) throws Exception {
     assertTrue(RandomWorld.of(seed));
   }
 

@@ -267,8 +267,8 @@ final class UseChecks {
     var all = world.on(day);
     var withTests =
         world.withTests()
-            || oracle.active.lastingNodes().stream()
-                .allMatch(each -> !world.hasIds() && each.isYoung());
+            || world.lately(7).stream()
+                .allMatch(world.hasIds() ? oracle.isShortLived : Message::isYoung);
     var counted =
         all.stream()
             .filter(

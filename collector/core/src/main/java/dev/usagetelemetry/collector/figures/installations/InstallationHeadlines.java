@@ -112,10 +112,8 @@ public final class InstallationHeadlines {
     var now = onAnyDay(DaySpan.until(data.to(), WEEK));
     var before = onAnyDay(DaySpan.until(data.to().minusDays(MONTH), WEEK));
     // Those that came or left in this month, as far as ids tell. Without any, all may be others.
-    var others =
-        installations.areNamed()
-            ? Math.max(1, installations.in(data.last(MONTH), Population.IN_USE).atLeast() - now)
-            : now + before;
+    var inMonth = installations.in(data.last(MONTH), Population.IN_USE).atLeast();
+    var others = installations.areNamed() ? Math.max(1, 2 * inMonth - now - before) : now + before;
     var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50);
     var to = threshold.mean(now);
     var from = threshold.mean(before);
@@ -127,14 +125,13 @@ public final class InstallationHeadlines {
             .formatted(to, now > before ? "up" : "down", from));
   }
 
-  /** The median, so that an outage is no loss of installations; 0 if most of the days are gaps. */
+  /**
+   * The median, so that a short outage is no loss of installations; 0 if a day is a gap, since the
+   * days beside it are not whole either.
+   */
   private double onAnyDay(DaySpan days) {
-    var known =
-        days.eachDay().stream()
-            .mapToDouble(day -> (double) counts.shown(day, threshold))
-            .filter(count -> count > 0)
-            .sorted()
-            .toArray();
-    return 2 * known.length < days.days() ? 0 : known[known.length / 2];
+    var sorted =
+        days.eachDay().stream().mapToLong(day -> counts.shown(day, threshold)).sorted().toArray();
+    return sorted[0] == 0 ? 0 : (double) sorted[sorted.length / 2];
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.use;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.usagetelemetry.collector.identity.Links;
@@ -71,7 +72,13 @@ public final class FeatureUsers {
 
   private record Key(int feature, int span) {}
 
-  private record Stretch(boolean isLasting, long number) {}
+  /** A period of ids for lasting installations, and a day for all others; both count from 1970. */
+  private record Stretch(boolean isLasting, long number) {
+
+    long period() {
+      return isLasting ? number : number / DaySpan.DAYS_OF_IDS;
+    }
+  }
 
   private record Found(Key key, Stretch stretch, boolean isShortLived, Users users) {}
 
@@ -135,9 +142,18 @@ public final class FeatureUsers {
     return busiest(rows(feature, span).stream().filter(Found::isShortLived)).using();
   }
 
+  /** One that has just restarted with new ids looks short-lived, so periods are never added. */
   private static Users busiest(Stream<Found> rows) {
+    return rows.collect(groupingBy(row -> row.stretch().period())).values().stream()
+        .map(FeatureUsers::ofPeriod)
+        .reduce(Users.NONE, Users::max);
+  }
+
+  /** The lasting ones, and the others of their busiest day. */
+  private static Users ofPeriod(List<Found> rows) {
     var largest = new HashMap<Boolean, Users>();
-    rows.collect(toMap(Found::stretch, Found::users, Users::plus))
+    rows.stream()
+        .collect(toMap(Found::stretch, Found::users, Users::plus))
         .forEach((stretch, users) -> largest.merge(stretch.isLasting(), users, Users::max));
     return largest.values().stream().reduce(Users.NONE, Users::plus);
   }
@@ -150,7 +166,8 @@ public final class FeatureUsers {
             .map(Found::stretch)
             .distinct()
             .toList();
-    return stretches.size() > stretches.stream().map(Stretch::isLasting).distinct().count();
+    return stretches.stream().map(Stretch::period).distinct().count() > 1
+        || stretches.stream().filter(stretch -> !stretch.isLasting()).count() > 1;
   }
 
   /** Whether any installation, or any unlinked node, has never reported the feature's field. */

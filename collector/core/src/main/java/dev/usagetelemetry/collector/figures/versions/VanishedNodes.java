@@ -18,7 +18,8 @@ import java.util.TreeMap;
 
 /**
  * Finds releases after which nodes vanish, with a log-rank test: on each day, it compares the nodes
- * that ran a version with those that ran any other. So neither an outage nor a wave of upgrades
+ * that ran a version with those that ran any other. Each node weighs its share of an installation,
+ * since the nodes of a cluster stay or leave together. So neither an outage nor a wave of upgrades
  * counts against one. Each period of ids is read apart.
  */
 public final class VanishedNodes {
@@ -38,8 +39,8 @@ public final class VanishedNodes {
 
   private static final String SQL =
       """
-      SELECT day, version, count(*), count(*) FILTER (day = _last_day), 0, sum(_share) FILTER (day = _last_day),
-        sum(coalesce(_size, 1)) FILTER (day = _last_day)
+      SELECT day, version, count(*), sum(_share),
+        count(*) FILTER (day = _last_day), 0, sum(_share) FILTER (day = _last_day)
       FROM %3$s
       WHERE _linked AND version IS NOT NULL AND day <= DATE %1$s - %2$d
         AND (day >= _first_day + %2$d OR NOT _began)
@@ -49,14 +50,15 @@ public final class VanishedNodes {
   /**
    * Some nodes of a day.
    *
+   * @param shares the installations that they add up to
    * @param gone those that were never seen again
-   * @param sizes the sum of the sizes of their installations
    */
-  private record Nodes(double all, Headcount gone, double sizes) {
-    static final Nodes NONE = new Nodes(0, Headcount.NONE, 0);
+  private record Nodes(double all, double shares, Headcount gone) {
+
+    static final Nodes NONE = new Nodes(0, 0, Headcount.NONE);
 
     Nodes plus(Nodes other) {
-      return new Nodes(all + other.all, gone.plus(other.gone), sizes + other.sizes);
+      return new Nodes(all + other.all, shares + other.shares, gone.plus(other.gone));
     }
   }
 
@@ -94,9 +96,10 @@ public final class VanishedNodes {
     var all = everybody.values().stream().reduce(Nodes.NONE, Nodes::plus);
     var gone = threshold.rounded(own.gone());
     var othersGone = all.gone().minus(own.gone());
-    var others = all.all() - own.all();
+    var others = all.shares() - own.shares();
     if (gone == null
-        || own.gone().count() * others <= TIMES * othersGone.count() * own.all()
+        || own.gone().shares() * others <= TIMES * othersGone.shares() * own.shares()
+        || own.gone().count() * others <= TIMES * othersGone.shares() * own.all()
         || isChance(own, days, everybody)) {
       return Optional.empty();
     }
@@ -115,12 +118,11 @@ public final class VanishedNodes {
     var variance = 0.0;
     for (var day : days.entrySet()) {
       var all = requireNonNull(everybody.get(day.getKey()));
-      var share = day.getValue().all() / all.all();
-      expected += all.gone().count() * share;
-      variance += all.gone().count() * share * (1 - share);
+      var share = all.shares() == 0 ? 0 : day.getValue().shares() / all.shares();
+      expected += all.gone().shares() * share;
+      variance += all.gone().shares() * share * (1 - share);
     }
-    // The nodes of a cluster leave together. One more cluster allows for the skew of small counts.
-    var cluster = own.sizes() / own.gone().count();
-    return own.gone().count() - expected <= CHANCE * Math.sqrt(cluster * (variance + cluster));
+    // One more installation allows for the skew of small counts.
+    return own.gone().shares() - expected <= CHANCE * Math.sqrt(variance + 1);
   }
 }
