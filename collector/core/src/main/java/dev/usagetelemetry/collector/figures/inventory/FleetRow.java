@@ -66,7 +66,7 @@ public final class FleetRow {
       throws SQLException {
     var last = days.span().to();
     var all = days.stored(days.lately(8));
-    var idsFrom = DaySpan.ofIds(last).from();
+    var idsFrom = DaySpan.ofIds(days.shown().to()).from();
     if (!product.hasNodes() || !product.idsOutliveProcess() || !last.isAfter(idsFrom)) {
       return null;
     }
