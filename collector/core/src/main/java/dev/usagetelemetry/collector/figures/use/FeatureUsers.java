@@ -45,7 +45,7 @@ public final class FeatureUsers {
    */
   private static final String UNITS =
       """
-      SELECT is_linked AND NOT _short_lived AS lasting, _short_lived,
+      SELECT is_linked, is_linked AND NOT _short_lived AS lasting, _short_lived,
         (max(day) - DATE '1970-01-01') // if(lasting, %1$s, 1) AS stretch,
         bit_or(in_spans) AS seen, %2$s AS answers, if(is_linked, 1, count(*)) AS alike,
         alike * avg(unit_size) AS sizes, alike * avg(unit_weight) AS weights
@@ -56,24 +56,24 @@ public final class FeatureUsers {
 
   private static final String SQL =
       """
-      SELECT place, span, lasting, stretch, _short_lived, sum(n), sum(s), sum(w),
+      SELECT place, span, is_linked, lasting, stretch, _short_lived, sum(n), sum(s), sum(w),
         sum(n) FILTER (tells), sum(s) FILTER (tells), sum(w) FILTER (tells),
         sum(n) FILTER (uses), sum(s) FILTER (uses), sum(w) FILTER (uses)
       FROM (
         SELECT *, (answer >> 32 >> span) & 1 = 1 AS uses, uses OR (answer >> span) & 1 = 1 AS tells
         FROM (
-          SELECT place, lasting, stretch, _short_lived, seen, answer,
+          SELECT place, is_linked, lasting, stretch, _short_lived, seen, answer,
             sum(alike) AS n, sum(sizes) AS s, sum(weights) AS w
           FROM (SELECT *, unnest(%s) AS place, unnest(answers) AS answer FROM (%s)) GROUP BY ALL),
           range(%s) spans(span)
         WHERE (seen >> span) & 1 = 1)
-      GROUP BY 1, 2, 3, 4, 5
+      GROUP BY 1, 2, 3, 4, 5, 6
       """;
 
   private record Key(int feature, int span) {}
 
   /** A period of ids for lasting installations, and a day for all others; both count from 1970. */
-  private record Stretch(boolean isLasting, long number) {
+  private record Stretch(boolean isLinked, boolean isLasting, long number) {
 
     long period() {
       return isLasting ? number : number / DaySpan.DAYS_OF_IDS;
@@ -144,13 +144,20 @@ public final class FeatureUsers {
 
   /** One that has just restarted with new ids looks short-lived, so periods are never added. */
   private static Users busiest(Stream<Found> rows) {
-    return rows.collect(groupingBy(row -> row.stretch().period())).values().stream()
-        .map(FeatureUsers::ofPeriod)
-        .reduce(Users.NONE, Users::max);
+    var all = rows.toList();
+    var unlinked = all.stream().filter(row -> !row.stretch().isLinked()).toList();
+    return all.stream()
+        .filter(row -> row.stretch().isLinked())
+        .collect(groupingBy(row -> row.stretch().period()))
+        .values()
+        .stream()
+        .map(FeatureUsers::atATime)
+        .reduce(Users.NONE, Users::max)
+        .plus(atATime(unlinked));
   }
 
   /** The lasting ones, and the others of their busiest day. */
-  private static Users ofPeriod(List<Found> rows) {
+  private static Users atATime(List<Found> rows) {
     var largest = new HashMap<Boolean, Users>();
     rows.stream()
         .collect(toMap(Found::stretch, Found::users, Users::plus))
@@ -166,8 +173,9 @@ public final class FeatureUsers {
             .map(Found::stretch)
             .distinct()
             .toList();
-    return stretches.stream().map(Stretch::period).distinct().count() > 1
-        || stretches.stream().filter(stretch -> !stretch.isLasting()).count() > 1;
+    var periods = stretches.stream().filter(Stretch::isLinked).map(Stretch::period);
+    var days = stretches.stream().filter(stretch -> !stretch.isLasting()).map(Stretch::number);
+    return periods.distinct().count() > 1 || days.distinct().count() > 1;
   }
 
   /** Whether any installation, or any unlinked node, has never reported the feature's field. */
