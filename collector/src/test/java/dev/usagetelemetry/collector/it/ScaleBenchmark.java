@@ -1,16 +1,32 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.fleet.Fleet;
+import dev.usagetelemetry.collector.fleet.PastDays;
+import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.UnknownFields;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.DuckDb;
+import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +42,9 @@ class ScaleBenchmark {
       "--cross=uptime,gossip,configuration.insecure,configuration.clusterSize,connections.count,"
           + "environment.coreCount,environment.totalMemory,environment.isContainer,"
           + "environment.javaVersion,persistentSubscriptions.count";
+
+  /** The jar of another release, to compare with. */
+  private static final String BASELINE = System.getProperty("collector.baseline", "");
 
   @TempDir Path temporary;
 
@@ -44,7 +63,70 @@ class ScaleBenchmark {
     assertThat(publish("3 days with ten crosses", data, TEN_CROSSES).seconds())
         .isLessThan(2 * seconds);
     repeatTheDay(data, 30);
-    assertThat(publish("30 days", data).seconds()).isLessThan(10 * seconds);
+    var month = publish("30 days", data);
+    assertThat(month.seconds()).isLessThan(10 * seconds);
+    if (!BASELINE.isEmpty()) {
+      var other = publishWith(BASELINE, "30 days, by the other jar", data);
+      System.out.printf(
+          "this jar takes %.2f of that%n", month.processorSeconds() / other.processorSeconds());
+    }
+  }
+
+  /** In one process, as in {@code run}. Yesterday is closed, and today has as many messages. */
+  @Test
+  void todays_messages_cost_a_public_page_nothing_and_later_pages_of_an_own_fleet_little()
+      throws Exception {
+    var today = LocalDate.now(ZoneOffset.UTC);
+    var data = DataFolder.in(temporary.resolve("data"));
+    var archive = new Archive(data, BUILT_IN);
+    var products = Stream.of("kafka", "tomcat", "cassandra").map(BUILT_IN::named).toList();
+    var fleet = Fleet.of(products, 100_000, 7, today.minusDays(1), today);
+    var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
+      new PastDays(reader, store).store(fleet, today.minusDays(1), today);
+    }
+    var unused = page("to warm up", archive, data, 20);
+    var publicBefore = page("for others, without today", archive, data, 20);
+    var closed = page("of an own fleet, without today", archive, data, 1);
+    var messages = new ArrayList<StoredMessage>();
+    for (var report : fleet.reports(today).toList()) {
+      messages.add(reader.read(report.product().id(), report.message().getBytes(UTF_8)));
+    }
+    var late = messages.size() * 23 / 24;
+    store(data, today, messages.subList(0, late));
+    var publicAfter = page("for others, with today", archive, data, 20);
+    unused = page("of an own fleet, the first with today", archive, data, 1);
+    store(data, today, messages.subList(late, messages.size()));
+    var later = page("of an own fleet, an hour later", archive, data, 1);
+
+    // Two equal pages differ by up to a tenth, and reading today would triple the time.
+    assertThat(publicAfter).isLessThan(1.2 * publicBefore);
+    // The closed day is still a part of the page.
+    assertThat(later - closed).isLessThanOrEqualTo(2 * closed);
+  }
+
+  private static void store(DataFolder data, LocalDate day, List<StoredMessage> messages)
+      throws Exception {
+    try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
+      store.store(day, messages);
+    }
+  }
+
+  /**
+   * Makes the figures in this process, which also keeps summaries; returns the processor seconds.
+   */
+  private static double page(String what, Archive archive, DataFolder data, int minGroup)
+      throws Exception {
+    var today = LocalDate.now(ZoneOffset.UTC);
+    var maker =
+        new FiguresMaker(data, BUILT_IN, new PublicationPolicy(new Threshold(minGroup), null));
+    var before = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+    var unused = archive.read(today, minGroup == 1, null, files -> maker.make(files, today));
+    var seconds =
+        ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(before).toMillis()
+            / 1e3;
+    System.out.printf("the page %s: %.1f s of processor time%n", what, seconds);
+    return seconds;
   }
 
   @Test
@@ -67,7 +149,9 @@ class ScaleBenchmark {
     for (var product : products) {
       Files.move(data.resolve(product).resolve(newest), temporary.resolve(product));
     }
-    var unused = publish(days + " days, for the first time", data);
+    var folder = DataFolder.in(data);
+    var unused =
+        page("of " + days + " days, for the first time", new Archive(folder, BUILT_IN), folder, 20);
     var oldest = LocalDate.parse(newest.replace(".parquet", "")).minusDays(days) + ".parquet";
     for (var product : products) {
       Files.move(temporary.resolve(product), data.resolve(product).resolve(newest));
@@ -79,9 +163,13 @@ class ScaleBenchmark {
   private record Cost(double seconds, double processorSeconds, long kilobytes) {}
 
   private Cost publish(String what, Path data, String... options) throws Exception {
+    return publishWith(RunningCollector.JAR, what, data, options);
+  }
+
+  private Cost publishWith(String jar, String what, Path data, String... options) throws Exception {
     var log = temporary.resolve("publish.log");
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var command = new ArrayList<>(List.of(java, "-Xmx256m", "-jar", RunningCollector.JAR));
+    var command = new ArrayList<>(List.of(java, "-Xmx256m", "-jar", jar));
     command.addAll(List.of("publish", "--data=" + data, "--to=" + temporary.resolve("page")));
     command.addAll(List.of(options));
     var begin = System.nanoTime();
