@@ -99,9 +99,14 @@
     });
     openedBySearch.forEach(function (topic) { topic.open = false; });
     openedBySearch = words.length ? found.flatMap(reveal) : [];
+    all(section, '.exposure details:not([open])').forEach(function (list) {
+      var text = list.textContent.toLowerCase();
+      list.open = words.length > 0 && words.every(function (word) { return text.includes(word); });
+      if (list.open) { openedBySearch.push(list); }
+    });
     // An advisory that is not found may be of something that was not checked.
     var checked = section.querySelector('[data-checked]');
-    var scope = !found.length && checked ? '. ' + checked.textContent : '';
+    var scope = !found.length && checked ? '. The search knows ids, not nicknames. ' + checked.textContent : '';
     section.classList.toggle('searching', words.length > 0);
     document.getElementById('found').textContent = words.length ? (found.length || 'Nothing') + ' found in ' + product.name + scope : '';
   }
@@ -147,6 +152,9 @@
     all(section, 'figure').forEach(function (figure) {
       if (figure.classList.toggle('linked', figure.dataset.name === linked) || linked === 'all') { reveal(figure); }
     });
+    if (linked && linked !== 'all' && !section.querySelector('.linked')) {
+      document.getElementById('found').textContent = 'The chart of this link is not shown. It may have too few installations.';
+    }
     updateLinks();
     drawOpen();
     all(section, '.linked').forEach(function (figure) {

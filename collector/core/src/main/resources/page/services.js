@@ -26,7 +26,7 @@
       row.hidden = !words.every(function (word) { return text.includes(word); });
     });
     var status = services.querySelector('[role=status]');
-    status.textContent = !words.length ? '' : found().length ? found().length + ' found' : 'Nothing found. ' + status.dataset.scope;
+    status.textContent = !words.length ? '' : found().length ? found().length + ' found' : 'Nothing found. The search knows ids, not nicknames. ' + status.dataset.scope;
   });
   services.querySelector('.controls').append(Charts.download('services.csv', 'text/csv', function () {
     return Charts.csv(COLUMNS, found().map(cells));

@@ -132,7 +132,8 @@ class InventoryTest {
             "unrecognized 1 null null",
             "insecure 6 3 5",
             "unsupported 4 null 10",
-            "unsupported_component 1 1 1",
+            // Spring Boot's messages here do not tell their libraries.
+            "unsupported_component 1 null 2",
             "unsupported_java 8 3 3");
   }
 

@@ -125,7 +125,7 @@ class OwnFleetIT {
       tab.press("C", "V", "E", "-", "9");
       tab.expect(
           "document.querySelector('#services [role=status]').textContent",
-          "Nothing found. Checked for advisories: Apache Tomcat, Spring Boot, except where a row says \"not checked\". Java and other libraries are not checked.");
+          "Nothing found. The search knows ids, not nicknames. Checked for advisories: Apache Tomcat, Spring Boot, except where a row says \"not checked\". Java and other libraries are not checked.");
       try (var axe = getClass().getResourceAsStream("/axe.min.js")) {
         tab.evaluate(new String(axe.readAllBytes(), UTF_8));
       }

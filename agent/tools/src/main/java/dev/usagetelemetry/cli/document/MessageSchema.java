@@ -61,7 +61,10 @@ public final class MessageSchema {
     // A collector may know the schema under another name than the one in the requests.
     note(document, "profile=" + profile.id());
     // Only a jar that asks first sends a list without the tokens that an opt-in does not cover.
-    define(document, "consent", BuiltIn.asksFirst() ? "opt-in" : "opt-out");
+    // The plain jar cannot know whether a vendor's jar will.
+    if (BuiltIn.ids().contains(profile.id())) {
+      define(document, "consent", BuiltIn.asksFirst() ? "opt-in" : "opt-out");
+    }
     definePackages(document, profile.packages());
     closed(document, schema.properties);
     return printed(document);

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.advisory;
 import static java.util.stream.Collectors.toSet;
 
 import dev.usagetelemetry.collector.release.AsOf;
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class Attribution {
     var attribution = new Attribution(products, warnings);
     var ages = new ArrayList<AsOf>();
     var empty = new HashSet<Path>();
-    for (var contents : attribution.read(sources)) {
+    for (var contents : attribution.read(sources, now)) {
       var path = contents.source().path();
       var isDownload = attribution.isDownload(contents);
       contents.day(now).ifPresent(day -> ages.add(new AsOf(path, day, isDownload)));
@@ -60,7 +61,11 @@ final class Attribution {
   private boolean isDownload(OsvFiles.Contents contents) {
     var id = idOf(contents.source());
     for (var each : contents.records()) {
-      var owners = each.packages().stream().flatMap(of -> packages.owners(of).stream()).toList();
+      var owners =
+          each.packages().stream()
+              .flatMap(of -> packages.owners(of).stream())
+              .map(Library::productOf)
+              .toList();
       if (id == null
           ? owners.stream().noneMatch(products::isAdded)
           : !owners.isEmpty() && !owners.contains(id)) {
@@ -70,12 +75,13 @@ final class Attribution {
     return !contents.pages().isEmpty();
   }
 
-  private List<OsvFiles.Contents> read(List<Advisories.Source> sources) throws IOException {
+  private List<OsvFiles.Contents> read(List<Advisories.Source> sources, Instant now)
+      throws IOException {
     var all = new ArrayList<OsvFiles.Contents>();
     var given = new TreeMap<String, List<OsvRecord>>();
     for (var source : sources) {
       var id = idOf(source);
-      var contents = OsvFiles.read(source, each -> mayCount(each, id), warnings);
+      var contents = OsvFiles.read(source, each -> mayCount(each, id), now, warnings);
       all.add(contents);
       if (id == null) {
         addByPackage(contents);
@@ -93,7 +99,12 @@ final class Attribution {
         byProduct.values().forEach(own -> contents.records().forEach(own::update));
       }
       if (contents.written() == null) {
-        markEmptied(contents.source());
+        markIncomplete(contents.source());
+        warnings.accept(
+            "%s has no records, so no version counts as unaffected. If there has never been an advisory, put a file there that has only []"
+                .formatted(contents.source().path()));
+      } else if (!contents.isWhole()) {
+        markIncomplete(contents.source());
       }
       contents.pages().stream()
           .filter(unfinished::contains)
@@ -161,17 +172,14 @@ final class Attribution {
     records.forEach(recordsOf(id)::add);
   }
 
-  /** An empty folder may have had records of any product that it is for. */
-  private void markEmptied(Advisories.Source source) {
+  /** What a source has lost may be about any product that the source is for. */
+  private void markIncomplete(Advisories.Source source) {
     var id = idOf(source);
     if (id == null) {
       byProduct.values().forEach(ProductRecords::markIncomplete);
     } else {
       recordsOf(id).markIncomplete();
     }
-    warnings.accept(
-        "%s has no records, so no version counts as unaffected. If there has never been an advisory, put a file there that has only []"
-            .formatted(source.path()));
   }
 
   /** A page that does not show what was asked for may be about any product. */

@@ -37,8 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Reads the records in a file, in a zip, or below a folder. A file has a record, several in a row
  * or in an array, or an answer of OSV's API.
  *
- * <p>In an export, a broken record costs only itself. Any other broken file is refused, since its
- * missing records would show exposed installations as unaffected.
+ * <p>In an export, a broken record leaves the findings of all others in place. Any other broken
+ * file is refused.
  */
 final class OsvFiles {
 
@@ -73,27 +73,30 @@ final class OsvFiles {
    *
    * @param written the last day on which one of its files was; null for an empty folder, which may
    *     be the work of a failed download. Only an empty list says that there are none
+   * @param downloads the day of each zip and each answer of the API in it
+   * @param isWhole false if a file that may be a record could not be read
    */
   record Contents(
       Advisories.Source source,
       List<OsvRecord> records,
       List<ApiPage> pages,
-      @Nullable LocalDate written) {
+      @Nullable LocalDate written,
+      List<LocalDate> downloads,
+      boolean isWhole) {
 
-    /** A copy of an old export is a new file, so its records tell its age. */
+    /** A record that the user adds to a folder does not renew the export beside it. */
     Optional<LocalDate> day(Instant now) {
-      return records.stream()
-          .filter(any -> pages.isEmpty())
-          .map(OsvRecord::modified)
-          .filter(time -> time.isAfter(Instant.MIN) && time.isBefore(now.plus(Duration.ofDays(1))))
-          .max(Comparator.naturalOrder())
-          .map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC))
+      return downloads.stream()
+          .min(Comparator.naturalOrder())
+          .or(() -> newest(records, now))
           .or(() -> Optional.ofNullable(written));
     }
   }
 
   private final Advisories.Source source;
   private final Predicate<OsvPackage> isWanted;
+  private final Instant now;
+  private final List<LocalDate> downloads = new ArrayList<>();
   private final List<OsvRecord> records = new ArrayList<>();
   private final List<ApiPage> pages = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
@@ -103,7 +106,8 @@ final class OsvFiles {
   private boolean hasOtherFiles;
   private @Nullable LocalDate written;
 
-  private OsvFiles(Advisories.Source source, Predicate<OsvPackage> isWanted) {
+  private OsvFiles(Advisories.Source source, Predicate<OsvPackage> isWanted, Instant now) {
+    this.now = now;
     this.source = source;
     this.isWanted = isWanted;
   }
@@ -114,16 +118,34 @@ final class OsvFiles {
    * @throws IOException with one line that names the file and the cause
    */
   static Contents read(
-      Advisories.Source source, Predicate<OsvPackage> isWanted, Consumer<String> warnings)
+      Advisories.Source source,
+      Predicate<OsvPackage> isWanted,
+      Instant now,
+      Consumer<String> warnings)
       throws IOException {
-    var files = new OsvFiles(source, isWanted);
+    var files = new OsvFiles(source, isWanted, now);
     if (Files.isDirectory(source.path())) {
       files.folder(source.path());
     } else {
       files.file(source.path(), false);
     }
     files.reportLosses(source.path(), warnings);
-    return new Contents(source, files.records, files.pages, files.written);
+    return new Contents(
+        source,
+        files.records,
+        files.pages,
+        files.written,
+        files.downloads,
+        files.broken.isEmpty() && files.unread.isEmpty());
+  }
+
+  /** A copy of an old export is a new file, so its records tell its age. */
+  private static Optional<LocalDate> newest(List<OsvRecord> records, Instant now) {
+    return records.stream()
+        .map(OsvRecord::modified)
+        .filter(time -> time.isAfter(Instant.MIN) && time.isBefore(now.plus(Duration.ofDays(1))))
+        .max(Comparator.naturalOrder())
+        .map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC));
   }
 
   private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
@@ -134,7 +156,8 @@ final class OsvFiles {
       throw new IOException(path + " has no advisory in OSV's format, which is JSON");
     }
     if (!broken.isEmpty()) {
-      warnings.accept("These records are left out: " + Few.of(broken));
+      warnings.accept(
+          "These records are left out, so no version counts as unaffected: " + Few.of(broken));
     }
     if (!skipped.isEmpty()) {
       warnings.accept(
@@ -143,7 +166,8 @@ final class OsvFiles {
     }
     if (!unread.isEmpty()) {
       warnings.accept(
-          "%s has YAML or archives, which are not read, such as %s".formatted(path, unread.get(0)));
+          "%s has YAML or archives, which are not read, such as %s. No version counts as unaffected until they are converted or removed"
+              .formatted(path, unread.get(0)));
     }
   }
 
@@ -182,13 +206,18 @@ final class OsvFiles {
   }
 
   private void file(Path file, boolean isOfAnExport) throws IOException {
+    var recordsBefore = records.size();
+    var pagesBefore = pages.size();
     if (OsvZip.matches(file)) {
       OsvZip.read(
           file,
           name -> !HIDDEN.matcher(name).find() && takes(name),
           (name, text) -> text(name, text, true));
-      if (!records.isEmpty()) {
+      var own = records.subList(recordsBefore, records.size());
+      if (!own.isEmpty()) {
         noteWritten(file);
+        downloads.add(
+            newest(own, now).filter(day -> pages.size() == pagesBefore).orElse(AsOf.written(file)));
       }
     } else if (endsWith(file.toString(), ".gz", ".tgz")) {
       throw new IOException(file + " is an archive, but no zip: unpack it first");
@@ -197,6 +226,9 @@ final class OsvFiles {
     } else {
       text(file.toString(), TextFile.read(file), isOfAnExport);
       noteWritten(file);
+      if (pages.size() > pagesBefore) {
+        downloads.add(AsOf.written(file));
+      }
     }
   }
 

@@ -10,7 +10,8 @@ import dev.usagetelemetry.version.PlacedVersion;
 public record RunningVersion(String id, String version) {
 
   /** Stands for the parts whose versions were dropped or deleted. Nothing can be known of them. */
-  public static final RunningVersion LOST = new RunningVersion("dropped versions", "");
+  public static final RunningVersion LOST =
+      new RunningVersion("parts whose versions were dropped", "");
 
   /** Whether the message says that the server has this part. */
   public boolean isReported() {

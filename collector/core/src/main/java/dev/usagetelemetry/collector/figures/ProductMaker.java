@@ -209,10 +209,13 @@ final class ProductMaker {
     support.withComponents().ifPresent(headlines::add);
     statements.addAll(support.statements());
     support.nodes().ifPresent(risk -> risks.put(Inventory.Question.UNSUPPORTED, risk));
-    var maker = ExposureMaker.of(stacks, policy.advisories(), products, active.among(), threshold);
+    var maker = ExposureMaker.of(stacks, reporters, products);
     maker.ifPresent(each -> risks.put(Inventory.Question.EXPOSED, each.nodes()));
     maker.flatMap(ExposureMaker::headline).ifPresent(headlines::add);
     maker.map(ExposureMaker::statements).ifPresent(statements::addAll);
+    if (reporters.lacksSome()) {
+      statements.replaceAll(Statement::withoutNobody);
+    }
     return maker.map(ExposureMaker::exposure).orElse(null);
   }
 

@@ -7,10 +7,19 @@ import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code attention.html} shows: what a vendor should act on, the most urgent first. */
-record Attention(ProductFigures product, Amount.Format format, List<CanWeRemoveIt.Entry> features) {
+/**
+ * What {@code attention.html} shows: what a vendor should act on, the most urgent first.
+ *
+ * @param isStale whether a download is, so that no all-clear is green
+ */
+record Attention(
+    ProductFigures product,
+    Amount.Format format,
+    List<CanWeRemoveIt.Entry> features,
+    boolean isStale) {
 
   /** More would push the rest off the first screen. */
   private static final int MOST_FEATURES = 2;
@@ -31,19 +40,19 @@ record Attention(ProductFigures product, Amount.Format format, List<CanWeRemoveI
     if (!amount(Kind.LOSING_SUPPORT).equals(amount(Kind.UNSUPPORTED))) {
       add(Kind.LOSING_SUPPORT, Tone.WARNING, "", "version", items);
     }
-    features.stream()
-        .filter(each -> each.verdict() == CanWeRemoveIt.Verdict.IN_USE)
-        .limit(MOST_FEATURES)
-        .map(
-            each ->
-                new Item(
-                    "deprecated",
-                    Tone.WARNING,
-                    each.amount(),
-                    "using a deprecated feature",
-                    each.summary(),
-                    CanWeRemoveIt.NAME))
-        .forEach(items::add);
+    var inUse =
+        features.stream().filter(each -> each.verdict() == CanWeRemoveIt.Verdict.IN_USE).toList();
+    for (var at = 0; at < Math.min(MOST_FEATURES, inUse.size()); at++) {
+      var more = at == MOST_FEATURES - 1 ? inUse.size() - MOST_FEATURES : 0;
+      items.add(
+          new Item(
+              "deprecated",
+              Tone.WARNING,
+              inUse.get(at).amount(),
+              "using a deprecated feature",
+              inUse.get(at).summary() + (more == 0 ? "" : ". Others in use: " + more),
+              CanWeRemoveIt.NAME));
+    }
     add(Kind.NOT_CHECKED, Tone.UNKNOWN, uncheckedParts(), WhoIsExposed.NAME, items);
     if (hasDates()) {
       add(Kind.SUPPORT_UNKNOWN, Tone.UNKNOWN, "", "version", items);
@@ -53,7 +62,7 @@ record Attention(ProductFigures product, Amount.Format format, List<CanWeRemoveI
 
   private void add(Kind kind, Tone tone, String detail, String figure, List<Item> to) {
     statement(kind)
-        .filter(each -> !each.share().isNobody())
+        .filter(each -> !each.share().isNobody() && !each.share().isUnknown())
         .map(each -> new Item(kind.name(), tone, amount(each), each.predicate(), detail, figure))
         .ifPresent(to::add);
   }
@@ -70,17 +79,31 @@ record Attention(ProductFigures product, Amount.Format format, List<CanWeRemoveI
     return format.of(statement.share(), statement.among());
   }
 
+  /** An advisory of too few installations is not listed, but its severity is. */
   private String worstAdvisory() {
-    return exposure()
-        .flatMap(exposure -> exposure.advisories().stream().findFirst())
-        .map(
-            worst ->
-                "Worst: %s (%s), %s"
-                    .formatted(
-                        worst.id(),
-                        WhoIsExposed.word(worst.severity()),
-                        worst.fixed().isEmpty() ? "no known fix" : "fixed in " + worst.fixed()))
-        .orElse("");
+    var severity =
+        exposure().stream()
+            .flatMap(exposure -> exposure.groups().stream())
+            .filter(
+                group ->
+                    group.fewerThan() != null || (group.count() != null && !group.count().isZero()))
+            .flatMap(group -> Stream.ofNullable(group.severity()))
+            .findFirst();
+    var listed = exposure().flatMap(exposure -> exposure.advisories().stream().findFirst());
+    if (listed.isEmpty()) {
+      return "";
+    }
+    var worst = listed.get();
+    var words =
+        "%s (%s), %s"
+            .formatted(
+                worst.id(),
+                WhoIsExposed.word(worst.severity()),
+                worst.fixed().isEmpty() ? "no known fix" : "fixed in " + worst.fixed());
+    return severity
+        .filter(each -> each != worst.severity())
+        .map(each -> "Worst listed: %s. Some may have a %s one".formatted(words, each.word()))
+        .orElse("Worst: " + words);
   }
 
   private String uncheckedParts() {
@@ -105,7 +128,7 @@ record Attention(ProductFigures product, Amount.Format format, List<CanWeRemoveI
       clear.add("No installation has a known vulnerability");
     }
     if (isNobody(Kind.LOSING_SUPPORT) && isNobody(Kind.SUPPORT_UNKNOWN)) {
-      clear.add("All installations have support");
+      clear.add("All installations have support for the product and its components");
     }
     return clear;
   }

@@ -91,8 +91,13 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return isChecked ? Verdict.NO_USE_SEEN : Verdict.UNKNOWN;
     }
 
+    /** It names its total if that is not the page's. */
     Amount amount() {
-      return amount(lately());
+      var amount = amount(lately());
+      var unit = format.unit(feature.among());
+      return amount.number().endsWith("%") && !notCounted().isEmpty()
+          ? new Amount(amount.number(), "of %s reporting %s".formatted(lately().reporting(), unit))
+          : amount;
     }
 
     private Amount amount(Week week) {
@@ -111,12 +116,19 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return switch (verdict()) {
         case IN_USE -> (isLowerBound() ? "at least " : "") + amount();
         case USED_EARLIER -> "last " + lastUse();
-        case NO_USE_SEEN -> "none of %s %s".formatted(lately().reporting(), unit);
+        case NO_USE_SEEN -> amountOfNobody(unit);
         case UNKNOWN ->
             lately().reporting() == null
                 ? "too few %s report it".formatted(unit)
                 : "no use reported, but not all could tell";
       };
+    }
+
+    private String amountOfNobody(String unit) {
+      var reporting = lately().reporting();
+      return reporting != null && reporting.isOne()
+          ? "by the one that reports it"
+          : "none of %s %s".formatted(reporting, unit);
     }
 
     /** Without ids, each day shows other users of a rare feature, and only one day's count. */
@@ -188,7 +200,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     /** Empty if the first week of the trend reads like the last. */
     String earlier() {
       var bars = bars();
-      return bars.get(0).amount().equals(amount())
+      return bars.get(0).amount().equals(amount(lately()))
           ? ""
           : "%s earlier: %s"
               .formatted(

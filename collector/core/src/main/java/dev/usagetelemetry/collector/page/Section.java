@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +15,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code product.html} shows. */
-record Section(Figures.ProductFigures product, Amount.Format format, PageNotes pageNotes) {
+record Section(
+    Figures.ProductFigures product, Amount.Format format, PageNotes pageNotes, boolean isStale) {
 
   static Section of(Figures figures, Figures.ProductFigures product) {
-    return new Section(product, Amount.Format.of(figures, product), PageNotes.of(figures, product));
+    return new Section(
+        product,
+        Amount.Format.of(figures, product),
+        PageNotes.of(figures, product),
+        figures.notes().stream().anyMatch(note -> note.cause() == Note.Cause.STALE_DOWNLOAD));
   }
 
   boolean isUnrecognized() {
@@ -92,7 +98,8 @@ record Section(Figures.ProductFigures product, Amount.Format format, PageNotes p
 
   Attention attention() {
     var removals = removals();
-    return new Attention(product, format, removals == null ? List.of() : removals.entries());
+    return new Attention(
+        product, format, removals == null ? List.of() : removals.entries(), isStale);
   }
 
   /** Whether its tab gets a mark. */

@@ -110,6 +110,17 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
     return String.join(", ", exposure.checked());
   }
 
+  /** Empty if the list has every advisory that affects somebody. */
+  String unlisted() {
+    if (exposure.advisories().size() == Exposure.MOST_LISTED) {
+      return "Only the %s most severe advisories are listed. ".formatted(Exposure.MOST_LISTED);
+    }
+    return format.threshold().hidesNothing()
+        ? ""
+        : "An advisory that affects %s installations is not listed. "
+            .formatted(format.threshold().fewerThan());
+  }
+
   String unchecked() {
     return String.join(", ", exposure.unchecked());
   }

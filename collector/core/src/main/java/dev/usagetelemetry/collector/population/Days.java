@@ -8,6 +8,11 @@ import java.util.List;
 /** The stored messages of a product, by the day on which they arrived. */
 public interface Days {
 
+  /** The days whose messages are stored, but cannot be read. */
+  default List<LocalDate> gaps() {
+    return List.of();
+  }
+
   /** A row that depends on the messages of one day. */
   interface Daily {
     LocalDate day();

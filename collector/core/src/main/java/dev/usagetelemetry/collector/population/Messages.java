@@ -72,6 +72,7 @@ public final class Messages {
   private final DaySpan span;
   private final DaySpan shown;
   private final LocalDate end;
+  private final LocalDate yesterday;
   private final NodeIdentity identity;
   private final Map<DaySpan, Roster> rosters = new HashMap<>();
 
@@ -90,6 +91,7 @@ public final class Messages {
     // A product that has been silent for longer is shown as it was in its last week.
     var isSilent = shown.to().isBefore(today.minusDays(ACTIVE_DAYS));
     this.end = isSilent || !span.to().isBefore(today) ? span.to() : today.minusDays(1);
+    this.yesterday = today.minusDays(1);
     this.identity = NodeIdentity.of(product, source.during(lately(ACTIVE_DAYS)));
   }
 
@@ -110,6 +112,21 @@ public final class Messages {
   /** The day from which "the last 7 days" count back: yesterday, if anybody is active. */
   public LocalDate end() {
     return end;
+  }
+
+  /** The day on which support is judged. Support ends whether or not anybody reports. */
+  public LocalDate present() {
+    return end.isAfter(yesterday) ? end : yesterday;
+  }
+
+  /**
+   * Whether stored messages of some days cannot be read. Days that begin or end with the readable
+   * ones may have been cut short by such a gap.
+   */
+  public boolean hasGap(DaySpan days) {
+    var from = days.from().isAfter(span.from()) ? days.from() : days.to().minusDays(RECENT);
+    var to = days.to().isBefore(span.to()) || days.to().isAfter(present()) ? days.to() : present();
+    return source.gaps().stream().anyMatch(new DaySpan(from, to)::contains);
   }
 
   /** So many days up to the {@link #end}, as far as they are stored, and today if it is shown. */

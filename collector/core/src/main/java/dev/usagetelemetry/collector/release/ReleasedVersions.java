@@ -86,7 +86,9 @@ public final class ReleasedVersions {
         var contents = EndOfLifeFile.read(file, text, subjects);
         var lines = contents.lines();
         var day = Objects.requireNonNullElse(contents.generated(), AsOf.written(file));
-        released.sources.add(new AsOf(file, day, !lines.isEmpty()));
+        // The user may keep the dates of an added product in that format.
+        released.sources.add(
+            new AsOf(file, day, !lines.keySet().stream().allMatch(products::isAdded)));
         lines.forEach(released::addAllLines);
         entries.addAll(lines.isEmpty() ? listAsJson(file, text, subjects) : List.of());
       } else {

@@ -30,6 +30,11 @@ public record Library(String id, String name, SchemaField field, List<String> pa
     return id.substring(id.indexOf(BETWEEN) + 1);
   }
 
+  /** The id of the product that names a library. The id of a product stays as it is. */
+  public static String productOf(String id) {
+    return id.split(BETWEEN, 2)[0];
+  }
+
   /** Its name in the notices, which an agent knows from its profile. */
   public String key() {
     return String.join(".", field.sentAs());

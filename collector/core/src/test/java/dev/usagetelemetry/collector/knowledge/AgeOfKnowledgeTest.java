@@ -12,6 +12,7 @@ import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -19,6 +20,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +71,33 @@ class AgeOfKnowledgeTest {
     var both = catalog(new Advisories.Source(null, own), new Advisories.Source(null, export));
 
     assertThat(both.advisories().asOf().orElseThrow().source()).isEqualTo(export);
+  }
+
+  @Test
+  void a_folder_is_as_old_as_the_oldest_download_in_it() throws IOException {
+    var own = write("osv/own.json", dated("2026-11-26", "com.example:shop"), "2026-11-26");
+    var source = new Advisories.Source(null, own.getParent());
+    try (var zip = new ZipOutputStream(Files.newOutputStream(own.resolveSibling("all.zip")))) {
+      zip.putNextEntry(new ZipEntry("netty.json"));
+      zip.write(netty("2025-02-03").getBytes(StandardCharsets.UTF_8));
+    }
+    assertThat(catalog(source).advisories().asOf().map(AsOf::day))
+        .contains(LocalDate.of(2025, 2, 3));
+
+    write("osv/api.json", "{\"vulns\": [%s]}".formatted(netty("2024-01-01")), "2024-06-01");
+
+    assertThat(catalog(source).advisories().asOf().map(AsOf::day))
+        .contains(LocalDate.of(2024, 6, 1));
+  }
+
+  @Test
+  void what_a_vendor_keeps_about_its_library_and_its_lines_is_never_stale() throws IOException {
+    var library = write("own.json", dated("2024-01-01", "com.example:engine"), "2024-01-01");
+    var lines = write("shop.json", "[{\"cycle\": \"2.0\", \"eol\": \"2099-01-01\"}]", "2024-01-01");
+
+    assertThat(isStale(new Advisories.Source(null, library))).isFalse();
+    assertThat(Catalog.read(List.of(lines), List.of(), products, NOW, warnings::add).supportAsOf())
+        .contains(new AsOf(lines, LocalDate.of(2024, 1, 1), false));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.knowledge;
 
+import dev.usagetelemetry.collector.advisory.Osv;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,6 +14,14 @@ enum Loss {
   ALL_RECORDS_OF_THE_VENDOR(shop -> shop.ownRecords.clear()),
   ALL_RECORDS_OF_A_COMPONENT(shop -> shop.export.remove("CVE-2026-2")),
   ALL_RECORDS_OF_A_LIBRARY(shop -> shop.export.remove("CVE-2026-5")),
+  THE_END_OF_A_RECORD(
+      shop -> {
+        var other =
+            Osv.about("CVE-2026-7", "low", "com.example:logger", "introduced=1.0 fixed=1.1");
+        shop.export.put("CVE-2026-7", other);
+        shop.export.computeIfPresent("CVE-2026-5", (id, text) -> text.substring(0, 60));
+      }),
+  THE_DAY_OF_A_USE(shop -> shop.losesTheDayOfUses = true),
   THE_PRODUCT_IN_AN_EXPORT(
       shop -> {
         shop.isOwnFolderGiven = false;

@@ -79,6 +79,7 @@ final class Shop {
   boolean isOwnFolderGiven = true;
   boolean isExportGivenForShop;
   boolean asksForOptIn;
+  boolean losesTheDayOfUses;
   boolean hasSchemaInTime = true;
   boolean hasSchemaAtLast = true;
 
@@ -146,19 +147,39 @@ final class Shop {
     var day = TODAY.minusDays(1);
     var intake = new LabeledMessages(products, day.atTime(12, 0).toInstant(ZoneOffset.UTC));
     var messages = new ArrayList<StoredMessage>();
+    var damaged = new ArrayList<StoredMessage>();
     for (var flaw : services) {
       var message = (ObjectNode) json(MESSAGE);
       message
           .putObject("cluster")
           .put("nodeId", "%08d-0000-8000-8000-000000000000".formatted(messages.size() + 1));
+      var service = flaw + "-" + messages.size();
+      if (losesTheDayOfUses && !flaw.feature().isEmpty()) {
+        messages.add(intake.read("shop", service, message.toString()));
+        flaw.change.accept(message);
+        damaged.add(intake.read("shop", service, message.toString()));
+        continue;
+      }
       flaw.change.accept(message);
       if (flaw != Flaw.NONE) {
         censor.accept(message);
       }
-      messages.add(intake.read("shop", flaw + "-" + messages.size(), message.toString()));
+      messages.add(intake.read("shop", service, message.toString()));
     }
     try (var store = DayFiles.withoutExpiry(data, products)) {
+      if (!damaged.isEmpty()) {
+        store.store(day.minusDays(1), damaged);
+      }
       store.store(day, messages);
+    }
+    if (!damaged.isEmpty()) {
+      try (var files = Files.walk(folder.resolve("data"))) {
+        var name = day.minusDays(1).toString();
+        for (var file :
+            files.filter(each -> each.getFileName().toString().startsWith(name)).toList()) {
+          Files.write(file, new byte[20_000]);
+        }
+      }
     }
   }
 

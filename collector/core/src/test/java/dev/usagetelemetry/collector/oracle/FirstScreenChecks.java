@@ -20,7 +20,7 @@ final class FirstScreenChecks {
       Pattern.compile(
           "(?:fewer than (?<few>\\d+) installations"
               + "|(?<count>\\d+) of (?<all>\\d+) (?<counted>installation|node|start)s?"
-              + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?<unit>installation|node|start)s) (?<what>.*)");
+              + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?:\\d+ reporting )?(?<unit>installation|node|start)s) (?<what>.*)");
 
   private final Oracle oracle;
   private final Verdict verdict;
@@ -147,7 +147,7 @@ final class FirstScreenChecks {
         Map.of(
             "No installation has a known vulnerability",
             each -> !each.exposure().equals("unaffected"),
-            "All installations have support",
+            "All installations have support for the product and its components",
             risks.get("out of support within 90 days").or(Message::hasUndatedComponent));
     if (exceptions.containsKey(words)) {
       verdict.require(

@@ -10,6 +10,15 @@ import dev.usagetelemetry.collector.suppression.Proportion;
  */
 public record Statement(Kind kind, Proportion share, String among, String predicate) {
 
+  /**
+   * This statement for a product whose messages were not all seen: nobody at risk becomes unknown.
+   */
+  public Statement withoutNobody() {
+    return kind != Kind.UP_TO_DATE && share.isNobody()
+        ? new Statement(kind, share.asUnknown(), among, predicate)
+        : this;
+  }
+
   /** What it is about, the most urgent first. */
   public enum Kind {
     EXPOSED,

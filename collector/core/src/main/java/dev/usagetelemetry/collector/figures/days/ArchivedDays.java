@@ -10,6 +10,8 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Summaries;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -29,6 +31,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
   private final NavigableMap<LocalDate, Path> files;
   private final Summaries summaries;
   private final String schema;
+  private final List<LocalDate> gaps;
 
   /** For at least one file. */
   public ArchivedDays(
@@ -40,11 +43,26 @@ public final class ArchivedDays implements Days, AutoCloseable {
     this.files = files;
     this.summaries = new Summaries(data, product.id(), files);
     this.schema = product.history().fingerprint();
+    this.gaps = gaps(data, product, List.copyOf(files.values()));
+  }
+
+  /** The stored days of a product that are not among the files that can be read. */
+  public static List<LocalDate> gaps(DataFolder data, Product product, List<Path> read) {
+    try {
+      return data.gaps(product.id(), read);
+    } catch (IOException unlisted) {
+      throw new UncheckedIOException(unlisted);
+    }
   }
 
   /** The view of these days, of which those before today are over. */
   public Messages until(LocalDate today) throws SQLException {
     return packed.until(today, this);
+  }
+
+  @Override
+  public List<LocalDate> gaps() {
+    return gaps;
   }
 
   @Override

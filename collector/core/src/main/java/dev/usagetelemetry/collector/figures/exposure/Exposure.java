@@ -30,6 +30,9 @@ public record Exposure(
   /** The id of its headline. */
   public static final String HEADLINE = "versions.affected";
 
+  /** Of the advisories. */
+  public static final int MOST_LISTED = 200;
+
   /**
    * Those in one state. Count and percentage are null if they are too few, and in place of no
    * affected ones if any part was not checked.

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.Findings;
 import dev.usagetelemetry.collector.advisory.Severity;
@@ -13,6 +12,7 @@ import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Partition;
@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the installations that run an affected version or component, each once. */
 public final class ExposureMaker {
-
-  private static final int MOST_LISTED = 200;
 
   /**
    * The product, a component or a library.
@@ -76,21 +74,22 @@ public final class ExposureMaker {
 
   private final Map<Severity, BitSet> bySeverity = new EnumMap<>(Severity.class);
 
-  private boolean isAllChecked = true;
+  private boolean isAllChecked;
 
-  private ExposureMaker(Stacks stacks, Map<String, Part> parts, Among among, Threshold threshold) {
+  private ExposureMaker(Stacks stacks, Map<String, Part> parts, Reporters reporters) {
     this.stacks = stacks;
     this.parts = parts;
-    this.threshold = threshold;
-    this.among = among;
+    this.threshold = reporters.threshold();
+    this.among = reporters.active().among();
+    this.isAllChecked = !reporters.lacksSome();
     Stream.of(Verdict.values()).forEach(state -> byState.put(state, new BitSet()));
     Stream.of(Severity.values()).forEach(severity -> bySeverity.put(severity, new BitSet()));
     IntStream.range(0, stacks.all().size()).forEach(this::classify);
   }
 
   /** Empty if no advisories were given at all. */
-  public static Optional<ExposureMaker> of(
-      Stacks stacks, Advisories advisories, Products products, Among among, Threshold threshold) {
+  public static Optional<ExposureMaker> of(Stacks stacks, Reporters reporters, Products products) {
+    var advisories = reporters.policy().advisories();
     if (!advisories.areGiven()) {
       return Optional.empty();
     }
@@ -109,7 +108,7 @@ public final class ExposureMaker {
             parts.put(
                 id,
                 new Part(products.nameOf(id), new Findings(advisories, id, own.keySet()), own)));
-    return Optional.of(new ExposureMaker(stacks, parts, among, threshold));
+    return Optional.of(new ExposureMaker(stacks, parts, reporters));
   }
 
   private void classify(int stack) {
@@ -154,7 +153,7 @@ public final class ExposureMaker {
     var listed =
         hitsById().stream()
             .flatMap(hits -> row(hits, states, severities).stream())
-            .limit(MOST_LISTED)
+            .limit(Exposure.MOST_LISTED)
             .toList();
     return new Exposure(among.word(), List.copyOf(groups), listed, names(true), names(false));
   }

@@ -38,7 +38,7 @@ public final class SupportHeadlines {
   public SupportHeadlines(Stacks stacks, Reporters reporters) {
     this.stacks = stacks;
     this.among = reporters.active().among();
-    this.day = reporters.messages().span().to();
+    this.day = reporters.messages().present();
     this.policy = reporters.policy();
   }
 

@@ -37,6 +37,11 @@ public record Reporters(
         policy);
   }
 
+  /** Whether an active installation may be missing, since a day of the week cannot be read. */
+  public boolean lacksSome() {
+    return messages.hasGap(active.week());
+  }
+
   public Threshold threshold() {
     return policy.threshold();
   }

@@ -44,7 +44,7 @@ public final class FleetRow {
     var counts = Records.one(Counts.class, nodes, COUNTS);
     var versions = versions(census, threshold);
     var insecure = answers.to(Question.INSECURE, List.of(census), census.day());
-    var unsupported = answers.to(Question.UNSUPPORTED, List.of(census), census.day());
+    var unsupported = answers.to(Question.UNSUPPORTED, List.of(census), days.present());
     return Row.named(census.product().name())
         .with(threshold.count(counts.nodes()))
         .with(threshold.nonZeroCount(versions.size()))

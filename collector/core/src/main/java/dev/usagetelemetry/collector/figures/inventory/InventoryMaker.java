@@ -69,6 +69,8 @@ public final class InventoryMaker {
     if (current.isEmpty()) {
       return null;
     }
+    // Support ends whether or not anybody reports.
+    var present = day.isBefore(today) ? today.minusDays(1) : today;
     var unrecognized =
         nodes(current.stream().filter(census -> UNRECOGNIZED.contains(census.product().id())));
     return new Inventory(
@@ -76,11 +78,11 @@ public final class InventoryMaker {
         nodes(current.stream()),
         unrecognized.isZero() ? null : unrecognized,
         Stream.of(Question.values())
-            .map(question -> answers.to(question, current, day))
+            .map(question -> answers.to(question, current, present))
             .filter(answer -> answer.yes() != null || !answer.unknown().isZero())
             .toList(),
-        current.stream().flatMap(census -> items(census, day)).sorted(ORDER).toList(),
-        java(current, day));
+        current.stream().flatMap(census -> items(census, present)).sorted(ORDER).toList(),
+        java(current, present));
   }
 
   private Figure nodes(Stream<Census> some) {

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.losses;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
 import dev.usagetelemetry.collector.population.Messages;
@@ -9,8 +10,6 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.RefusedCounts;
 import dev.usagetelemetry.collector.suppression.Headcount;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -35,15 +34,11 @@ public final class DayNotes {
    * @param read its files that can
    */
   public static Optional<Note> damaged(Product product, DataFolder data, List<Path> read) {
-    try {
-      return note(
-          product,
-          Cause.DAMAGED_DAYS,
-          data.gaps(product.id(), read),
-          "The figures of %s have a gap: stored messages of %s cannot be read.");
-    } catch (IOException unlisted) {
-      throw new UncheckedIOException(unlisted);
-    }
+    return note(
+        product,
+        Cause.DAMAGED_DAYS,
+        ArchivedDays.gaps(data, product, read),
+        "The figures of %s have a gap: stored messages of %s cannot be read.");
   }
 
   /**

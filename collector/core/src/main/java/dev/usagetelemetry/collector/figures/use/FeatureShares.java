@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The share of users of some features. It is "nobody" only if everybody who could tell has told.
  * Otherwise it is unknown: an installation lacks a field that its release can report, the collector
- * has dropped a value, or an opt-in may withhold the token.
+ * has dropped a value or lost a day, or an opt-in may withhold the token.
  */
 public final class FeatureShares {
 
@@ -141,6 +141,7 @@ public final class FeatureShares {
             .map(Map.Entry::getValue)
             .toList();
     return !found.contains(Gap.DROPPED)
+        && !reporters.messages().hasGap(span)
         && !(found.contains(Gap.ABSENT) && users.hasSilent(feature, span))
         && features.get(feature).fields().stream()
             .noneMatch(reporters.product().history()::mayBeWithheld);
