@@ -163,9 +163,10 @@ class AdvisoriesTest {
     Files.writeString(folder.resolve("a.json"), RECORD);
     var yaml = Files.writeString(folder.resolve("b.yaml"), "id: CVE-2026-2");
 
-    Osv.read("tomcat", folder, BUILT_IN, warnings::add);
+    var advisories = Osv.read("tomcat", folder, BUILT_IN, warnings::add);
 
-    assertThat(warnings).singleElement().asString().endsWith("not read, such as " + yaml);
+    assertThat(advisories.unclear("tomcat")).containsExactly(VersionRange.ALL);
+    assertThat(warnings).singleElement().asString().contains("not read, such as " + yaml);
     assertThatThrownBy(() -> Osv.read("tomcat", yaml, BUILT_IN, warnings::add))
         .hasMessageEndingWith("is YAML: convert it to JSON");
   }

@@ -49,28 +49,42 @@ class OsvExportTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"", "{\"id\": \"odd\", \"aff", "<html>"})
+  void a_broken_record_keeps_the_other_findings_and_clears_no_version(String odd)
+      throws IOException {
+    for (var advisories : besideARecord(odd)) {
+      assertThat(advisories.unclear("tomcat")).containsExactly(VersionRange.ALL);
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
-        "",
-        "{\"id\": \"odd\", \"aff",
-        "<html>",
         "7",
         "null",
         "{\"id\": \"odd\", \"affected\": [7, null]}",
         "{\"id\": \"odd\", \"affected\": 1e99999999999}"
       })
-  void an_odd_record_costs_itself_and_a_line_zipped_or_not(String odd) throws IOException {
+  void json_about_no_product_costs_only_a_line(String odd) throws IOException {
+    for (var advisories : besideARecord(odd)) {
+      assertThat(advisories.unclear("tomcat")).isEmpty();
+    }
+  }
+
+  /** Reads a text and a good record, zipped and not. */
+  private List<Advisories> besideARecord(String odd) throws IOException {
     var unpacked = Files.createDirectory(folder.resolve("unpacked"));
     Files.writeString(unpacked.resolve("odd.json"), odd);
     Files.writeString(unpacked.resolve("z.json"), RECORD);
-
+    var all = new ArrayList<Advisories>();
     for (var path : List.of(unpacked, zip(Map.of("odd.json", odd, "z.json", RECORD)))) {
       warnings.clear();
       var advisories = read(path);
       assertThat(advisories.of("tomcat").orElseThrow()).hasSize(1);
-      assertThat(advisories.unclear("tomcat")).isEmpty();
       assertThat(warnings).singleElement().asString().contains("odd");
+      all.add(advisories);
     }
+    return all;
   }
 
   @Test

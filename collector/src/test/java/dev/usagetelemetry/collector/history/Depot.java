@@ -81,8 +81,11 @@ final class Depot {
   Path schema(String version, String fields, Path... last) throws Exception {
     Optional<String> before =
         last.length == 0 ? Optional.empty() : Optional.of(Files.readString(last[0]));
-    var text =
-        SchemaHistory.of(MessageSchema.of(ProfileReader.read(profile(fields))), version, before);
+    var schema =
+        JsonMapper.shared().readTree(MessageSchema.of(ProfileReader.read(profile(fields))));
+    // Only a branded jar knows that.
+    schema.withObject("/$defs/consent").put("const", "opt-out");
+    var text = SchemaHistory.of(schema.toString(), version, before);
     return Files.writeString(
         Files.createTempDirectory(folder, "release").resolve("depot.json"), text);
   }

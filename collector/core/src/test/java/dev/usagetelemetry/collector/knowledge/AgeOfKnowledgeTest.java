@@ -75,6 +75,7 @@ class AgeOfKnowledgeTest {
 
   @Test
   void a_folder_is_as_old_as_the_oldest_download_in_it() throws IOException {
+    Files.createDirectory(folder.resolve("osv"));
     var own = write("osv/own.json", dated("2026-11-26", "com.example:shop"), "2026-11-26");
     var source = new Advisories.Source(null, own.getParent());
     try (var zip = new ZipOutputStream(Files.newOutputStream(own.resolveSibling("all.zip")))) {

@@ -1,0 +1,88 @@
+package dev.usagetelemetry.collector.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads the sentences that a vendor would quote. */
+class FirstScreenTest {
+
+  private static final String RECORDS =
+      Osv.record("CVE-2026-1", "CRITICAL", "introduced=0 fixed=2.0.0")
+          + Osv.record("CVE-2026-2", "LOW", "introduced=3.0.0 fixed=3.9.1");
+
+  @TempDir Path folder;
+
+  private JobMq product;
+
+  /** Of 300 installations, 5 run 1.0.0 and 100 run 3.0.0. 120 report a flag, and 90 have set it. */
+  @BeforeEach
+  void storeFleet() throws Exception {
+    var schema =
+        Files.writeString(folder.resolve("job-mq.json"), JobMq.withDeprecations().toString());
+    product = new JobMq(folder.resolve("data"), schema);
+    var messages = new ArrayList<String>();
+    for (var at = 0; at < 300; at++) {
+      messages.add(
+          """
+          {"version": "%s", "uptime": "9.00:00:00", "configuration": {%s},
+           "cluster": {"nodeId": "%08d-0000-8000-8000-000000000000"}}
+          """
+              .formatted(
+                  at < 5 ? "1.0.0" : at < 105 ? "3.0.0" : "3.9.1",
+                  at < 180 ? "" : "\"webSocketTls\": " + (at < 270),
+                  at + 1));
+    }
+    product.store(JobMq.TODAY.minusDays(1), messages);
+  }
+
+  @Test
+  void a_public_page_does_not_call_an_advisory_the_worst_if_it_hides_a_worse_one()
+      throws Exception {
+    assertThat(words(20, JobMq.TODAY))
+        .contains("Worst listed: CVE-2026-2 (low), fixed in 3.9.1. Some may have a critical one")
+        .contains("An advisory that affects fewer than 20 installations is not listed")
+        .doesNotContain("CVE-2026-1");
+  }
+
+  @Test
+  void an_exact_page_names_the_worst_advisory_and_the_total_of_a_share() throws Exception {
+    assertThat(words(1, JobMq.TODAY))
+        .contains("Worst: CVE-2026-1 (critical)")
+        .contains("75% of 120 reporting installations using a deprecated feature")
+        .doesNotContain("is not listed");
+  }
+
+  @Test
+  void support_ends_although_nobody_has_reported_since() throws Exception {
+    assertThat(words(1, LocalDate.of(2027, 3, 1)))
+        .contains("100% of installations out of support")
+        .doesNotContain("out of support within");
+  }
+
+  private String words(int minGroup, LocalDate today) throws Exception {
+    var list =
+        Files.writeString(
+            folder.resolve("versions.txt"),
+            "job-mq 1 2020-01-01 2027-02-01\njob-mq 3 2024-01-01 2027-02-01");
+    var records = Files.writeString(folder.resolve("osv.json"), RECORDS);
+    var policy =
+        PublicationPolicy.of(
+                new Threshold(minGroup), List.of(list), product.products(), List.of(), false)
+            .with(Osv.read("job-mq", records, product.products(), warning -> {}));
+    return Page.html(product.figures(policy, today))
+        .replaceAll(
+            "(?s)<(style|script type=\"application/json|script>).*?</(style|script)>|<[^>]*>", "");
+  }
+}
