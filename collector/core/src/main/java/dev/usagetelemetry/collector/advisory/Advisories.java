@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.advisory;
 
 import dev.usagetelemetry.collector.release.AsOf;
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +55,9 @@ public final class Advisories {
     }
     var byProduct = new HashMap<String, OfProduct>();
     var read = Attribution.of(sources, products.withUnchosen(), now, warnings);
-    read.byProduct().forEach((id, records) -> byProduct.put(id, records.merged(id, now, warnings)));
+    read.byProduct()
+        .forEach(
+            (id, records) -> byProduct.put(id, records.merged(Library.shortId(id), now, warnings)));
     return new Advisories(byProduct, read.ages(), read.empty());
   }
 
