@@ -99,10 +99,9 @@ class ScaleBenchmark {
     store(data, today, messages.subList(late, messages.size()));
     var later = page("of an own fleet, an hour later", archive, data, 1);
 
-    // Two equal pages differ by up to a tenth, and reading today would triple the time.
+    // Two equal pages differ by up to a fifth, and reading today would more than double the time.
     assertThat(publicAfter).isLessThan(1.2 * publicBefore);
-    // The closed day is still a part of the page.
-    assertThat(later - closed).isLessThanOrEqualTo(2 * closed);
+    assertThat(later).isLessThanOrEqualTo(2 * closed);
   }
 
   private static void store(DataFolder data, LocalDate day, List<StoredMessage> messages)
