@@ -140,7 +140,7 @@ class DeprecatedFeaturesTest {
               assertThat(100.0 * number(week.users()) / number(week.reporting()))
                   .isCloseTo(100.0 * truthOfWeek.users() / truthOfWeek.reporting(), within(2.0));
               assertThat(number(week.reporting()))
-                  .isCloseTo(truthOfWeek.reporting(), withinPercentage(hasIds ? 2 : 5));
+                  .isCloseTo(truthOfWeek.reporting(), withinPercentage(2));
             });
   }
 

@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DayFiles;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,26 +139,34 @@ public final class Truth {
    */
   public record Using(long all, long reporting, long users) {}
 
-  /** Of those that reported in some days, with the tests of the last one. */
+  /** Of those that reported in some days, with the tests of the day that had most. */
   public Using deprecated(String feature, LocalDate from, LocalDate to) {
     var deprecation =
         product.deprecations().stream().filter(each -> each.feature().equals(feature)).findFirst();
-    var reporting =
-        from.datesUntil(to.plusDays(1))
-            .flatMap(
-                day ->
-                    nodes(day)
-                        .filter(node -> !node.of().isTest() || day.equals(to))
-                        .map(
-                            node ->
-                                new SyntheticDeprecation(
-                                    node, deprecation.orElseThrow(), day.toEpochDay())))
-            .filter(SyntheticDeprecation::isReported)
-            .toList();
+    var days = new ArrayList<List<SyntheticDeprecation>>();
+    for (var day : new DaySpan(from, to).dates()) {
+      days.add(
+          nodes(day)
+              .map(
+                  node ->
+                      new SyntheticDeprecation(node, deprecation.orElseThrow(), day.toEpochDay()))
+              .filter(SyntheticDeprecation::isReported)
+              .toList());
+    }
     return new Using(
         withTestsOfOneDay(new DaySpan(from, to)),
-        installations(reporting.stream()),
-        installations(reporting.stream().filter(SyntheticDeprecation::isUsed)));
+        installations(days, any -> true),
+        installations(days, SyntheticDeprecation::isUsed));
+  }
+
+  private static long installations(
+      List<List<SyntheticDeprecation>> days, Predicate<SyntheticDeprecation> which) {
+    Predicate<SyntheticDeprecation> isTest = each -> each.node().of().isTest();
+    return installations(days.stream().flatMap(List::stream).filter(which.and(isTest.negate())))
+        + days.stream()
+            .mapToLong(day -> installations(day.stream().filter(which.and(isTest))))
+            .max()
+            .orElse(0);
   }
 
   private static long installations(Stream<SyntheticDeprecation> some) {
