@@ -67,7 +67,11 @@ class PageControlsIT {
       tab.press("Tab", "x", "y", "z");
       tab.expect(
           "found.textContent + " + IN_VIEW,
-          "Nothing found in JobMQ. The search knows ids, not nicknames. Checked: JobMQ. An advisory that affects fewer than 20 installations is not listed. Java and other libraries are not checked.");
+          "Nothing found in JobMQ. The search knows ids, not nicknames. Checked: JobMQ. "
+              + (minGroup == 1
+                  ? ""
+                  : "An advisory that affects fewer than 20 installations is not listed. ")
+              + "Java and other libraries are not checked.");
       tab.press("Escape", "J", "a", "v", "a");
       tab.expect(IN_VIEW, "who-is-exposed,environment.javaVersion,trend:environment.javaVersion");
       tab.tabTo(JAVA + " h3 a");
