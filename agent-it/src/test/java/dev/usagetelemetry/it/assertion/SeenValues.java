@@ -37,7 +37,7 @@ public final class SeenValues {
         var wanted = property.getValue();
         if (!FieldValue.isToken(key)) {
           note(FieldValue.below(field, key), wanted, actual.path(key));
-        } else if (actual.has(key) && isAboveZero(wanted)) {
+        } else if (actual.has(key) && (isAboveZero(wanted) || actual.path(key).isString())) {
           SEEN.add(new FieldValue(field, key));
         }
       }

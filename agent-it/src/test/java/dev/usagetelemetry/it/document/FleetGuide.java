@@ -120,11 +120,13 @@ public final class FleetGuide implements AutoCloseable {
   public JavaCommand inImage(JavaCommand command) throws IOException {
     assertThat(block("dockerfile")).contains("usage-telemetry-agent.jar " + JAR_IN_THE_IMAGE);
     for (var line : VARIABLE.matcher(block("dockerfile")).results().toList()) {
-      command.variable(line.group(1), line.group(2).replace(JAR_IN_THE_IMAGE, Built.agent() + ""));
+      // The image's own trust store holds for scripts and tools too, which take no JVM option.
+      var trust =
+          line.group(1).endsWith("_OPTIONS") ? " -Djavax.net.ssl.trustStore=" + trusted : "";
+      command.variable(
+          line.group(1), line.group(2).replace(JAR_IN_THE_IMAGE, Built.agent() + "") + trust);
     }
-    command
-        .variable("USAGE_TELEMETRY_FIRST_REPORT", "PT1S")
-        .option("-Djavax.net.ssl.trustStore=" + trusted);
+    command.variable("USAGE_TELEMETRY_FIRST_REPORT", "PT1S");
     // Out of the temporary folder: a policy below a folder that everybody may write cannot
     // redirect.
     var copying = "mount -t tmpfs -o mode=755 none /media && cp \"$0\" /media && exec \"$@\"";

@@ -48,7 +48,8 @@ class ClusterToPageIT {
           .as("a rounded size of 2 allows 1.5")
           .isEqualTo(privacy.endsWith("strict") ? 2 : 1);
       Planted.assertNotIn(kafka.toString());
-      assertThat(Files.readString(collector.publish())).contains("3 nodes reported");
+      assertThat(Files.readString(collector.publish()))
+          .containsPattern("data-headline=\"installations\"><b>1( to 2)?</b> installation");
     } finally {
       brokers.forEach(JavaProcess::close);
     }
