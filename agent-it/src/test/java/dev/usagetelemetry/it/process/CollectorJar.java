@@ -180,6 +180,12 @@ public final class CollectorJar implements AutoCloseable {
     return page.resolve("index.html");
   }
 
+  /** Stops it, and returns the nodes of the first product's last day. */
+  public int publishedNodes() throws IOException {
+    var figures = JsonMapper.shared().readTree(publish().resolveSibling("figures.json"));
+    return figures.at("/products/0/nodes").asInt();
+  }
+
   @Override
   public void close() {
     process.close();

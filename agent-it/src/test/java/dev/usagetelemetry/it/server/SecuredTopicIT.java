@@ -73,7 +73,7 @@ class SecuredTopicIT {
           assertThat(intake.post("kafka", messageOfANewNode())).isEqualTo(204);
         }
         awaitRead(admin);
-        assertThat(Files.readString(store.publish())).contains("3 nodes on ");
+        assertThat(store.publishedNodes()).isEqualTo(3);
         assertThat(intake.log()).contains("Topic telemetry has 1 replicas");
       }
       try (var intake =

@@ -8,7 +8,6 @@ import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.KafkaClients;
 import dev.usagetelemetry.it.process.CollectorJar;
 import dev.usagetelemetry.it.process.Wait;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,7 +67,7 @@ class TopicDefaultsIT {
                 clients.isRead("telemetry", "usage-telemetry-store")
                     && clients.isRead("telemetry", "second"));
         for (var store : List.of(first, second)) {
-          assertThat(Files.readString(store.publish())).contains(NODES + " nodes reported");
+          assertThat(store.publishedNodes()).isEqualTo(NODES);
         }
       }
     }
