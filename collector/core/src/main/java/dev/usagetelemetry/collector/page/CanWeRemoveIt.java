@@ -95,8 +95,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     Amount amount() {
       var amount = amount(lately());
       var unit = format.unit(feature.among());
-      return amount.number().endsWith("%") && !notCounted().isEmpty()
-          ? new Amount(amount.number(), "of %s reporting %s".formatted(lately().reporting(), unit))
+      var reporting = lately().reporting();
+      var isPercentage = lately().users() != null && reporting != null && !format.isFew(reporting);
+      return isPercentage && !notCounted().isEmpty()
+          ? new Amount(amount.number(), "of %s reporting %s".formatted(reporting, unit))
           : amount;
     }
 
