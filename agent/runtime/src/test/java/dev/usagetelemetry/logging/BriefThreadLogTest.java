@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class BriefThreadLogTest {
@@ -46,23 +48,25 @@ class BriefThreadLogTest {
   @Test
   void skips_a_blocked_log_until_it_is_free() throws Exception {
     var blocked = new CompletableFuture<Reach>();
-    List<String> begun = new ArrayList<>();
-    List<Thread> writers = new ArrayList<>();
+    var begun = new LinkedBlockingQueue<String>();
     var log =
         new BriefThreadLog(
             text -> {
               begun.add(text);
-              writers.add(Thread.currentThread());
               return blocked.join();
             },
             Duration.ofMillis(50));
 
-    assertThat(log.write("one")).isEqualTo(Reach.NOBODY);
-    assertThat(log.write("two")).isEqualTo(Reach.NOBODY);
-    assertThat(begun).containsExactly("one");
+    try {
+      assertThat(log.write("one")).isEqualTo(Reach.NOBODY);
+      // On a busy machine, the thread may begin only after its deadline.
+      assertThat(begun.take()).isEqualTo("one");
+      assertThat(log.write("two")).isEqualTo(Reach.NOBODY);
+    } finally {
+      blocked.complete(Reach.LOG);
+    }
 
-    blocked.complete(Reach.LOG);
-    writers.get(0).join();
-    assertThat(log.write("three")).isEqualTo(Reach.LOG);
+    Awaitility.await().until(() -> log.write("three") == Reach.LOG);
+    assertThat(begun).containsOnly("three");
   }
 }
