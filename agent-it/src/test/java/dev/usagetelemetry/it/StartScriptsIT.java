@@ -142,7 +142,7 @@ class StartScriptsIT {
             .run();
     assertThat(verify.out())
         .as(verify.err())
-        .contains("messages were created, and none was sent")
+        .contains("created, and none was sent")
         .contains("skipped  a run without any agent");
     assertNothingSentOrLeft();
   }

@@ -31,7 +31,7 @@ class VerifyIT {
     SystemCalls.assertStraceIsAvailable();
     var result = eventStore(Built.agent(), "verify", "--seconds=6").succeed();
     assertThat(result.out())
-        .contains("messages were created, and none was sent")
+        .contains("created, and none was sent")
         .contains("ok       no thread of the agent opened a connection, sent data")
         .contains("ok       standard output has no additional lines")
         .contains("ok       exit status when asked to stop: 143; without the agent: 143")

@@ -53,11 +53,20 @@ public final class Absence {
   public Map<String, String> ofSkippedOperands() {
     var reasons = new LinkedHashMap<String, String>();
     for (var operand : readings.skippedOperands()) {
-      var why =
-          readings.isOfAnElement(operand) ? "it has no value for some elements" : why(operand);
-      reasons.put("operand " + ExprText.of(operand), "was skipped, since " + why);
+      reasons.put(
+          "operand " + ExprText.of(operand),
+          "was skipped, since " + whySkipped(operand) + "; its field may still have a value");
     }
     return reasons;
+  }
+
+  private String whySkipped(Expr operand) {
+    if (readings.isOfAnElement(operand)) {
+      return "it has no value for some elements";
+    }
+    return operand instanceof Expr.Name || firstAbsent(operand) != null
+        ? why(operand)
+        : "it has no value";
   }
 
   /** Why the last alternative of a source, the one for the oldest versions, gives nothing. */

@@ -111,7 +111,9 @@ class ReporterTest {
             "operand server.large",
             "operand it = 0 or it.gone",
             "pseudonymKey")
-        .containsEntry("operand server.topics", "was skipped, since server.topics has no value");
+        .containsEntry(
+            "operand server.topics",
+            "was skipped, since it has no value; its field may still have a value");
     assertThat(report.absent().get("pseudonymKey"))
         .contains("at each start")
         .doesNotContain("prod");

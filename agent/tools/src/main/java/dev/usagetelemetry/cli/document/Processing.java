@@ -65,7 +65,8 @@ public record Processing(
       throws BadSetting {
     var settings = Settings.read(null, NOTHING_SET, brand);
     var profile = read.withVersion(settings.version());
-    var identity = Identity.of(profile.header(), settings);
+    // The documents are about the product itself, and not about a program that embeds it.
+    var identity = Identity.of(profile.header(), settings, /* isStandalone= */ true);
     var fields = FieldSet.of(profile, components, settings.precision(), settings.ids());
     return new Processing(
         Dictionary.of(profile, components)

@@ -63,14 +63,18 @@ final class VersionDraft {
     var strange = constants.stream().filter(this::isOfSomethingElse).toList();
     constants.removeAll(strange);
     ways.addAll(constants);
+    var hasManifest = manifest.mayHave(IN_MANIFEST);
+    // As a fallback, the version of something else would one day be sent without anybody looking.
+    if (ways.isEmpty() && !hasManifest) {
+      ways.addAll(strange);
+    }
     var remark =
-        ways.isEmpty() && strange.isEmpty()
+        ways.isEmpty()
             ? "from the jar's manifest"
             : "these return text: does it look like a version?";
-    if (manifest.mayHave(IN_MANIFEST)) {
+    if (hasManifest) {
       ways.add("manifest(" + ofMain + "'" + IN_MANIFEST + "')");
     }
-    ways.addAll(strange);
     if (ways.isEmpty()) {
       return "";
     }

@@ -233,7 +233,9 @@ public final class Paths extends ConditionCheck {
           var results = members.call(type, call.method(), arguments, isStatic);
           if (members.mayHaveSideEffects(type, call.method(), arguments.size())
               || results.stream().anyMatch(members::isOpened)) {
-            followed.refused.add(ExprText.of(call) + ": that method may do more than read " + type);
+            followed.refused.add(
+                "%s: that method may do more than read %s, going by its name or its result. Read a field instead"
+                    .formatted(ExprText.of(call), type));
           } else if (!classes.isJdk(type.each().name())) {
             effects
                 .of(type, call.method(), arguments.size())

@@ -129,7 +129,8 @@ public final class VerifyCommand extends Command {
             .allMatch(Optional.of(CycleOutcome.Kind.OPTED_OUT)::equals);
     report.addCheck(
         optedOut,
-        messages.size() + " messages were created, and none was sent, according to the ledger");
+        (messages.size() == 1 ? "1 message was" : messages.size() + " messages were")
+            + " created, and none was sent, according to the ledger");
   }
 
   /**

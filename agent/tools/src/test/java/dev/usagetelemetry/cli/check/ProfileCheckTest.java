@@ -100,7 +100,7 @@ class ProfileCheckTest {
           'count': 'shop.name.length()'                    | ERROR expected count, but shop.name.length() is a value made from text in one
           'number': 'sum(shop.name.length(), 1)'           | ERROR expected number, but sum(shop.name.length(), 1) is a value made from text in one
           'number': 'shop.lengthOf(shop.name)'             | ERROR expected number, but shop.lengthOf(shop.name) is a value made from text in one
-          'flag': 'shop.clerk().getThreadGroup() exists'   | ERROR a profile can only read: shop.clerk().getThreadGroup(): that method may do more than read java.lang.Thread
+          'flag': 'shop.clerk().getThreadGroup() exists'   | ERROR a profile can only read: shop.clerk().getThreadGroup(): that method may do more than read java.lang.Thread, going by its name or its result. Read a field instead
           'flag': 'any(shop.till, it.sum > 3)'             | ERROR resolves in no version: any(shop.till, it.sum > 3): SHOP$Till is not a container
           'count': 'shop.getMaxCustomers()[*]'             | ERROR resolves in no version: shop.getMaxCustomers()[*]: int is not a container
           """)

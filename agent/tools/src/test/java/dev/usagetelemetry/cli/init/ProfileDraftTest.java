@@ -53,15 +53,10 @@ class ProfileDraftTest {
   }
 
   @Test
-  void prefers_the_manifest_to_the_version_of_another_system() throws Exception {
+  void does_not_fall_back_on_the_version_of_another_system() throws Exception {
     var ferry = "static(" + Ferry.class.getName() + ").";
     assertThat(ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES)))
-        .contains(
-            "[\""
-                + ferry
-                + "FERRY_VERSION\", \"manifest('Implementation-Version')\", \""
-                + ferry
-                + "PIER_COMPATIBLE_VERSION\"]");
+        .contains("[\"" + ferry + "FERRY_VERSION\", \"manifest('Implementation-Version')\"]");
   }
 
   @Test
