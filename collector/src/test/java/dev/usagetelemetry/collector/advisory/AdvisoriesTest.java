@@ -145,6 +145,24 @@ class AdvisoriesTest {
     assertThat(read(json).get(0).severity()).isEqualTo(expected);
   }
 
+  /** The vectors are those that the NVD gives for these two flaws of Log4j: 10.0 and 9.0. */
+  @Test
+  void of_equal_severities_the_higher_score_comes_before_the_later_date() throws IOException {
+    var keys =
+        "\"published\": \"%s\", \"severity\": [{\"score\": \"CVSS:3.1/AV:N/AC:%s/PR:N/UI:N/S:C/C:H/I:H/A:H\"}]";
+    var affected = Osv.affected("", OLD);
+    Files.writeString(
+        folder.resolve("a.json"),
+        Osv.with("CVE-2021-45046", keys.formatted("2021-12-14", "H"), affected));
+    Files.writeString(
+        folder.resolve("b.json"),
+        Osv.with("CVE-2021-44228", keys.formatted("2021-12-10", "L"), affected));
+
+    assertThat(Osv.read("tomcat", folder, BUILT_IN, warnings::add).of("tomcat").orElseThrow())
+        .map(each -> each.id() + " " + each.severity().word())
+        .containsExactly("CVE-2021-44228 critical", "CVE-2021-45046 critical");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "2026-03-04",

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the best-known one: that of its CVE, if it has one
  * @param aliases all its other ids
  * @param packages the URLs of those of the product that its records name
+ * @param score its highest CVSS base score, which orders equal severities; 0 if it has none
  * @param summary any text; may be empty
  * @param ranges the oldest first; none touches another
  * @param otherVersions that are listed as affected, and cannot be placed
@@ -24,6 +25,7 @@ public record Advisory(
     List<String> aliases,
     List<String> packages,
     Severity severity,
+    double score,
     String summary,
     @Nullable LocalDate published,
     List<VersionRange> ranges,
@@ -38,6 +40,7 @@ public record Advisory(
 
   public static final Comparator<Advisory> MOST_SEVERE_FIRST =
       Comparator.comparing(Advisory::severity)
+          .thenComparingDouble(each -> -each.score)
           .thenComparing(LATEST_FIRST)
           .thenComparing(Advisory::id);
 

@@ -39,7 +39,7 @@ record OsvRecord(
     @Nullable LocalDate published,
     @Nullable Instant withdrawn,
     Severity rated,
-    Severity scored,
+    Score scored,
     List<OsvPackage> packages,
     List<Affected> affected) {
 
@@ -65,7 +65,7 @@ record OsvRecord(
    */
   record Affected(
       OsvPackage of,
-      Severity scored,
+      Score scored,
       List<VersionRange> ranges,
       Set<String> otherVersions,
       List<VersionRange> unclear,
@@ -145,12 +145,12 @@ record OsvRecord(
         releases.isEmpty() ? null : releases.last());
   }
 
-  private static Severity score(JsonNode owner) {
+  private static Score score(JsonNode owner) {
     return owner
         .path("severity")
         .valueStream()
-        .map(each -> Severity.ofVector(each.path("score").stringValue("")))
-        .reduce(Severity.UNKNOWN, Severity::orWorse);
+        .map(each -> Score.ofVector(each.path("score").stringValue("")))
+        .reduce(Score.UNKNOWN, Score::orWorse);
   }
 
   private static String line(JsonNode json) {

@@ -90,14 +90,17 @@ final class ProductRecords {
   /** If one record tells all affected versions, another one may have only commits. */
   private Advisory advisory(List<OsvRecord> group, OpenRanges open) {
     var severity = Severity.UNKNOWN;
+    var score = 0.0;
     var isComplete = false;
     var affected = new ArrayList<Affected>();
     var ranges = new ArrayList<VersionRange>();
     var guessed = new ArrayList<VersionRange>();
     for (var each : group) {
       var own = ownEntries(each);
-      var scored = own.stream().map(Affected::scored).reduce(each.scored(), Severity::orWorse);
-      severity = severity.orWorse(each.rated() == Severity.UNKNOWN ? scored : each.rated());
+      var scored = own.stream().map(Affected::scored).reduce(each.scored(), Score::orWorse);
+      severity =
+          severity.orWorse(each.rated() == Severity.UNKNOWN ? scored.severity() : each.rated());
+      score = Math.max(score, scored.base());
       isComplete |= !own.isEmpty() && own.stream().allMatch(entry -> entry.unclear().isEmpty());
       affected.addAll(own);
       var closed = open.closed(own);
@@ -118,6 +121,7 @@ final class ProductRecords {
             .sorted()
             .toList(),
         severity,
+        score,
         group.stream()
             .map(OsvRecord::summary)
             .filter(text -> !text.isEmpty())

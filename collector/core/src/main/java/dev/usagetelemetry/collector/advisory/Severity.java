@@ -3,8 +3,6 @@ package dev.usagetelemetry.collector.advisory;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.text.Normalizer;
 import java.util.Locale;
-import us.springett.cvss.Cvss;
-import us.springett.cvss.CvssV2;
 
 /** How severe a vulnerability is, the most severe first. */
 public enum Severity {
@@ -31,20 +29,6 @@ public enum Severity {
       case "low" -> LOW;
       default -> UNKNOWN;
     };
-  }
-
-  /** By the base score of a CVSS vector. Version 2 has no rating above high. */
-  static Severity ofVector(String vector) {
-    try {
-      var cvss = Cvss.fromVector(vector.strip());
-      var score = cvss.calculateScore().getBaseScore();
-      if (score >= 7) {
-        return score >= 9 && !(cvss instanceof CvssV2) ? CRITICAL : HIGH;
-      }
-      return score >= 4 ? MEDIUM : LOW;
-    } catch (RuntimeException noVector) {
-      return UNKNOWN;
-    }
   }
 
   Severity orWorse(Severity other) {

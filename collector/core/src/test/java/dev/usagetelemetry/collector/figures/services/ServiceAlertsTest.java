@@ -70,6 +70,7 @@ class ServiceAlertsTest {
         List.of(),
         List.of(),
         severity,
+        0,
         "",
         DAY.minusDays(daysOld),
         List.of(),
