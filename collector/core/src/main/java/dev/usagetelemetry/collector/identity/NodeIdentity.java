@@ -95,11 +95,13 @@ public final class NodeIdentity {
   }
 
   /**
-   * Whether a node that names its cluster shows that it exists. A client or a worker alone does
-   * not.
+   * Whether a node shows that a cluster exists. A client does not, and a worker only if it has its
+   * cluster's id: workers that merely list each other may belong to a cluster that is counted.
    */
   public String standsForCluster() {
-    return leaders == null ? "NOT " + fields.isIn("Client") : share().most() + " > 0";
+    return leaders == null
+        ? "NOT " + fields.isIn("Client")
+        : "(%s > 0 OR %s)".formatted(share().most(), fields.hasClusterId());
   }
 
   /** The list of the members in the message's gossip. */

@@ -89,6 +89,30 @@ class WhoIsCountedTest {
     assertThat(figures.nodes()).hasToString("3");
   }
 
+  @Test
+  void workers_that_name_their_cluster_are_an_installation_even_if_its_leader_is_silent()
+      throws Exception {
+    var schema = JsonMapper.shared().readTree(JobMq.SCHEMA);
+    var cluster = schema.withObject("/properties/cluster/properties");
+    cluster.set("clusterId", cluster.get("nodeId").deepCopy());
+    cluster.withObject("/nodeState").putArray("enum").add("Leader").add("Follower");
+    cluster.withObject("/nodeState/$defs/leaders").put("const", "one");
+    product =
+        new JobMq(
+            folder.resolve("data"),
+            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    product.store(
+        LAST,
+        List.of(
+            member(1, 100, "Leader"),
+            member(2, 100, "Follower"),
+            member(3, 200, "Follower"),
+            member(4, 200, "Follower"),
+            member(5, 300, "Follower")));
+
+    assertThat(headlines(figures(1, false))).containsExactly("installations 3");
+  }
+
   /** Ten servers run for days, and five restart four times a day. */
   @Test
   void without_ids_the_number_of_installations_says_which_bound_it_is() throws Exception {
@@ -124,6 +148,12 @@ class WhoIsCountedTest {
   private static String server(int node, String uptime, String version) {
     return "{'version':'%s','uptime':'%s','cluster':{'nodeId':'%s'}}"
         .formatted(version, uptime, id(node))
+        .replace('\'', '"');
+  }
+
+  private static String member(int node, int cluster, String state) {
+    return "{'version':'1.0','uptime':'%s','cluster':{'nodeId':'%s','clusterId':'%s','nodeState':'%s'}}"
+        .formatted(DAYS, id(node), id(cluster), state)
         .replace('\'', '"');
   }
 

@@ -48,7 +48,7 @@ public final class InstallationHeadlines {
     var hasShortLived = lasting.atMost() < all.atMost();
     var hasStarts = hasShortLived && !installations.areNamed();
     var words =
-        (shown.atMost() == 1 ? "installation " : "installations ")
+        (shown.atMost() <= 1 ? "installation " : "installations ")
             + (hasStarts && !all.isRange() && all.atMost() > 1 ? bound(isApart) : "")
             + (active.week().days() == Messages.ACTIVE_DAYS
                 ? "in the 7 days until " + active.week().to()
