@@ -35,10 +35,15 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
       LEFT JOIN %10$s ON id = %11$s
       """;
 
-  /** Clients or workers are no installation without a server, however many they are. */
+  /**
+   * Nodes of which none stands for a cluster are no installation, however many they are. Clusters
+   * that share a slot are neighbors in a packed day, so a query that groups by slot stays in the
+   * processor's cache. Their order is that of pseudonyms, and says nothing about them.
+   */
   private static final String INSTALLATIONS =
       """
-      SELECT *, CASE WHEN nodes > 1 AND weight = 1 THEN (row_number() OVER (ORDER BY nodes = 1, installation) %% %s)::INTEGER END AS slot
+      SELECT *, nodes > 1 AND weight = 1 AS is_cluster,
+        CASE WHEN is_cluster THEN (ntile(%s) OVER (PARTITION BY is_cluster ORDER BY least_node) - 1)::INTEGER END AS slot
       FROM (
         SELECT installation, bit_or(days) AS days, bit_or(old_days) AS old_days, bool_or(older) AS older,
           max(last_closed_day) AS last_closed_day, count(*) AS nodes, min(node) AS least_node,

@@ -32,7 +32,7 @@ public final class RoundedSum implements Records.Aggregate {
    * @param scaled what is added for a count
    */
   public static String partial(String count, UnaryOperator<String> scaled) {
-    return "%s, sum((%s)::DOUBLE) AS highest, count(CASE WHEN _is_coarse AND %s > 1 THEN 1 END) AS rounded"
+    return "%s, highest: sum((%s)::DOUBLE), rounded: count(CASE WHEN _is_coarse AND %s > 1 THEN 1 END)"
         .formatted(
             Sum.partial("counts", scaled.apply(count)),
             scaled.apply(Rounding.highest(count, "_is_coarse")),

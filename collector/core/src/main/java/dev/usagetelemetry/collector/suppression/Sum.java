@@ -40,10 +40,13 @@ public final class Sum implements Records.Aggregate {
     this.largest = largest;
   }
 
-  /** The aggregates of the first step, over a number that is not negative. */
+  /**
+   * The aggregates of the first step, over a number that is not negative. Each has its name before
+   * it, which both a SELECT and a struct allow.
+   */
   public static String partial(String name, String number) {
-    return ("count(%2$s) AS %1$s_reporters, sum((%2$s) <> 0) AS %1$s_contributors,"
-            + " sum((%2$s)::DOUBLE) AS %1$s_total, max(%2$s)::DOUBLE AS %1$s_largest")
+    return ("%1$s_reporters: count(%2$s), %1$s_contributors: count(nullif(%2$s, 0)),"
+            + " %1$s_total: sum((%2$s)::DOUBLE), %1$s_largest: max(%2$s)::DOUBLE")
         .formatted(name, number);
   }
 

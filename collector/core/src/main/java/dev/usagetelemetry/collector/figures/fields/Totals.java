@@ -30,14 +30,12 @@ public final class Totals {
 
   public Totals(Reporters reporters, List<SchemaField> fields) throws SQLException {
     var counts = fields.stream().filter(Totals::addsUp).toList();
-    var partial =
-        String.join(
-            ", ",
-            FieldRows.PLACE,
-            Sum.BY_INSTALLATION,
-            RoundedSum.partial(FieldRows.VALUE, UnaryOperator.identity()),
-            // A client has no share, so it does not contribute to the sum over installations.
-            Sum.partial("once", FieldRows.VALUE + " * _max_share"));
+    // A client has no share, so it does not contribute to the sum over installations.
+    UnaryOperator<String> partial =
+        count ->
+            RoundedSum.partial(count, UnaryOperator.identity())
+                + ", "
+                + Sum.partial("once", count + " * _max_share");
     var columns = String.join(", ", FieldRows.PLACE, RoundedSum.SQL, Sum.sql("once"));
     var nodes = reporters.active().nodes();
     // A leader's count is not a mean of its workers' counts.
@@ -45,10 +43,8 @@ public final class Totals {
         reporters.messages().arePeers()
             && nodes.where("_share = _max_share AND _share > 0").count()
                 >= 0.9 * reporters.active().all().nodes();
-    for (var batch :
-        FieldRows.of(nodes, "_is_coarse, _max_share, " + Sum.BY_INSTALLATION, counts)) {
-      var reported = batch.where(FieldRows.VALUE + " IS NOT NULL").grouped(partial);
-      for (var row : Records.of(Summed.class, reported, columns, "GROUP BY 1")) {
+    for (var batch : FieldRows.grouped(nodes, Sum.BY_INSTALLATION, partial, counts)) {
+      for (var row : Records.of(Summed.class, batch, columns, "GROUP BY 1")) {
         add(
             counts.get(row.place()),
             row.sum(),

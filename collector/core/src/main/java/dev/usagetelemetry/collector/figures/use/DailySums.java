@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The sums of some counts on each of the last days, by default without short-lived nodes; of uses,
@@ -52,24 +53,19 @@ final class DailySums {
     this.span = reporters.messages().span().last(DAYS);
     var counts = reporters.counts();
     var messages = reporters.messages().during(span);
-    var kept =
-        "day, \"countedFor\", _is_coarse, %s, %s AS weight, %s AS omitted"
-            .formatted(
-                Sum.BY_INSTALLATION,
-                counts.estimates().areNamed() ? "0" : "_max_weight",
-                reporters.withShortLived() ? "false" : "_short_lived");
+    var keys =
+        "day, %s, %s AS omitted"
+            .formatted(Sum.BY_INSTALLATION, reporters.withShortLived() ? "false" : "_short_lived");
+    var weight = counts.estimates().areNamed() ? "0" : "_max_weight";
     for (var alike : fields.stream().collect(groupingBy(SchemaField::meaning)).values()) {
-      var partial =
-          "day, %s, omitted, %s, sum(weight) AS weights, max(%s) AS most, %s"
-              .formatted(
-                  FieldRows.PLACE,
-                  Sum.BY_INSTALLATION,
-                  FieldRows.VALUE,
-                  RoundedSum.partial(
-                      FieldRows.VALUE,
-                      count -> alike.get(0).meaning() == Meaning.USES ? UseRate.of(count) : count));
-      for (var batch : FieldRows.of(messages, kept, alike)) {
-        var sql = SQL.formatted(FieldRows.PLACE, RoundedSum.SQL, batch.grouped(partial));
+      UnaryOperator<String> scaled =
+          alike.get(0).meaning() == Meaning.USES ? UseRate::of : UnaryOperator.identity();
+      UnaryOperator<String> partial =
+          count ->
+              "weights: sum(%s), most: max(%s), %s"
+                  .formatted(weight, count, RoundedSum.partial(count, scaled));
+      for (var batch : FieldRows.grouped(messages, keys, partial, alike)) {
+        var sql = SQL.formatted(FieldRows.PLACE, RoundedSum.SQL, batch);
         for (var row : Records.of(Summed.class, batch.derive(sql))) {
           var sum = row.sum().times(factor(counts, row.day(), row.installations()));
           if (row.isFalseZero() || sum.isReported()) {
