@@ -125,7 +125,7 @@ var Charts = (function () {
       xAxis: { type: 'value', max: chart.kind === 'SHARES' ? 100 : 'dataMax', show: false },
       yAxis: {
         type: 'category', inverse: true, data: labels(chart), axisLine: { show: false }, axisTick: { show: false },
-        axisLabel: { color: css('--ink'), fontSize: 13, width: Math.max(110, element.offsetWidth / 3), overflow: 'truncate' }
+        axisLabel: { color: css('--ink'), fontSize: 13, width: Math.max(135, element.offsetWidth / 3), overflow: 'truncate' }
       },
       tooltip: Object.assign(tooltip(), { valueFormatter: function (value, at) { return amounts[at]; } }),
       series: [{

@@ -19,6 +19,13 @@
     return rows.filter(function (row) { return !row.hidden; });
   }
 
+  // A search for an advisory cannot find the services in which its package is not checked.
+  function result(words, scope) {
+    if (!found().length) { return 'Nothing found. The search knows ids, not nicknames. ' + scope; }
+    var isAdvisory = words.some(function (word) { return /^(ghsa|[a-z-]+-\d{4})-/.test(word); });
+    return found().length + ' found' + (isAdvisory ? '. Others may be affected too: a service is checked only for the parts that its row names.' : '');
+  }
+
   search.addEventListener('input', function () {
     var words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
     rows.forEach(function (row) {
@@ -26,7 +33,7 @@
       row.hidden = !words.every(function (word) { return text.includes(word); });
     });
     var status = services.querySelector('[role=status]');
-    status.textContent = !words.length ? '' : found().length ? found().length + ' found' : 'Nothing found. The search knows ids, not nicknames. ' + status.dataset.scope;
+    status.textContent = words.length ? result(words, status.dataset.scope) : '';
   });
   services.querySelector('.controls').append(Charts.download('services.csv', 'text/csv', function () {
     return Charts.csv(COLUMNS, found().map(cells));

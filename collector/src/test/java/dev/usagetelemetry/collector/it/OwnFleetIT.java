@@ -126,6 +126,11 @@ class OwnFleetIT {
       tab.expect(
           "document.querySelector('#services [role=status]').textContent",
           "Nothing found. The search knows ids, not nicknames. Checked for advisories: Apache Tomcat, Spring Boot, except where a row says \"not checked\". Java and other libraries are not checked.");
+      tab.evaluate("document.querySelector('#services input').select()");
+      tab.press("CVE-2026-777".split("", 12));
+      tab.expect(
+          "document.querySelector('#services [role=status]').textContent",
+          "1 found. Others may be affected too: a service is checked only for the parts that its row names.");
       try (var axe = getClass().getResourceAsStream("/axe.min.js")) {
         tab.evaluate(new String(axe.readAllBytes(), UTF_8));
       }

@@ -43,7 +43,7 @@ record Amount(String number, String unit) {
             ? new Amount("unknown", "")
             : new Amount("fewer than " + share.fewerThan(), "installations");
       } else if (isFew(share.total())) {
-        var noun = share.total().isOne() ? unit.substring(0, unit.length() - 1) : unit;
+        var noun = share.total().isOne() ? singular(unit) : unit;
         return new Amount(share.count() + " of " + share.total(), noun);
       }
       return new Amount(share.percent() + range(share.percentAtMost()) + "%", "of " + unit);
@@ -52,6 +52,11 @@ record Amount(String number, String unit) {
     private static String range(@Nullable Figure atMost) {
       return atMost == null ? "" : " to " + atMost;
     }
+  }
+
+  /** The word for one of "installations", "nodes" or "starts". */
+  static String singular(String unit) {
+    return unit.substring(0, unit.length() - 1);
   }
 
   @Override

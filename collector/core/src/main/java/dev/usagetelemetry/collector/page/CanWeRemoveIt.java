@@ -129,7 +129,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     private String amountOfNobody(String unit) {
       var reporting = lately().reporting();
       return reporting != null && reporting.isOne()
-          ? "by the one that reports it"
+          ? "by the only %s that reports this feature".formatted(Amount.singular(unit))
           : "none of %s %s".formatted(reporting, unit);
     }
 

@@ -77,7 +77,11 @@ public final class Divisions {
 
   public Plan surroundings() {
     return new Words(
-        new Division(Division.SURROUNDINGS, "Container", "Where the server runs.", List.of()),
+        new Division(
+            Division.SURROUNDINGS,
+            "Container",
+            "Where the server runs. Another container is one outside Kubernetes.",
+            List.of()),
         SURROUNDINGS,
         UnaryOperator.identity());
   }
