@@ -110,6 +110,14 @@ class ReleasedKeysIT {
         .contains("pkg:maven/com.example/depot-store*");
   }
 
+  @Test
+  void the_packages_of_its_libraries_still_reach_its_schema() throws Exception {
+    var profile = Built.releasedFiles().resolve("1.2.0/depot/depot.json");
+
+    assertThat(AgentTool.in(directory).succeed("dictionary %s --format json-schema", profile))
+        .contains("pkg:maven/org.rocksdb/rocksdbjni", "pkg:maven/com.example/mail-plugin");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"spring-boot", "quarkus", "micronaut"})
   void a_vendors_copy_of_a_frameworks_profile_is_still_accepted(String id) throws Exception {
@@ -121,7 +129,7 @@ class ReleasedKeysIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0"})
+  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0"})
   void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
       assertThat(parameters(Built.releasedFiles().resolve(release).resolve("plugin.xml")))

@@ -2,12 +2,23 @@ package dev.usagetelemetry.collector.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.store.DayWriter;
+import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.store.TopicFolder;
+import dev.usagetelemetry.collector.store.TopicPosition;
+import dev.usagetelemetry.collector.store.TopicRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +42,8 @@ class ReleasedDaysIT {
   /** a9317359 counted tests as installations if a product has no ids. */
   private static final String WRONG = "a9317359 tomcat installations";
 
-  /** In this release's days, all active nodes are in the last day, so every figure stays. */
-  private static final String SAME_NODES = "1.1.0";
+  /** These counted the nodes that are counted now, so each of their figures stays. */
+  private static final Set<String> SAME_NODES = Set.of("1.1.0", "1.2.0");
 
   @TempDir Path temporary;
 
@@ -43,7 +54,11 @@ class ReleasedDaysIT {
   }
 
   static List<Path> releasesThatCountedOtherNodes() throws IOException {
-    return releases().stream().filter(release -> !release.endsWith(SAME_NODES)).toList();
+    return releases().stream().filter(release -> !hasSameNodes(release)).toList();
+  }
+
+  private static boolean hasSameNodes(Path release) {
+    return SAME_NODES.contains(release.getFileName().toString());
   }
 
   /** What is about the active installations is held against the messages themselves instead. */
@@ -53,7 +68,7 @@ class ReleasedDaysIT {
     var today = openDay(release).plusDays(1);
     var data = copyOf(release.resolve("data"));
     var products = publish(release, data, today);
-    var isSame = release.endsWith(SAME_NODES);
+    var isSame = hasSameNodes(release);
 
     for (var product :
         JsonMapper.shared().readTree(release.resolve("figures.json")).path("products")) {
@@ -156,6 +171,35 @@ class ReleasedDaysIT {
         .content()
         .contains("shelfCount")
         .doesNotContain("coreCount");
+  }
+
+  /** That store had read nine messages, and the one with the receipt ending in 4 was deleted. */
+  @Test
+  void aStoreContinuesAtThePlaceOfAReleaseAndKeepsItsDeletions() throws Exception {
+    var release = RELEASED.resolve("1.2.0");
+    var folder = copyOf(release.resolve("data"));
+    var data = DataFolder.in(folder);
+    var day = openDay(release);
+    var clock = Clock.fixed(day.atStartOfDay(ZoneOffset.UTC).toInstant(), ZoneOffset.UTC);
+    try (var store = new TopicFolder(data, new DayWriter(data), clock)) {
+      assertThat(store.position())
+          .contains(new TopicPosition(Map.of("topic/0", 8L, "topic/1", 1L)));
+      store.store(List.of(withReceipt(4, day), withReceipt(20, day)));
+    }
+
+    var versions = "SELECT DISTINCT version FROM nodes ORDER BY 1";
+    var schema = "--schema=" + release.resolve("depot.json");
+    assertThat(
+            RunningCollector.command(
+                "query", "--data=" + folder, schema, "--min-group=1", versions))
+        .contains("2.0.20")
+        .doesNotContain("2.0.4");
+  }
+
+  private static TopicRecord withReceipt(int number, LocalDate day) {
+    var id = new UUID(0x8000, Long.MIN_VALUE + number);
+    var body = "{\"version\":\"2.0.%s\",\"receipt\":\"%s\"}".formatted(number, id);
+    return new TopicRecord("topic/0", number, day, new StoredMessage("depot", id, body));
   }
 
   @ParameterizedTest
