@@ -210,6 +210,9 @@ class PreviewIT {
     var message = Receiver.parse(preview.out());
     assertThat(message.at("/webApplications/runningCount").asInt()).isEqualTo(1);
     assertThat(preview.err()).contains("cluster.memberCount: hosts.getCluster() has no value");
+    assertThat(preview.err())
+        .as("its connector has no shared executor, but a number of threads")
+        .containsSubsequence("Absent", "cluster.memberCount", "Skipped parts", "getMaxThreads()");
     assertThat(tomcat.log()).contains("you have opted out").contains("Stopping service");
     assertThat(directory.toFile().list()).noneMatch(PreviewIT::isPreviewFile);
   }

@@ -143,7 +143,8 @@ class StartScriptsIT {
     assertThat(verify.out())
         .as(verify.err())
         .contains("created, and none was sent")
-        .contains("skipped  a run without any agent");
+        .contains("skipped  a run without any agent")
+        .doesNotContain("without the agent:");
     assertNothingSentOrLeft();
   }
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Absence {
 
+  /** Begins the key of a skipped operand among those of absent fields. No field has a space. */
+  public static final String OPERAND = "operand ";
+
   private final Readings readings;
 
   public Absence(Readings readings) {
@@ -53,9 +56,7 @@ public final class Absence {
   public Map<String, String> ofSkippedOperands() {
     var reasons = new LinkedHashMap<String, String>();
     for (var operand : readings.skippedOperands()) {
-      reasons.put(
-          "operand " + ExprText.of(operand),
-          "was skipped, since " + whySkipped(operand) + "; its field may still have a value");
+      reasons.put(OPERAND + ExprText.of(operand), "was skipped, since " + whySkipped(operand));
     }
     return reasons;
   }

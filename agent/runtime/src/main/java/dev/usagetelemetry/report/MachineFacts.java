@@ -74,7 +74,8 @@ final class MachineFacts {
     var unknown = new LinkedHashMap<String, String>();
     for (var field : CommonField.of(profile, List.of())) {
       if (field.key().startsWith(CommonField.ENVIRONMENT)) {
-        unknown.put(field.key(), "this system does not tell");
+        unknown.put(
+            field.key(), "this system does not tell, or what it measures does not exist yet");
       }
     }
     known.fields().keySet().forEach(fact -> unknown.remove(CommonField.ENVIRONMENT + fact));

@@ -111,9 +111,7 @@ class ReporterTest {
             "operand server.large",
             "operand it = 0 or it.gone",
             "pseudonymKey")
-        .containsEntry(
-            "operand server.topics",
-            "was skipped, since it has no value; its field may still have a value");
+        .containsEntry("operand server.topics", "was skipped, since it has no value");
     assertThat(report.absent().get("pseudonymKey"))
         .contains("at each start")
         .doesNotContain("prod");

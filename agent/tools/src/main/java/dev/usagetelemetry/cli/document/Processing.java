@@ -152,10 +152,6 @@ public record Processing(
     return fields.hasIds() ? ofProfile.limitedTo(settings.ids()) : Ids.NONE;
   }
 
-  boolean hasNodeId() {
-    return fields.fields().containsKey("cluster.nodeId");
-  }
-
   String release() {
     return SchemaHistory.release(dictionary.profile().id());
   }

@@ -1,12 +1,17 @@
 package dev.usagetelemetry.cli.server;
 
+import static java.util.stream.Collectors.partitioningBy;
+
 import dev.usagetelemetry.attach.AgentState;
+import dev.usagetelemetry.capture.Absence;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.cli.message.MessageSink;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -103,16 +108,25 @@ public final class PreviewCommand extends Command {
     if (!AskingCommand.isIn(AgentState.STARTED, answer)) {
       err().println(AskingCommand.describe(answer));
     }
-    list("Left out, since they could not be read:", answer.at("/leftOut"));
-    list("Absent, since they have no value that can be used:", answer.at("/absent"));
+    list("Left out, since they could not be read:", answer.at("/leftOut").properties());
+    var areOperands =
+        answer
+            .at("/absent")
+            .propertyStream()
+            .collect(partitioningBy(each -> each.getKey().startsWith(Absence.OPERAND)));
+    list(
+        "Absent, since they have no value that can be used:",
+        areOperands.getOrDefault(false, List.of()));
+    list(
+        "Skipped parts of expressions, whose fields were read without them:",
+        areOperands.getOrDefault(true, List.of()));
   }
 
-  private void list(String title, JsonNode reasons) {
+  private void list(String title, Collection<Map.Entry<String, JsonNode>> reasons) {
     if (!reasons.isEmpty()) {
       err().println(title);
-      reasons
-          .properties()
-          .forEach(each -> err().println("  " + each.getKey() + ": " + each.getValue().asString()));
+      reasons.forEach(
+          each -> err().println("  " + each.getKey() + ": " + each.getValue().asString()));
     }
   }
 }

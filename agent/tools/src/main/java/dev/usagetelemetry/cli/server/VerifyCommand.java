@@ -85,7 +85,19 @@ public final class VerifyCommand extends Command {
     var messages = messages(ledger);
     checkNothingSent(messages);
     checkConnections(strace, with, again);
-    var printed = printed(messages);
+    if (first.hadAgent() || again.hadAgent()) {
+      report.addSkipped(
+          "a run without any agent, to compare the output and the stop with: the command or your"
+              + " JAVA_TOOL_OPTIONS attaches one, so all three runs had it, opted out");
+    } else {
+      compare(with, first, again, printed(messages));
+    }
+    out().println(json ? report.json(folder) : report.text(command, folder));
+    return report.hasFailures() ? FAILURE : SUCCESS;
+  }
+
+  private void compare(WatchedRun with, WatchedRun first, WatchedRun again, String printed)
+      throws IOException {
     checkOutput(
         "standard output",
         "those of the agent in the server's log",
@@ -99,13 +111,6 @@ public final class VerifyCommand extends Command {
         first.err() + "\n" + again.err(),
         printed);
     checkShutdown(with, first, again);
-    if (first.hadAgent() || again.hadAgent()) {
-      report.addSkipped(
-          "a run without any agent: the command or your JAVA_TOOL_OPTIONS attaches one, so all"
-              + " three runs had it, opted out");
-    }
-    out().println(json ? report.json(folder) : report.text(command, folder));
-    return report.hasFailures() ? FAILURE : SUCCESS;
   }
 
   private static List<JsonNode> messages(Path ledger) throws IOException {

@@ -265,7 +265,7 @@ class ProductDocumentsTest {
     }
     var withoutKey = withFields("\"cluster\": { \"nodeId\": { \"id\": \"server.id\" } },");
     assertThat(document("review.md", withoutKey, VENDOR))
-        .contains("which change at each start", "with the `nodeId`");
+        .contains("which change at each start", "a single one is not deleted on request");
     assertThat(document("review.md", "kafka", VENDOR)).contains("which change every 90 days");
   }
 
