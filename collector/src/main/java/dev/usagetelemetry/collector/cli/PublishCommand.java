@@ -128,7 +128,7 @@ final class PublishCommand implements Callable<Integer> {
 
   private static String whyEmpty(PublicationPolicy policy) {
     return policy.threshold().hidesNothing()
-        ? "no message was read. While a collector runs, only it can read those of today"
+        ? "no message was read. Those of your own product need its --schema, and those of today a collector that is stopped"
         : "no product has had %s active installations (--min-group) on days that are over in UTC"
             .formatted(policy.threshold().minGroup());
   }

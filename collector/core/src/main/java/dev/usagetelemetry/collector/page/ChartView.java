@@ -88,6 +88,11 @@ record ChartView(
     return isBars || chart.rows().size() < FEW ? "narrow" : "wide";
   }
 
+  /** The bars are then shares of installations, unlike the percentage in the table. */
+  boolean hasInstallationsColumn() {
+    return !chart.installations().isEmpty();
+  }
+
   String unusedCount() {
     return "%,d".formatted(tally == null ? 0 : tally.unused().size());
   }
