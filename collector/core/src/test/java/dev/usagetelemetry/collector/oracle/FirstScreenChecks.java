@@ -20,7 +20,7 @@ final class FirstScreenChecks {
       Pattern.compile(
           "(?:fewer than (?<few>\\d+) installations"
               + "|(?<count>\\d+) of (?<all>\\d+) (?<counted>installation|node|start)s?"
-              + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?:\\d+ reporting )?(?<unit>installation|node|start)s) (?<what>.*)");
+              + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?:[\\d,]+ reporting )?(?<unit>installation|node|start)s) (?<what>.*)");
 
   private final Oracle oracle;
   private final Verdict verdict;
