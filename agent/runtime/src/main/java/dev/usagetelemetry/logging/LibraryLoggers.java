@@ -70,17 +70,12 @@ final class LibraryLoggers {
           var inner = field.get(logger);
           if (inner != null && inner != logger) {
             var reach = inspector.of(inner, isNamedByProfile);
-            all = all == null ? reach : agreed(all, reach);
+            all = all == null ? reach : all.either(reach);
           }
         }
       }
     }
     return all == null ? Reach.UNKNOWN : all;
-  }
-
-  /** If only one of two loggers is silent, the text is still worth writing. */
-  private static Reach agreed(Reach one, Reach other) {
-    return one == other ? one : one.and(other).or(Reach.UNKNOWN);
   }
 
   /** By its name, which is {@code Logger} or {@code Log} in every framework and façade. */

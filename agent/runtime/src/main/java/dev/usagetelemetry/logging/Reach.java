@@ -35,6 +35,18 @@ public enum Reach {
     return better == LOG && worse == UNKNOWN ? LOG_AND_UNKNOWN : better;
   }
 
+  /**
+   * For two loggers inside a third, which may write to one of them or to both. Neo4j's writes to
+   * both, and only one of the two reaches the console.
+   */
+  Reach either(Reach other) {
+    if (this == other) {
+      return this;
+    }
+    // If only one of the two is silent, the text is still worth writing.
+    return isShown() && other.isShown() ? LOG_AND_UNKNOWN : and(other).or(UNKNOWN);
+  }
+
   /** The better of the two. */
   Reach or(Reach other) {
     return compareTo(other) >= 0 ? this : other;
