@@ -36,8 +36,8 @@ public enum Reach {
   }
 
   /**
-   * For two loggers inside a third, which may write to one of them or to both. Neo4j's writes to
-   * both, and only one of the two reaches the console.
+   * For two loggers inside a third, which may write to one of them or to both. Neo4j's logger
+   * writes to both, and only one of the two reaches the console.
    */
   Reach either(Reach other) {
     if (this == other) {

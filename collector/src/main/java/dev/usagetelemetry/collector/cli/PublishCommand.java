@@ -128,7 +128,7 @@ final class PublishCommand implements Callable<Integer> {
 
   private static String whyEmpty(PublicationPolicy policy) {
     return policy.threshold().hidesNothing()
-        ? "no message was read. Those of your own product need its --schema, and those of today a collector that is stopped"
+        ? "no message was read. For your own product, give --schema. To read today's messages, stop the collector first"
         : "no product has had %s active installations (--min-group) on days that are over in UTC"
             .formatted(policy.threshold().minGroup());
   }

@@ -127,7 +127,7 @@ final class QueryCommand implements Callable<Integer> {
   private Map<String, List<Path>> only(Map<String, List<Path>> files, Products products) {
     if (files.isEmpty()) {
       throw new IllegalArgumentException(
-          "there are no messages yet that it can read. Those of your own product need its --schema, and those of today a collector that is stopped");
+          "there are no messages yet that it can read. For your own product, give --schema. To read today's messages, stop the collector first");
     }
     if (product == null) {
       return files;

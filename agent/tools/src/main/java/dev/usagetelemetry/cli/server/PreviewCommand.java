@@ -118,7 +118,7 @@ public final class PreviewCommand extends Command {
         "Absent, since they have no value that can be used:",
         areOperands.getOrDefault(false, List.of()));
     list(
-        "Skipped parts of expressions, whose fields were read without them:",
+        "Skipped parts of expressions. Their fields may still have a value:",
         areOperands.getOrDefault(true, List.of()));
   }
 

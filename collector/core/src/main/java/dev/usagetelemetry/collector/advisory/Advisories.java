@@ -82,7 +82,7 @@ public final class Advisories {
     return AsOf.oldest(ages);
   }
 
-  /** Those of a product, the most severe first, and then the latest; empty if nothing was given. */
+  /** Those of a product, by severity, then score, then date; empty if nothing was given. */
   public Optional<List<Advisory>> of(String product) {
     return Optional.ofNullable(byProduct.get(product)).map(OfProduct::advisories);
   }

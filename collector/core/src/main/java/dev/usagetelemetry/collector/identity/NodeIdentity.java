@@ -95,8 +95,9 @@ public final class NodeIdentity {
   }
 
   /**
-   * Whether a node shows that a cluster exists. A client does not, and a worker only if it has its
-   * cluster's id: workers that merely list each other may belong to a cluster that is counted.
+   * Whether a node shows that a cluster exists. Among peers, every node but a client does. A worker
+   * does only if it has its cluster's id, since workers that merely list each other may belong to a
+   * cluster that is counted already.
    */
   public String standsForCluster() {
     return leaders == null

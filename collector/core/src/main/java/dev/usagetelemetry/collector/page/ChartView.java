@@ -88,7 +88,7 @@ record ChartView(
     return isBars || chart.rows().size() < FEW ? "narrow" : "wide";
   }
 
-  /** The bars are then shares of installations, unlike the percentage in the table. */
+  /** The bars may then be shares of installations, while the table's percentage is of nodes. */
   boolean hasInstallationsColumn() {
     return !chart.installations().isEmpty();
   }
