@@ -218,6 +218,59 @@ class PreviewIT {
   }
 
   @Test
+  void names_the_fields_that_its_message_lacks_although_the_server_keeps_changing()
+      throws Exception {
+    var source =
+        Files.writeString(
+            directory.resolve("Changing.java"),
+            """
+            package example;
+            public class Changing {
+              static final Changing SERVER = new Changing();
+              int late, early, failing, leader;
+              public static void main(String[] args) throws Exception {
+                SERVER.start();
+                Thread.sleep(600_000);
+              }
+              void start() {}
+              public Integer late() { return late++ == 0 ? null : 1; }
+              public Integer early() { return early++ == 0 ? 1 : null; }
+              public Integer failing() { return 1 / failing++; }
+              public Integer never() { return null; }
+              public String leader() { return leader++ == 0 ? null : "a"; }
+            }
+            """);
+    var profile =
+        Files.writeString(
+            directory.resolve("changing.json"),
+            """
+            { "id": "changing", "product": "Changing",
+              "capture": { "server": { "on": "exit of example.Changing.start()", "means": "started" } },
+              "message": {
+                "cluster": { "leaderId": { "id": "server.leader()" } },
+                "configuration": {
+                  "late": { "number": "server.late()" }, "early": { "number": "server.early()" },
+                  "failing": { "number": "server.failing()" }, "never": { "number": "server.never()" }
+                } } }
+            """);
+    var server =
+        new JavaCommand(directory).program(Built.jdk().resolve("bin/java"), source.toString());
+
+    var preview =
+        underPreview(server).variable("USAGE_TELEMETRY_PROFILES", profile.toString()).succeed();
+
+    var message = Receiver.parse(preview.out());
+    assertThat(message.path("configuration").propertyNames()).containsExactly("early");
+    assertThat(message.has("cluster")).isFalse();
+    assertThat(preview.err())
+        .containsSubsequence("Left out", "configuration.failing: ", "Absent")
+        .containsOnlyOnce("configuration.failing")
+        .contains("configuration.never: server.never() has no value")
+        .contains("configuration.late: it had no value yet", "cluster: it had no value yet")
+        .doesNotContain("configuration.early", "cluster.leaderId");
+  }
+
+  @Test
   void prints_the_agent_error_if_a_command_has_no_preview() throws Exception {
     var profile = Files.writeString(directory.resolve("mine.json"), "{ \"ID\": \"mine\" }");
     var hello = new JavaCommand(directory).example("HelloWorld");

@@ -135,13 +135,12 @@ final class TrialRun {
     answer.put("state", AgentState.STARTED.token());
     answer.set("message", entry.at("/message"));
     answer.set("leftOut", entry.has("leftOut") ? entry.get("leftOut") : none);
-    // Only the server itself can tell why a field has no value.
     answer.set(
         "absent",
         search.answers("preview").stream()
             .filter(each -> each.has("absent"))
             .findFirst()
-            .map(each -> each.get("absent"))
+            .map(each -> AbsentFields.of(entry, each))
             .orElse(none));
     return answer;
   }
