@@ -157,7 +157,8 @@ class LogTableTest {
       case NOT_CHECKED ->
           inLog(
               "names each version whose advisories or support are unknown: the version cannot be read or is no release, "
-                  + "or the endpoint has too little about it. This is no all-clear");
+                  + "the endpoint has too little about it, or its answer came [too late](notices.md). "
+                  + "This is no all-clear");
       case KEY_NOT_USED ->
           inLog(
               "the id of the cluster is too easy to guess for a [key of pseudonyms](privacy.md#pseudonyms). PROBLEM says why, and that ids change at each start. Logged once");
