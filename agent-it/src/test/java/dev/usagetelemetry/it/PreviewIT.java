@@ -222,7 +222,7 @@ class PreviewIT {
       throws Exception {
     var source =
         Files.writeString(
-            directory.resolve("Changing.java"),
+            Files.createDirectory(directory.resolve("example")).resolve("Changing.java"),
             """
             package example;
             public class Changing {
