@@ -6,6 +6,7 @@ import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.Planted;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.process.CollectorJar;
+import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +35,17 @@ class ClusterToPageIT {
       var settings =
           "first-report=PT15S,%s,format=%s,endpoint=%s"
               .formatted(privacy, format, collector.url() + path);
-      for (var node : Kafka.quorum(TestedVersions.newest("kafka"), directory, 3)) {
-        brokers.add(node.command().agent(settings).start());
+      var nodes = Kafka.quorum(TestedVersions.newest("kafka"), directory, 3);
+      // Formats all before one starts: a broker ends if it has no quorum within a minute.
+      var commands = new ArrayList<JavaCommand>();
+      for (var node : nodes) {
+        commands.add(node.command().agent(settings));
+      }
+      for (var command : commands) {
+        brokers.add(command.start());
+      }
+      for (var i = 0; i < nodes.size(); i++) {
+        nodes.get(i).awaitUp(brokers.get(i));
       }
       collector.awaitMessages(3);
 
