@@ -75,9 +75,10 @@ class TlsFaultsIT extends Family {
     faults.add(failing("it closes after our hello", TlsLayer::readHello));
     faults.add(failing("it resets after our hello", after(TlsLayer::readHello, Http::reset)));
     faults.add(
-        failing(
-            "it requires a client certificate",
-            TlsLayer.with(good, socket -> socket.setNeedClientAuth(true), Http::acceptMessage)));
+        NetFault.of(
+                "it requires a client certificate",
+                TlsLayer.with(good, socket -> socket.setNeedClientAuth(true), Http::acceptMessage))
+            .saying("(" + DISAGREED + "); the endpoint has asked for a client certificate, .*"));
     faults.add(
         failing("it closes after the handshake", TlsLayer.handshakeThen(good, connection -> {})));
     faults.add(
