@@ -58,7 +58,8 @@
 
   <target name="counters">
     <property name="counters.starts" value="4"/>
-    <jmh benchmark="CounterBenchmark">
+    <!-- The jar comes first, since the tests' class path has another copy of its Premain. -->
+    <jmh benchmark="CounterBenchmark" with="${it.agent}">
       <arg value="${it.agent}"/>
     </jmh>
     <run main="benchmark.CounterThroughput"/>
