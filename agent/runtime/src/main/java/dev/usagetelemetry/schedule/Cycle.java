@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  */
 final class Cycle {
 
-  /** Waits between two attempts. */
+  /** Waits between two attempts, and tells whether the server still runs. */
   interface Pause {
     /**
      * Waits until the given time.
@@ -71,6 +71,10 @@ final class Cycle {
       return;
     }
     Report whole = sender.report();
+    if (!pause.until(ticker.nanos())) {
+      // The values may be those of a half-stopped server, and a ledger would send them later.
+      return;
+    }
     // Ask again: creating the message takes time, and an opt-out in that time counts.
     Consent consent = sender.consent();
     Report report = whole.sending(consent::covers, consent::coversToken);

@@ -460,12 +460,27 @@ class TelemetryLoopTest {
   }
 
   @Test
-  void sends_nothing_if_the_server_stops_during_the_report() {
+  void sends_logs_and_records_nothing_if_the_server_stops_during_the_report() {
     mishaps.add(loop::serverStopped);
     run(Duration.ofHours(3));
 
     assertThat(reported).containsExactly(HOUR);
     assertThat(sent).isEmpty();
+    assertThat(log).containsExactly(Disclosure.text(IDENTITY, ids, granted()));
+    assertThat(account).isEmpty();
+  }
+
+  @Test
+  void drops_only_the_report_during_which_the_server_has_restarted() {
+    mishaps.add(
+        () -> {
+          loop.serverStopped();
+          loop.serverStarted();
+        });
+    run(Duration.ofHours(26));
+
+    assertThat(sent).containsExactly(HOUR.plusDays(1));
+    assertThat(account).containsExactly("sending", "sent");
   }
 
   @Test
