@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Who is an installation, who is short-lived, and what the first headlines say about them. */
@@ -132,6 +134,25 @@ class WhoIsCountedTest {
         .map(each -> each.headlines().get(0))
         .map(each -> each.number() + " " + each.words().replaceFirst(" from .*", ""))
         .containsExactly("10 installations or more", "30 installations or fewer at a time");
+  }
+
+  /** One server restarts four times a day, so no process has ever been up for a day. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void starts_alone_are_only_a_bound_of_the_installations(int days) throws Exception {
+    for (var ago = 0; ago < days; ago++) {
+      product.store(
+          LAST.minusDays(ago),
+          IntStream.range(0, 4)
+              .mapToObj(
+                  start -> "{\"version\":\"1.0\",\"uptime\":\"%s.%07d\"}".formatted(HOUR, start))
+              .toList());
+    }
+
+    var headline = figures(1, false).headlines().get(0);
+
+    assertThat(headline.number() + " " + headline.words())
+        .startsWith("4 installations or fewer at a time");
   }
 
   /** Node 1 has restarted, 2 has updated, 3 is in its first day again, and 5 and 6 are new. */

@@ -46,7 +46,7 @@ public final class InstallationHeadlines {
             && threshold.partOrAll(lasting.atMost(), all.atMost()) < all.atMost();
     var shown = isApart ? lasting : all;
     var hasShortLived = lasting.atMost() < all.atMost();
-    var hasStarts = hasShortLived && !installations.areNamed();
+    var hasStarts = active.shortLived().atMost() > 0 && !installations.areNamed();
     var words =
         (shown.atMost() <= 1 ? "installation " : "installations ")
             + (hasStarts && !all.isRange() && all.atMost() > 1 ? bound(isApart) : "")
