@@ -131,6 +131,23 @@ class CatalogTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"10.1.20, tomcat spring-boot", "10.1.40, spring-boot"})
+  void a_finding_names_the_package_of_each_affected_part_and_of_no_other(
+      String tomcat, String artifacts) throws IOException {
+    var record =
+        Osv.with(
+            "A",
+            "",
+            Osv.affected(TOMCAT, "introduced=0 fixed=10.1.35"),
+            Osv.affected("org.springframework.boot:spring-boot", "introduced=0 fixed=3.0.0"));
+    var parts = new Components("springBoot", "2.7.14").inside("tomcat", tomcat);
+
+    assertThat(catalog(record).riskOf(parts, DAY).advisories())
+        .map(each -> String.join(" ", each.artifacts()))
+        .containsExactly(artifacts);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "pulsar, 4.0.13, SUPPORTED",
     "spring-boot, 2.7.18, ENDED",

@@ -52,6 +52,24 @@ public record Advisory(
         .toList();
   }
 
+  /**
+   * Adds the aliases and packages that this vulnerability has in another product. The versions stay
+   * those of this product.
+   */
+  Advisory withNamesOf(Advisory other) {
+    return new Advisory(
+        id,
+        Stream.concat(aliases.stream(), other.aliases.stream()).distinct().toList(),
+        Stream.concat(packages.stream(), other.packages.stream()).distinct().toList(),
+        severity,
+        score,
+        summary,
+        published,
+        ranges,
+        otherVersions,
+        unclear);
+  }
+
   /** Whether it is known of every version if it is affected. */
   public boolean isComplete() {
     return unclear.isEmpty();

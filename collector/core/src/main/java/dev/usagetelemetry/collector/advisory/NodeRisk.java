@@ -31,13 +31,13 @@ public record NodeRisk(List<Part> parts) {
     return parts.stream().map(Part::verdict).reduce(Verdict::and).orElseThrow();
   }
 
-  /** Each id once, the most severe first. */
+  /** Each id once, with the packages of every part that it affects; the most severe first. */
   public List<Advisory> advisories() {
     var byId = new LinkedHashMap<String, Advisory>();
     parts.stream()
         .flatMap(part -> part.advisories().stream())
         .sorted(Advisory.MOST_SEVERE_FIRST)
-        .forEachOrdered(each -> byId.putIfAbsent(each.id(), each));
+        .forEachOrdered(each -> byId.merge(each.id(), each, Advisory::withNamesOf));
     return List.copyOf(byId.values());
   }
 
