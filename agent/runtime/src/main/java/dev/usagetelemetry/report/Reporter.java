@@ -7,6 +7,7 @@ import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
+import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Library;
 import dev.usagetelemetry.model.Profile;
@@ -44,6 +45,9 @@ public final class Reporter {
   private static final Duration SLOW_IN_ALL = Duration.ofSeconds(60);
 
   private static final String UNUSED = "the operands and the pseudonymKey";
+
+  private static final String NO_KEY_YET =
+      "has no value. Until it has one, ids last only for this process, and the nodes of a cluster share none";
 
   private final Profile profile;
   private final Function<Occasion, Readings> newReadings;
@@ -173,8 +177,8 @@ public final class Reporter {
   }
 
   /**
-   * What the profiles name and the message was made without: operands, and a refused key. Finding
-   * out why reads the server again, and so has a deadline.
+   * What the profiles name and the message was made without: operands, and the key. Finding out why
+   * reads the server again, and so has a deadline.
    */
   private Map<String, String> unused(Readings own, List<Embedded> others) {
     Callable<Map<String, String>> reading =
@@ -183,13 +187,19 @@ public final class Reporter {
           others.forEach(
               other -> reasons.putAll(new Absence(other.readings()).ofSkippedOperands()));
           var ids = PseudonymKeys.lifetimeWith(key(own));
-          if (ids.refusesKey() && profile.header().ids() != Ids.NONE) {
-            reasons.put("pseudonymKey", ids.refusal());
+          if (expectsKey() && ids != IdLifetime.PERIOD) {
+            reasons.put("pseudonymKey", ids.refusesKey() ? ids.refusal() : NO_KEY_YET);
           }
           return reasons;
         };
     var failures = new LinkedHashMap<String, String>();
     return runner.collect(Map.of(UNUSED, reading), failures).getOrDefault(UNUSED, failures);
+  }
+
+  private boolean expectsKey() {
+    return !profile.pseudonymKey().isEmpty()
+        && profile.header().ids() != Ids.NONE
+        && detail.ids() == Ids.PERIOD;
   }
 
   /** The server's own version in the last report. */

@@ -118,6 +118,17 @@ class ReporterTest {
   }
 
   @Test
+  void a_preview_names_the_key_only_until_the_key_has_a_value() throws Exception {
+    var forming = reporter(new Server(null), MESSAGE).report(Occasion.PREVIEW);
+    var formed =
+        reporter(new Server("cd267c30-8321-46b8-aeae-75b6d63e210e"), MESSAGE)
+            .report(Occasion.PREVIEW);
+
+    assertThat(forming.absent().get("pseudonymKey")).contains("no value", "only for this process");
+    assertThat(formed.absent()).doesNotContainKey("pseudonymKey");
+  }
+
+  @Test
   void a_uuid_from_a_name_is_no_key() throws Exception {
     var key = UUID.nameUUIDFromBytes(new byte[] {1}).toString();
 
