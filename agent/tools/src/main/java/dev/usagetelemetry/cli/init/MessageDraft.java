@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class MessageDraft {
 
   private static final String NO_VERSION =
-      "// the jar does not state its version: use \"members\" to find it, or \"brand --set version=\"\n";
+      "// the manifest states no version: use \"members\" to find it, or \"brand --set version=\"\n";
 
   private final ClassFiles classes;
   private final Beginning beginning;

@@ -155,7 +155,7 @@ public final class UseCharts {
               isLowerBound
                   ? "Ids do not link all of these days, so it is the most that were seen at a time"
                   : "",
-              "The uses are those on " + day,
+              "The uses are those on " + day + ", scaled to 24 hours",
               whose);
       charts.add(
           Chart.ofShares(
