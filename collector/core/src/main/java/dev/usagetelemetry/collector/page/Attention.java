@@ -95,10 +95,11 @@ record Attention(
     }
     var worst = listed.get();
     var words =
-        "%s (%s), %s"
+        "%s (%s)%s, %s"
             .formatted(
                 worst.id(),
                 WhoIsExposed.word(worst.severity()),
+                worst.affects().equals(product.name()) ? "" : " in " + worst.affects(),
                 worst.fixed().isEmpty() ? "no known fix" : "fixed in " + worst.fixed());
     return severity
         .filter(each -> each != worst.severity())

@@ -65,6 +65,34 @@ class FirstScreenTest {
   }
 
   @Test
+  void the_fix_of_a_component_does_not_pass_for_a_version_of_the_product() throws Exception {
+    var schema = JobMq.withDeprecations();
+    var components = schema.withObject("/properties/components").put("type", "object");
+    components.putObject("propertyNames").put("type", "string").put("pattern", "^[a-z]+$");
+    components.set("additionalProperties", schema.at("/properties/version"));
+    product =
+        new JobMq(
+            folder.resolve("with-tomcat"),
+            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    product.store(
+        JobMq.TODAY.minusDays(1),
+        List.of("{\"version\": \"3.9.1\", \"components\": {\"tomcat\": \"9.0.54\"}}"));
+    var record =
+        Osv.about(
+            "CVE-2026-3",
+            "HIGH",
+            "org.apache.tomcat.embed:tomcat-embed-core",
+            "introduced=0 fixed=9.0.118");
+    var export = Files.writeString(folder.resolve("export.json"), record);
+    var policy =
+        PublicationPolicy.of(new Threshold(1), List.of(), product.products(), List.of(), false)
+            .with(Osv.export(export, product.products(), warning -> {}));
+
+    assertThat(Page.html(product.figures(policy, JobMq.TODAY)))
+        .contains("Worst: CVE-2026-3 (high) in Apache Tomcat, fixed in 9.0.118");
+  }
+
+  @Test
   void support_ends_although_nobody_has_reported_since() throws Exception {
     assertThat(words(1, LocalDate.of(2027, 3, 1)))
         .contains("100% of installations out of support")
