@@ -13,6 +13,7 @@ import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -219,6 +220,27 @@ class CountsTest {
     assertThat(chart(figures, "queues.size").words()).endsWith("Sum over nodes: 120 GB.");
     assertThat(chart(figures, "configuration.webSocketTls").title())
         .isEqualTo("Configuration: WebSocket TLS");
+  }
+
+  /** A cluster of three has 6 queues, and one of its nodes has restarted. */
+  @Test
+  void without_ids_a_sum_does_not_claim_to_count_each_node_or_cluster_once(@TempDir Path schemas)
+      throws Exception {
+    var schema = JobMq.withDeprecations();
+    schema
+        .withObject("/properties/configuration/properties")
+        .set("clusterSize", schema.at("/properties/queues/properties/count"));
+    product =
+        new JobMq(folder, Files.writeString(schemas.resolve("job-mq.json"), schema.toString()));
+    var message = "{'uptime':'01:00:0%d',%s'configuration':{'clusterSize':3},'queues':{'count':6}}";
+    product.store(
+        DAY,
+        IntStream.range(0, 4)
+            .mapToObj(start -> message.formatted(start, EXACT).replace('\'', '"'))
+            .toList());
+
+    assertThat(chart(figures(1), "queues.count").words())
+        .endsWith("Sum over starts: 24; with each start as a part of its cluster: 8.");
   }
 
   @Test

@@ -99,7 +99,7 @@ final class Outputs {
             .as("no rest beside %s", id)
             .isTrue();
       }
-      if (text(chart, "words").contains("Sum over nodes")) {
+      if (text(chart, "words").contains("Sum over ")) {
         assertThat(product.path("totals").findValuesAsString("field")).contains(id);
       }
     }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.fields;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
+import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
@@ -27,8 +28,10 @@ public final class Totals {
 
   private final Map<String, Total> byField = new LinkedHashMap<>();
   private final Map<String, Unit> units = new HashMap<>();
+  private final Counted counted;
 
   public Totals(Reporters reporters, List<SchemaField> fields) throws SQLException {
+    this.counted = reporters.counts().nodes();
     var counts = fields.stream().filter(Totals::addsUp).toList();
     // A client has no share, so it does not contribute to the sum over installations.
     UnaryOperator<String> partial =
@@ -98,13 +101,20 @@ public final class Totals {
       return "";
     }
     var unit = units.getOrDefault(field, Unit.NONE);
-    var words = "Sum over nodes: " + total.overNodes().toString(unit);
     var atMost = total.atMost();
-    var once = total.overInstallations();
-    return words
-        + (atMost == null ? "" : " to " + atMost.toString(unit))
-        + (once == null
-            ? ""
-            : "; counting each cluster once, with the mean of its nodes: " + once.toString(unit));
+    var sum =
+        total.overNodes().toString(unit) + (atMost == null ? "" : " to " + atMost.toString(unit));
+    var once = Optional.ofNullable(total.overInstallations()).map(each -> each.toString(unit));
+    return switch (counted) {
+      case SERVERS ->
+          "Sum over nodes: "
+              + sum
+              + once.map("; counting each cluster once, with the mean of its nodes: "::concat)
+                  .orElse("");
+      case STARTS ->
+          "Sum over starts: "
+              + sum
+              + once.map("; with each start as a part of its cluster: "::concat).orElse("");
+    };
   }
 }
