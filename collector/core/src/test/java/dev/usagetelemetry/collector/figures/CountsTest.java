@@ -224,8 +224,7 @@ class CountsTest {
 
   /** A cluster of three has 6 queues, and one of its nodes has restarted. */
   @Test
-  void without_ids_a_sum_does_not_claim_to_count_each_node_or_cluster_once(@TempDir Path schemas)
-      throws Exception {
+  void without_ids_a_sum_says_that_restarts_add_to_it(@TempDir Path schemas) throws Exception {
     var schema = JobMq.withDeprecations();
     schema
         .withObject("/properties/configuration/properties")
@@ -240,7 +239,7 @@ class CountsTest {
             .toList());
 
     assertThat(chart(figures(1), "queues.count").words())
-        .endsWith("Sum over starts: 24; with each start as a part of its cluster: 8.");
+        .contains("Sum over nodes: 24;", "may be too high", "once for each of its starts");
   }
 
   @Test

@@ -99,7 +99,7 @@ final class Outputs {
             .as("no rest beside %s", id)
             .isTrue();
       }
-      if (text(chart, "words").contains("Sum over ")) {
+      if (text(chart, "words").contains("Sum over nodes")) {
         assertThat(product.path("totals").findValuesAsString("field")).contains(id);
       }
     }

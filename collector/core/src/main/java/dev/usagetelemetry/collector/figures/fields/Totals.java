@@ -101,20 +101,14 @@ public final class Totals {
       return "";
     }
     var unit = units.getOrDefault(field, Unit.NONE);
+    var words = "Sum over nodes: " + total.overNodes().toString(unit);
     var atMost = total.atMost();
-    var sum =
-        total.overNodes().toString(unit) + (atMost == null ? "" : " to " + atMost.toString(unit));
-    var once = Optional.ofNullable(total.overInstallations()).map(each -> each.toString(unit));
-    return switch (counted) {
-      case SERVERS ->
-          "Sum over nodes: "
-              + sum
-              + once.map("; counting each cluster once, with the mean of its nodes: "::concat)
-                  .orElse("");
-      case STARTS ->
-          "Sum over starts: "
-              + sum
-              + once.map("; with each start as a part of its cluster: "::concat).orElse("");
-    };
+    var once = total.overInstallations();
+    return words
+        + (atMost == null ? "" : " to " + atMost.toString(unit))
+        + (once == null
+            ? ""
+            : "; counting each cluster once, with the mean of its nodes: " + once.toString(unit))
+        + (counted == Counted.STARTS ? ". " + Counted.SUM_OF_STARTS : "");
   }
 }

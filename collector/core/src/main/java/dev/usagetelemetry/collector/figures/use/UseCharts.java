@@ -80,7 +80,7 @@ public final class UseCharts {
     }
     return reporters.counts().nodes() == Counted.SERVERS
         ? "Summed over all nodes"
-        : "This may be too high: a server without a lasting id is summed once for each of its starts";
+        : Counted.SUM_OF_STARTS;
   }
 
   public List<Use> uses() {
