@@ -22,6 +22,13 @@ class CatalogTest {
   private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
   private static final String TOMCAT = "org.apache.tomcat:tomcat";
 
+  private static final String IN_TOMCAT_AND_BOOT =
+      Osv.with(
+          "A",
+          "",
+          Osv.affected(TOMCAT, "introduced=0 fixed=10.1.35"),
+          Osv.affected("org.springframework.boot:spring-boot", "introduced=0 fixed=3.0.0"));
+
   private static final String SUPPORT =
       """
       {"result": [
@@ -116,14 +123,9 @@ class CatalogTest {
   void a_node_has_the_risks_of_its_components_and_each_advisory_once(
       String version, String key, String inside, Verdict verdict, int advisories, Support support)
       throws IOException {
-    var record =
-        Osv.with(
-            "A",
-            "",
-            Osv.affected(TOMCAT, "introduced=0 fixed=10.1.35"),
-            Osv.affected("org.springframework.boot:spring-boot", "introduced=0 fixed=3.0.0"));
-
-    var risk = catalog(record).riskOf(new Components(key, inside).inside("tomcat", version), DAY);
+    var risk =
+        catalog(IN_TOMCAT_AND_BOOT)
+            .riskOf(new Components(key, inside).inside("tomcat", version), DAY);
 
     assertThat(risk.verdict()).isEqualTo(verdict);
     assertThat(risk.advisories()).hasSize(advisories);
@@ -134,15 +136,9 @@ class CatalogTest {
   @CsvSource({"10.1.20, tomcat spring-boot", "10.1.40, spring-boot"})
   void a_finding_names_the_package_of_each_affected_part_and_of_no_other(
       String tomcat, String artifacts) throws IOException {
-    var record =
-        Osv.with(
-            "A",
-            "",
-            Osv.affected(TOMCAT, "introduced=0 fixed=10.1.35"),
-            Osv.affected("org.springframework.boot:spring-boot", "introduced=0 fixed=3.0.0"));
     var parts = new Components("springBoot", "2.7.14").inside("tomcat", tomcat);
 
-    assertThat(catalog(record).riskOf(parts, DAY).advisories())
+    assertThat(catalog(IN_TOMCAT_AND_BOOT).riskOf(parts, DAY).advisories())
         .map(each -> String.join(" ", each.artifacts()))
         .containsExactly(artifacts);
   }
