@@ -36,6 +36,7 @@ public final class MethodCode extends MethodVisitor {
 
   private @Nullable Label labelAtTheEnd;
   private int ownInstances;
+  private int callsBeforeFirstBranch;
   private boolean hasBranched;
   private boolean hasLines;
   private boolean isInline;
@@ -73,6 +74,11 @@ public final class MethodCode extends MethodVisitor {
   /** The methods that it calls, in their order. */
   public List<MethodName> calls() {
     return calls;
+  }
+
+  /** The methods that it calls before it decides anything, and so in every run. */
+  public List<MethodName> certainCalls() {
+    return calls.subList(0, callsBeforeFirstBranch);
   }
 
   /** Those that it calls as {@code super.method()}, before it decides anything. */
@@ -215,6 +221,7 @@ public final class MethodCode extends MethodVisitor {
       int opcode, String owner, String method, String descriptor, boolean isInterface) {
     var call = new MethodName(owner, method, descriptor);
     calls.add(call);
+    callsBeforeFirstBranch += hasBranched ? 0 : 1;
     if (opcode == Opcodes.INVOKESPECIAL && !hasBranched && !owner.equals(name.owner())) {
       superCalls.add(call);
     }

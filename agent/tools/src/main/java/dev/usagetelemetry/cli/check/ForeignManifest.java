@@ -40,6 +40,6 @@ final class ForeignManifest {
     var path = classes.path();
     return path.classes().containsKey(one.className())
         && path.classes().containsKey(other.className())
-        && !path.manifestOf(one.className()).equals(path.manifestOf(other.className()));
+        && !path.jarOf(one.className()).equals(path.jarOf(other.className()));
   }
 }

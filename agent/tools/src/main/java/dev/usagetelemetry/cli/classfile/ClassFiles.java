@@ -1,7 +1,6 @@
 package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.bytecode.ClassCode;
-import dev.usagetelemetry.bytecode.MethodName;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.NearestKey;
 import java.io.IOException;
@@ -95,15 +94,6 @@ public final class ClassFiles {
         name, any -> read(name, classFile -> ClassCode.read(new ClassReader(classFile))));
   }
 
-  /** What the methods of this name call, in their order. */
-  public List<MethodName> callsIn(String className, String method) {
-    return code(className).stream()
-        .flatMap(code -> code.methods().stream())
-        .filter(each -> each.name().name().equals(method))
-        .flatMap(each -> each.calls().stream())
-        .toList();
-  }
-
   private <T> Optional<T> read(String name, Function<byte[], T> reader) {
     var own = bytes.get(name);
     if (own != null) {
@@ -187,6 +177,13 @@ public final class ClassFiles {
   public boolean isA(String name, String wanted) {
     return name.equals(wanted)
         || namesAbove.computeIfAbsent(name, this::namesAbove).contains(wanted);
+  }
+
+  /** Whether a value of this declared type may be a {@code CompletableFuture}. */
+  public boolean mayBeCompletableFuture(String type) {
+    return type.equals("java.util.concurrent.Future")
+        || type.equals("java.util.concurrent.CompletionStage")
+        || isA(type, "java.util.concurrent.CompletableFuture");
   }
 
   private Set<String> namesAbove(String name) {

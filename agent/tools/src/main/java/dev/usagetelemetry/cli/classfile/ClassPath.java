@@ -16,23 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one version of a server: class files, properties files, and the manifest of each
  * jar. They come from folders, jars, and jars within jars as Spring Boot packs them.
  *
  * @param classes the class files by the names of their classes
+ * @param jars the jar of each class, by the name of the class
  */
 public record ClassPath(
-    Map<String, byte[]> classes,
-    Map<String, byte[]> properties,
-    Map<String, JarManifest> manifests) {
+    Map<String, byte[]> classes, Map<String, byte[]> properties, Map<String, Jar> jars) {
 
   private static final String CLASS = ".class";
   private static final String PROPERTIES = ".properties";
@@ -82,24 +79,24 @@ public record ClassPath(
     return places;
   }
 
-  /** The manifest of the jar that one of these classes is in. */
-  public JarManifest manifestOf(String className) {
-    return manifests.getOrDefault(className, new JarManifest(null));
+  /** The jar that one of these classes is in. */
+  public Jar jarOf(String className) {
+    return jars.getOrDefault(className, Jar.NOT_BUILT_YET);
   }
 
   /** The entries of a properties file; empty if there is no such file. */
   public Optional<Properties> properties(String path) {
-    var content = properties.get(path);
-    if (content == null) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(properties.get(path)).map(ClassPath::entriesOf);
+  }
+
+  private static Properties entriesOf(byte[] content) {
     var entries = new Properties();
     try {
       entries.load(new ByteArrayInputStream(content));
     } catch (IOException | IllegalArgumentException malformed) {
       // The server would also read only the entries before the error.
     }
-    return Optional.of(entries);
+    return entries;
   }
 
   private void add(Path place) throws IOException {
@@ -110,7 +107,7 @@ public record ClassPath(
         for (var file : inside.filter(Files::isRegularFile).toList()) {
           var name = folder.relativize(file).toString().replace('\\', '/');
           if (isRead(name)) {
-            add(name, Files.readAllBytes(file), new JarManifest(null));
+            add(name, Files.readAllBytes(file), Jar.NOT_BUILT_YET);
           } else if (isArchive(name)) {
             addArchive(file);
           }
@@ -133,12 +130,12 @@ public record ClassPath(
    * Reads a jar from its end, as the JVM does: an executable one begins with a shell script. Like
    * the JVM, skips a file that is no jar.
    */
-  private void addArchive(Path jar) throws IOException {
-    var attributes = new Attributes();
-    try (var zip = new ZipFile(jar.toFile())) {
+  private void addArchive(Path file) throws IOException {
+    var jar = new Jar(file.getFileName().toString());
+    try (var zip = new ZipFile(file.toFile())) {
       for (var entry : Collections.list(zip.entries())) {
         try (var in = zip.getInputStream(entry)) {
-          add(entry.getName(), in, attributes);
+          add(entry.getName(), in, jar);
         }
       }
     } catch (ZipException noJar) {
@@ -146,69 +143,38 @@ public record ClassPath(
     }
   }
 
-  private void addNested(InputStream jar) throws IOException {
-    var attributes = new Attributes();
-    var zip = new ZipInputStream(jar);
+  private void addNested(String path, InputStream content) throws IOException {
+    var jar = new Jar(path.substring(path.lastIndexOf('/') + 1));
+    var zip = new ZipInputStream(content);
     for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-      add(entry.getName(), zip, attributes);
+      add(entry.getName(), zip, jar);
     }
   }
 
-  /**
-   * Adds an entry of a jar.
-   *
-   * @param attributes of the jar's manifest, which is one of its entries
-   */
-  private void add(String name, InputStream content, Attributes attributes) throws IOException {
+  /** Adds an entry of a jar. */
+  private void add(String name, InputStream content, Jar jar) throws IOException {
     if (name.equals(MANIFEST)) {
-      attributes.putAll(new Manifest(content).getMainAttributes());
+      jar.addManifest(new Manifest(content).getMainAttributes());
     } else if (isRead(name)) {
-      add(name, content.readAllBytes(), new JarManifest(attributes));
+      add(name, content.readAllBytes(), jar);
     } else if (isArchive(name)) {
-      addNested(content);
+      addNested(name, content);
     }
   }
 
   /** The first file of a name counts, as in a running server. Skips versions for newer JDKs. */
-  private void add(String file, byte[] content, JarManifest manifest) {
+  private void add(String file, byte[] content, Jar jar) {
     var path = file.replaceFirst("^(BOOT-INF|WEB-INF)/classes/", "");
     if (path.endsWith(PROPERTIES)) {
       properties.putIfAbsent(path, content);
+      if (jar.isBuilt() && path.endsWith("/pom.properties")) {
+        jar.addProperties(path, entriesOf(content));
+      }
     } else if (!path.startsWith("META-INF/")) {
       var name = path.substring(0, path.length() - CLASS.length()).replace('/', '.');
       if (classes.putIfAbsent(name, content) == null) {
-        manifests.put(name, manifest);
+        jars.put(name, jar);
       }
-    }
-  }
-
-  /**
-   * The manifest of the jar that a class is in.
-   *
-   * @param attributes null for a class that is not in a jar: its future jar may have any attribute
-   */
-  public record JarManifest(@Nullable Attributes attributes) {
-
-    private static final List<String> NAMES =
-        List.of("Implementation-Title", "Bundle-Name", "Specification-Title");
-
-    /**
-     * The jar's name; empty if the class is not in a jar, or the jar has no name meant for people.
-     */
-    public Optional<String> title() {
-      return attributes == null
-          ? Optional.empty()
-          : NAMES.stream().map(attributes::getValue).filter(JarManifest::isForPeople).findFirst();
-    }
-
-    /** Whether it has an entry. For a class that is not in a jar yet, the answer is yes. */
-    public boolean mayHave(String entry) {
-      return attributes == null || attributes.getValue(entry) != null;
-    }
-
-    /** Maven may write the name of an artifact, or a variable that nobody has filled in. */
-    private static boolean isForPeople(@Nullable String title) {
-      return title != null && title.matches("[A-Z][A-Za-z0-9 .:_-]{1,39}");
     }
   }
 }

@@ -2,15 +2,11 @@ package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape;
-import dev.usagetelemetry.cli.classfile.MethodEffect;
 import dev.usagetelemetry.cli.classfile.Signature;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,165 +15,98 @@ import java.util.stream.Collectors;
  */
 final class ConfigurationDraft {
 
-  /** Endings of names that tell where a server is or who uses it, not a size. */
-  private static final Set<String> NO_NUMBERS =
-      Set.of("port", "id", "pid", "hash", "code", "state", "status", "timeout", "time", "hashcode");
+  static final String SECTION = "configuration";
 
-  /** The simple name of a class that holds settings. */
-  private static final Pattern HOLDS_SETTINGS =
-      Pattern.compile(".*[.$][^.$]*(Config|Conf$|Settings|Options)[^.$]*");
+  /**
+   * Words in the name of a number that tell where a server is, who uses it or when it started. Such
+   * a number can tell one server from another. Matched against lowercase words with spaces.
+   */
+  private static final Pattern NO_SIZE =
+      Pattern.compile(
+          ".*\\b(\\w*(?<!re|sup|trans|ex|im)port\\w*|id|pid|uid|ip|address|timestamp)[0-9]*\\b.*"
+              + "|.*(hash|code|state|status|timeout|time|millis|nanos|date)"
+              + "|.*(passw|secret|seed|salt|token).*");
 
-  private static final Pattern SECRET = Pattern.compile("(?i).*(passw|secret|seed|salt|token).*");
+  /** Other numbers in fields may be a point in time or an address. */
+  private static final Pattern AMOUNT =
+      Pattern.compile("_?(max|min|num)[A-Z].*|(?i:.*(size|limit|count|threads|capacity))");
 
-  /** A service that hands out the configuration of each part is two steps from the server. */
-  private static final int DEEPEST = 2;
-
-  /** People have to read and describe each one. */
-  private static final int MAX_SETTINGS = 40;
+  /** A server sends messages only while it runs, so these flags never change. */
+  private static final Pattern LIFE_CYCLE =
+      Pattern.compile(
+          "open|terminate|(.* )?(running|alive|serving|start(ed|ing)|stopp(ed|ing)|clos(ed|ing)|shutdown)_?");
 
   /** A longer list needs a choice by the author. */
   private static final int MAX_TOKENS = 20;
 
   private final ClassFiles classes;
-  private final MethodEffect effects;
-  private final Map<String, String> fields = new LinkedHashMap<>();
-  private final Set<String> seen = new HashSet<>();
-
-  /** The objects that were searched, by path. */
-  private final Map<String, ClassShape> holders = new LinkedHashMap<>();
 
   ConfigurationDraft(ClassFiles classes) {
     this.classes = classes;
-    this.effects = new MethodEffect(classes);
   }
 
-  /** The section as a profile has it; empty if nothing was found. */
-  String section(ClassShape server) {
-    seen.add(server.name());
-    search(server, "server", 0);
-    // Getters come first, since they change less often between versions.
-    holders.forEach(this::addFields);
-    return fields.isEmpty()
-        ? ""
-        : """
-            "configuration": {
-              // from the getters and fields of the class, and of the objects that look like its configuration
-            %s
-            }"""
-            .formatted(
-                fields.entrySet().stream()
-                    .map(field -> "  \"" + field.getKey() + "\": " + field.getValue())
-                    .collect(Collectors.joining(",\n")));
-  }
-
-  private void search(ClassShape shape, String path, int depth) {
-    holders.put(path, shape);
-    // What a server inherits is mostly its framework's.
-    var declaring = depth == 0 ? List.of(shape) : classes.withSupers(shape.name());
-    var getters =
-        declaring.stream()
-            .filter(each -> !classes.isJdk(each.name()))
-            .flatMap(each -> each.methods().stream())
-            .filter(method -> method.parameterCount() == 0 && (depth == 0 || !method.isStatic()))
-            .filter(method -> method.name().matches("[a-z][A-Za-z0-9]*"))
-            .filter(method -> !ProfileNames.isGenerated(method.name()))
-            .toList();
-    getters.forEach(getter -> addValue(shape, getter, path, depth > 0));
-    if (depth == DEEPEST) {
-      return;
+  /** Getters come first, since they change less often between versions. Keys may repeat. */
+  List<DraftedField> fields(List<ValueSource> sources) {
+    var found = new ArrayList<DraftedField>();
+    for (var source : sources) {
+      source.getters().forEach(getter -> ofGetter(source, getter).ifPresent(found::add));
     }
-    for (var getter : getters) {
-      if (holdsSettings(getter.result())
-          && !getter.isStatic()
-          && effects.onlyReads(shape, getter)) {
-        descend(getter.result(), path + "." + getter.name() + "()", depth);
-      }
+    for (var source : sources) {
+      source.fields().forEach((name, type) -> ofField(source, name, type).ifPresent(found::add));
     }
-    for (var field : new TreeMap<>(shape.fields()).entrySet()) {
-      var type = Signature.ofField(field.getValue(), Map.of()).name();
-      var name = field.getKey();
-      if (holdsSettings(type) && !shape.staticFields().contains(name) && !name.contains("$")) {
-        descend(type, path + "." + name, depth);
-      }
-    }
+    return found;
   }
 
-  private boolean holdsSettings(String type) {
-    return HOLDS_SETTINGS.matcher(type).matches() && !classes.isJdk(type);
-  }
-
-  private void descend(String type, String path, int depth) {
-    if (seen.add(type)) {
-      classes.find(type).ifPresent(shape -> search(shape, path, depth + 1));
-    }
-  }
-
-  /**
-   * Adds a getter if it returns a flag or a size.
-   *
-   * @param isSetting whether its class holds settings, whose getters often have no prefix
-   */
-  private void addValue(
-      ClassShape shape, ClassShape.Method getter, String path, boolean isSetting) {
+  private Optional<DraftedField> ofGetter(ValueSource source, ClassShape.Method getter) {
     var name = getter.name();
-    var flag = getter.descriptor().equals("()Z") && (isSetting || name.matches("(is|has)[A-Z].*"));
-    var size =
-        getter.descriptor().matches("\\(\\)[IJ]")
-            && (isSetting || name.matches("get[A-Z].*"))
-            && isSize(name);
-    if ((flag || size)
-        && (!isSetting || fields.size() < MAX_SETTINGS)
-        && effects.onlyReads(shape, getter)) {
-      add(name, flag ? "flag" : "number", path + "." + name + "()", "");
+    var isSetting = source.kind() == ValueSource.Kind.SETTINGS;
+    if (getter.descriptor().equals("()Z") && (isSetting || name.matches("(is|has)[A-Z].*"))) {
+      return flag(source, name, name + "()");
     }
+    var isNumber =
+        getter.descriptor().matches("\\(\\)[IJ]") && (isSetting || name.matches("get[A-Z].*"));
+    return isNumber ? number(source, name, name + "()") : Optional.empty();
   }
 
-  private void addFields(String path, ClassShape shape) {
-    for (var field : new TreeMap<>(shape.fields()).entrySet()) {
-      var name = field.getKey();
-      var type = field.getValue();
-      if (shape.staticFields().contains(name) || !mayAdd(name)) {
-        continue;
-      }
-      var tokens = tokens(Signature.ofField(type, Map.of()).name());
-      // Other numbers may be a point in time or an address, which tells one server from another.
-      var isAmount =
-          name.matches("_?(max|min|num)[A-Z].*|(?i:.*(size|limit|count|threads|capacity))");
-      if (type.equals("Z")) {
-        add(name, "flag", path + "." + name, "");
-      } else if (type.matches("[IJ]") && isAmount && isSize(name)) {
-        add(name, "number", path + "." + name, "");
-      } else if (!tokens.isEmpty()) {
-        add(name, "token", path + "." + name, tokens);
-      }
+  private Optional<DraftedField> ofField(ValueSource source, String name, String type) {
+    if (type.equals("Z")) {
+      return flag(source, name, name);
+    } else if (type.matches("[IJ]")) {
+      return AMOUNT.matcher(name).matches() ? number(source, name, name) : Optional.empty();
     }
-  }
-
-  private boolean mayAdd(String member) {
-    return fields.size() < MAX_SETTINGS
-        && member.matches("_?[a-z]\\w*")
-        && !ProfileNames.isGenerated(member);
-  }
-
-  /** The key "of" for an enum, with a comma after it; empty for any other type. */
-  private String tokens(String type) {
-    var constants = classes.find(type).map(ClassShape::constants).orElse(List.of());
-    return constants.isEmpty() || constants.size() > MAX_TOKENS
-        ? ""
-        : constants.stream()
+    var constants =
+        classes
+            .find(Signature.ofField(type, Map.of()).name())
+            .map(ClassShape::constants)
+            .orElse(List.of());
+    if (constants.isEmpty() || constants.size() > MAX_TOKENS) {
+      return Optional.empty();
+    }
+    var tokens =
+        constants.stream()
             .map(each -> "\"%s\": \"%s\"".formatted(each, ProfileNames.token(each)))
             .collect(Collectors.joining(", ", "\"of\": { ", " }, "));
+    return Optional.of(field(source, name, "token", name, tokens));
   }
 
-  private void add(String member, String kind, String expression, String moreKeys) {
-    fields.putIfAbsent(
-        ProfileNames.property(member),
-        "{ \"%s\": \"%s\", %s\"about\": \"%s\" }"
-            .formatted(kind, expression, moreKeys, ProfileNames.words(member)));
+  private static Optional<DraftedField> flag(ValueSource source, String member, String step) {
+    return LIFE_CYCLE.matcher(ProfileNames.words(member)).matches()
+        ? Optional.empty()
+        : Optional.of(field(source, member, "flag", step, ""));
   }
 
-  private static boolean isSize(String method) {
-    return !SECRET.matcher(method).matches()
-        && NO_NUMBERS.stream().noneMatch(no -> method.toLowerCase(Locale.ROOT).endsWith(no));
+  private static Optional<DraftedField> number(ValueSource source, String member, String step) {
+    return NO_SIZE.matcher(ProfileNames.words(member).replace('_', ' ')).matches()
+        ? Optional.empty()
+        : Optional.of(field(source, member, "number", step, ""));
+  }
+
+  private static DraftedField field(
+      ValueSource source, String member, String kind, String step, String moreKeys) {
+    var key = source.nameFor(member);
+    var json =
+        "{ \"%s\": \"%s.%s\", %s\"about\": \"%s\" }"
+            .formatted(kind, source.path(), step, moreKeys, ProfileNames.words(key));
+    return new DraftedField(SECTION, key, json, "");
   }
 }

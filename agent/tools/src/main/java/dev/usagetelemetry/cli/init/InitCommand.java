@@ -16,7 +16,7 @@ public final class InitCommand extends Command {
       names = "--class",
       paramLabel = "NAME",
       required = true,
-      description = "The server's main class: the one with the method that starts it.")
+      description = "The class with the method that starts the server, or the main class.")
   private String className;
 
   @Option(

@@ -24,10 +24,9 @@ record InnerStart(String place, String caller) {
   /**
    * Finds it.
    *
-   * @param start the likeliest start, as a profile names it
+   * @param outer the name of the likeliest start method
    */
-  static Optional<InnerStart> of(String start, ClassShape server, ClassFiles classes) {
-    var outer = start.substring(0, start.indexOf('(')).replaceFirst(".*\\.", "");
+  static Optional<InnerStart> of(String outer, ClassShape server, ClassFiles classes) {
     var inner =
         calls(server.name(), outer::equals, server, classes).stream()
             .filter(name -> name.matches("(start|boot|launch)[A-Z].*") && !name.equals(outer))

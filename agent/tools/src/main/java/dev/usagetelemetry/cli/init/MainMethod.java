@@ -1,28 +1,93 @@
 package dev.usagetelemetry.cli.init;
 
+import dev.usagetelemetry.bytecode.MethodCode;
 import dev.usagetelemetry.bytecode.MethodName;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.LifeCycle;
-import java.util.LinkedHashMap;
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import dev.usagetelemetry.cli.init.StartSearch.Candidate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.Opcodes;
 
-/**
- * What the {@code main} of a class calls, to find the server of a program whose main class has no
- * other method that starts it.
- *
- * @param started classes of which it calls a method that starts something, each with that method
- * @param used all classes whose methods it calls, in its order
- */
-record MainMethod(Map<String, String> started, List<String> used) {
+/** Follows the {@code main} method of a launcher to the server that it starts. */
+final class MainMethod {
 
-  /** Reads it; empty if the class has none. */
-  static MainMethod of(String className, ClassFiles classes) {
-    var calls = classes.callsIn(className, "main");
-    var started = new LinkedHashMap<String, String>();
-    calls.stream()
-        .filter(call -> LifeCycle.STARTS.contains(call.name()))
-        .forEach(call -> started.putIfAbsent(call.className(), call.name()));
-    return new MainMethod(started, calls.stream().map(MethodName::className).distinct().toList());
+  /** Launchers often pass through a few methods that parse arguments and build the server. */
+  private static final int MAX_DEPTH = 4;
+
+  private MainMethod() {}
+
+  /** The likeliest start among the calls of {@code main}; empty if there is none, or no main. */
+  static Optional<ServerStart> startCalledBy(ClassShape launcher, ClassFiles classes) {
+    var graph = new CallGraph(classes);
+    return calls(launcher, classes).stream()
+        .filter(call -> StartSearch.hasNameOfAStart(call.name()))
+        .filter(call -> !call.className().equals(launcher.name()))
+        .flatMap(call -> startOf(call, launcher, classes).stream())
+        .min(
+            Comparator.comparing((ServerStart start) -> !graph.listens(likeliest(start).method()))
+                .thenComparing(start -> likeliest(start).evidence()));
+  }
+
+  /** The classes whose methods {@code main} calls, the nearest first. */
+  static Stream<String> classesUsedBy(ClassShape launcher, ClassFiles classes) {
+    return calls(launcher, classes).stream().map(MethodName::className).distinct();
+  }
+
+  private static Candidate likeliest(ServerStart start) {
+    return start.starts().get(0);
+  }
+
+  /** The calls of {@code main}, and of the product's own methods that it calls. */
+  private static List<MethodName> calls(ClassShape launcher, ClassFiles classes) {
+    var graph = new CallGraph(classes);
+    var product = new Product(launcher.name(), classes);
+    var calls = new LinkedHashSet<MethodName>();
+    var level = graph.methodsOf(launcher.name()).filter(each -> isMain(each, launcher)).toList();
+    for (var depth = 0; depth < MAX_DEPTH; depth++) {
+      var called = level.stream().flatMap(each -> each.calls().stream()).filter(calls::add);
+      level =
+          called.toList().stream()
+              .filter(call -> product.has(call.className()))
+              // What a server's start calls are the starts of its parts.
+              .filter(call -> call.className().equals(launcher.name()) || !isUsualStart(call))
+              .flatMap(graph::targetsOf)
+              .toList();
+    }
+    return List.copyOf(calls);
+  }
+
+  private static boolean isMain(MethodCode method, ClassShape launcher) {
+    return method.name().name().equals("main") && method.name().className().equals(launcher.name());
+  }
+
+  private static boolean isUsualStart(MethodName call) {
+    return call.name().matches("(?i)start(up|server)?");
+  }
+
+  private static Optional<ServerStart> startOf(
+      MethodName call, ClassShape launcher, ClassFiles classes) {
+    if (classes.classFile(call.className()).isEmpty()) {
+      return Optional.empty();
+    }
+    var starter =
+        Product.onlyImplementationOf(classes.find(call.className()).orElseThrow(), classes);
+    var methods = new ServerMethods(starter, classes);
+    var starts = new ArrayList<>(new StartSearch(methods).candidates());
+    starts.sort(Comparator.comparing(each -> !each.method().name().name().equals(call.name())));
+    if (starts.isEmpty() || !starts.get(0).method().name().name().equals(call.name())) {
+      return Optional.empty();
+    }
+    var method = starts.get(0).method();
+    var returned =
+        ServerStart.resultOf(method, classes)
+            .filter(
+                type -> method.is(Opcodes.ACC_STATIC) || !classes.isA(starter.name(), type.name()));
+    return Optional.of(
+        new ServerStart(launcher, methods, starts, returned.orElse(starter), returned.isPresent()));
   }
 }

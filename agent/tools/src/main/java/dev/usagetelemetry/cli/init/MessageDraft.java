@@ -1,14 +1,12 @@
 package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.ClassPath.JarManifest;
-import dev.usagetelemetry.cli.classfile.DeclaredMembers;
-import dev.usagetelemetry.cli.classfile.JavaType;
-import dev.usagetelemetry.cli.classfile.MethodEffect;
-import dev.usagetelemetry.cli.classfile.Signature;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Guesses a first message of a server from its class: a version, flags, sizes, and the number of
@@ -17,94 +15,84 @@ import java.util.TreeMap;
 final class MessageDraft {
 
   private static final String NO_VERSION =
-      "// the manifest states no version: use \"members\" to find it, or \"brand --set version=\"\n";
+      "// the jar states no version: use \"members\" to find it, or \"brand --set version=\"\n";
+
+  /** A server that shows fewer values is only a handle, and its parts have the state. */
+  private static final int ENOUGH_VALUES = 4;
+
+  /** People have to read and describe each one. */
+  private static final int MAX_SETTINGS = 40;
+
+  private static final int MAX_CONTAINERS = 20;
+
+  /** Keys with a meaning for the collector, which a container of the same name does not have. */
+  private static final Set<String> TAKEN_KEYS =
+      Set.of("version", "tag", "cluster", "gossip", ConfigurationDraft.SECTION);
 
   private final ClassFiles classes;
-  private final Beginning beginning;
-  private final JarManifest manifest;
+  private final ServerStart start;
+  private final DraftCheck check;
 
-  MessageDraft(ClassFiles classes, Beginning beginning, JarManifest manifest) {
+  MessageDraft(ClassFiles classes, ServerStart start, DraftCheck check) {
     this.classes = classes;
-    this.beginning = beginning;
-    this.manifest = manifest;
+    this.start = start;
+    this.check = check;
   }
 
-  /** How a profile gets at a container. */
-  private enum Access {
-    FIELD,
-    METHOD
-  }
-
-  /** The sections as a profile has them, each with its remark; without a final line break. */
+  /** The sections as a profile has them, each with its comment; without a final line break. */
   String sections() {
-    var sections = new LinkedHashMap<String, String>();
-    var version = new VersionDraft(classes, beginning, manifest).field();
-    if (!version.isEmpty()) {
-      sections.put("version", version);
+    var search = new ValueSources(start.server(), classes);
+    var sources = search.serverAndSettings();
+    if (settings(sources).size() + containers(sources).size() < ENOUGH_VALUES) {
+      sources = search.withParts();
     }
-    var configuration = new ConfigurationDraft(classes).section(beginning.server());
-    if (!configuration.isEmpty()) {
-      sections.put("configuration", configuration);
+    var version = new VersionDraft(classes, start).field().filter(check::accepts);
+    var entries = new ArrayList<String>();
+    version.map(MessageDraft::withComment).ifPresent(entries::add);
+    var settings = settings(sources);
+    if (!settings.isEmpty()) {
+      entries.add(configuration(settings));
     }
-    sections.putAll(containers());
+    containers(sources).stream().map(MessageDraft::withComment).forEach(entries::add);
     return ((version.isEmpty() ? NO_VERSION : "")
-            + NodeIdDraft.remark(beginning.server())
-            + String.join(",\n", sections.values()))
+            + NodeIdDraft.remark(start.server())
+            + String.join(",\n", entries))
         .indent(4)
         .stripTrailing();
   }
 
-  /** Sections with one count each, by key. */
-  private Map<String, String> containers() {
-    var found = new LinkedHashMap<String, String>();
-    var members = new DeclaredMembers(classes);
-    var effects = new MethodEffect(classes);
-    for (var field : new TreeMap<>(beginning.server().fields()).entrySet()) {
-      var type = Signature.ofField(field.getValue(), Map.of());
-      // Counting an iterator in a field would use it up.
-      if (!members.isReadOnce(type)) {
-        addContainer(found, Access.FIELD, field.getKey(), type);
-      }
-    }
-    for (var method : beginning.server().methods()) {
-      var types = Signature.ofMethod(method.signature(), Map.of());
-      if (types.size() == 1
-          && !method.isStatic()
-          && effects.onlyReads(beginning.server(), method)) {
-        addContainer(found, Access.METHOD, method.name(), types.get(0));
-      }
-    }
-    return found;
+  private List<DraftedField> settings(List<ValueSource> sources) {
+    var keys = new HashSet<String>();
+    return accepted(new ConfigurationDraft(classes).fields(sources))
+        .filter(field -> keys.add(field.key()))
+        .limit(MAX_SETTINGS)
+        .toList();
   }
 
-  private void addContainer(Map<String, String> to, Access access, String name, JavaType type) {
-    if (!type.isUnknown() && isContainer(type) && isVariable(name)) {
-      var isField = access == Access.FIELD;
-      var key = isField ? ProfileNames.key(name) : ProfileNames.property(name);
-      to.putIfAbsent(
-          key,
-          """
-              // the %s %s %s a %s
-              "%s": { "count": { "count": "server.%s", "about": "Number of %5$s" } }"""
-              .formatted(
-                  isField ? "field" : "method",
-                  name,
-                  isField ? "is" : "returns",
-                  type,
-                  key,
-                  isField ? name : name + "()"));
-    }
+  private List<DraftedField> containers(List<ValueSource> sources) {
+    var sections = new HashSet<>(TAKEN_KEYS);
+    return accepted(new ContainerDraft(classes).fields(sources))
+        .filter(field -> sections.add(field.section()))
+        .limit(MAX_CONTAINERS)
+        .toList();
   }
 
-  /** Excludes constants, which are in capitals by convention, and names that the compiler makes. */
-  private static boolean isVariable(String field) {
-    return !ProfileNames.isGenerated(field) && !field.matches("[A-Z][A-Z0-9_]*");
+  private Stream<DraftedField> accepted(List<DraftedField> guesses) {
+    return guesses.stream().filter(check::accepts);
   }
 
-  private boolean isContainer(JavaType type) {
-    if (type.isArray()) {
-      return !type.lastArgument().isPrimitive();
-    }
-    return !type.isPrimitive() && new DeclaredMembers(classes).element(type).isPresent();
+  private static String withComment(DraftedField field) {
+    return "// " + field.comment() + "\n" + field.entry();
+  }
+
+  private static String configuration(List<DraftedField> fields) {
+    return """
+        "%s": {
+          // from the getters and fields of the class, and of the objects that look like its configuration
+        %s
+        }"""
+        .formatted(
+            ConfigurationDraft.SECTION,
+            fields.stream().map(field -> "  " + field.member()).collect(Collectors.joining(",\n")));
   }
 }

@@ -2,18 +2,18 @@ package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.LifeCycle;
+import dev.usagetelemetry.cli.classfile.ClassShape;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Guesses a first profile of a server from its main class: where it starts and stops, its version,
- * its flags and its containers. A remark on each guess says what it is based on. The profile can be
- * read and checked as it is, but only people know whether it makes sense.
+ * Guesses a first profile of a server from its class: where it starts and stops, its version, its
+ * flags and its containers. A comment on each guess says what it is based on. The profile passes
+ * {@code check} as it is, but only people know whether it makes sense.
  */
 public final class ProfileDraft {
 
@@ -35,136 +35,79 @@ public final class ProfileDraft {
       }
       """;
 
-  private static final String RETURNS =
-      "    // the server is up once this returns; if that is only at the end, use \"entry of\"\n";
-
-  private static final String THREAD =
-      "    // the body of a thread returns at the end: prefer a method that runs once it is up%s\n";
-
-  private static final String CONSTRUCTED =
-      "    // no method starts it: is the server up once its constructor returns?\n";
-
-  private static final String LATER =
-      "    // it returns a future, and the server is up when that completes\n";
-
-  private static final String INNER =
-      "    // the start method calls this one, and %s calls only this one\n";
-
-  private static final String MAIN =
-      "    \"main\": { \"on\": \"entry of %s.main(java.lang.String[])\" },\n";
-
   private ProfileDraft() {}
 
   /**
    * Writes the profile.
    *
-   * @param className the server's main class, with the methods that start and stop it
+   * @param className the server's class, or a main class that starts the server
    * @param places its jars
    * @throws Command.Failed if the class does not exist, or has no method that could start the
    *     server
    */
   public static String of(String className, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);
-    var server =
+    var named =
         classes
             .find(className)
             .orElseThrow(
                 () -> new Command.Failed("there is no class " + className + " in the class path"));
-    var beginning = Beginning.of(server, classes).orElseThrow(() -> noStart(className, classes));
-    var manifest = classes.path().manifestOf(className);
-    var title = manifest.title();
+    var start = hookableStart(named, classes).orElseThrow(() -> noStart(named, classes));
+    var title = classes.path().jarOf(className).title();
     var product = title.orElse(ProfileNames.product(className));
+    var captures = captures(new CaptureDraft(start, classes), classes);
     return TEMPLATE.formatted(
         ProfileNames.id(product),
         product,
         title.isPresent()
             ? "from the jar's manifest; what do people call it?"
             : "guessed from the class name; what do people call it?",
-        capture(beginning, classes),
-        new MessageDraft(classes, beginning, manifest).sections());
+        captures.indent(4).stripTrailing(),
+        new MessageDraft(classes, start, new DraftCheck(captures, classes)).sections());
   }
 
-  private static Command.Failed noStart(String className, ClassFiles classes) {
+  /** Passes over a start that {@code check} refuses, such as Scala's static forwarder. */
+  private static Optional<ServerStart> hookableStart(ClassShape named, ClassFiles classes) {
+    var ofScalaObject = classes.find(named.name() + "$");
+    return Stream.concat(Stream.of(named), ofScalaObject.stream())
+        .flatMap(shape -> ServerStart.of(shape, classes).stream())
+        .flatMap(ServerStart::withEachCandidateFirst)
+        .filter(
+            it -> new DraftCheck(new CaptureDraft(it, classes).start(), classes).acceptsCaptures())
+        .findFirst();
+  }
+
+  /** Does without a stop that {@code check} refuses, such as a method that a compiler has made. */
+  private static String captures(CaptureDraft draft, ClassFiles classes) {
+    var start = draft.start();
+    return draft
+        .stop()
+        .map(stop -> start + ",\n" + stop)
+        .filter(both -> new DraftCheck(both, classes).acceptsCaptures())
+        .orElse(start);
+  }
+
+  private static Command.Failed noStart(ClassShape named, ClassFiles classes) {
     return new Command.Failed(
-        "%s has no method that could start it, such as %s: name the class that has one%s"
-            .formatted(
-                className,
-                String.join(", ", LifeCycle.STARTS.subList(0, 4)),
-                candidate(className, classes)));
+        named.name()
+            + " has no method that could start it, such as start, bind or listen: name the class"
+            + " that has one"
+            + candidate(named, classes));
   }
 
   /**
    * An interface has no start to hook, but a class that implements it does. A main class may use
    * one that has a start.
    */
-  private static String candidate(String className, ClassFiles classes) {
-    var candidates =
-        Stream.concat(
-                classes.subtypesOf(className).stream().sorted(),
-                MainMethod.of(className, classes).used().stream())
-            .filter(name -> !classes.isJdk(name))
-            .flatMap(name -> classes.find(name).stream())
-            .toList();
+  private static String candidate(ClassShape named, ClassFiles classes) {
     return Stream.concat(
-            candidates.stream().filter(shape -> !LifeCycle.of(shape, classes).starts().isEmpty()),
-            candidates.stream().filter(shape -> ConstructorStart.isIn(shape, classes)))
-        .findFirst()
-        .map(shape -> ", such as " + shape.name())
+            classes.subtypesOf(named.name()).stream().sorted(),
+            MainMethod.classesUsedBy(named, classes))
+        .filter(name -> classes.classFile(name).isPresent())
+        .flatMap(name -> classes.find(name).stream())
+        .flatMap(shape -> ServerStart.inClass(shape, classes).stream())
+        .min(Comparator.comparing(ServerStart::isConstruction))
+        .map(start -> ", such as " + start.named().name())
         .orElse("");
-  }
-
-  private static String capture(Beginning beginning, ClassFiles classes) {
-    var life = beginning.life();
-    var more = beginning.isReturned() ? "\"take\": \"return\", " : "";
-    if (beginning.isElsewhere()) {
-      // Other programs may use the same class.
-      more += "\"after\": \"main\", ";
-    }
-    String start;
-    if (beginning.isConstruction()) {
-      var constructors = List.of(beginning.server().name() + "(..)");
-      start = CONSTRUCTED + hook("server", "construction", constructors, more, "started");
-    } else if (LifeCycle.isThreadBody(life.starts().get(0), classes)) {
-      var marks = LifeCycle.marks(beginning.server());
-      start =
-          THREAD.formatted(marks.isEmpty() ? "" : ", such as " + String.join(", ", marks))
-              + hook("server", "entry", life.starts(), more, "started");
-    } else if (life.startsAsynchronously()) {
-      more = "\"if\": \"return completes\", " + more;
-      start = LATER + hook("server", "exit", life.starts(), more, "started");
-    } else {
-      var starts = new ArrayList<>(life.starts());
-      var inner =
-          beginning.isElsewhere()
-              ? Optional.<InnerStart>empty()
-              : InnerStart.of(starts.get(0), beginning.server(), classes);
-      inner.ifPresent(found -> starts.add(0, found.place()));
-      start =
-          RETURNS
-              + inner.map(found -> INNER.formatted(found.caller())).orElse("")
-              + hook("server", "exit", starts, more, "started");
-    }
-    if (beginning.isElsewhere()) {
-      start = MAIN.formatted(beginning.main().name()) + start;
-    }
-    return life.stops().isEmpty()
-        ? start
-        : start + ",\n" + hook("end", "entry", life.stops(), "", "stopping");
-  }
-
-  /**
-   * A hook, with its remark.
-   *
-   * @param more keys, each with a comma after it
-   */
-  private static String hook(
-      String slot, String at, List<String> places, String more, String means) {
-    var remark =
-        places.size() == 1
-            ? ""
-            : "    // likely; or " + String.join(", ", places.subList(1, places.size())) + "\n";
-    return remark
-        + "    \"%s\": { \"on\": \"%s of %s\", %s\"means\": \"%s\" }"
-            .formatted(slot, at, places.get(0), more, means);
   }
 }

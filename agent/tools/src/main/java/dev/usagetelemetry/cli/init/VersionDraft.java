@@ -1,23 +1,24 @@
 package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.ClassPath.JarManifest;
 import dev.usagetelemetry.cli.classfile.ClassShape;
 import dev.usagetelemetry.cli.classfile.MethodEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Guesses where a server tells its version: in a getter, a field, a constant or its manifest. */
+/**
+ * Guesses where a server tells its version. What its build has written into the jar comes first: a
+ * getter or a constant may just as well give the version of a protocol or a dependency.
+ */
 final class VersionDraft {
 
   private static final List<String> VERSIONS =
       List.of("getVersion", "version", "getProductVersion", "getServerVersion");
-
-  private static final String IN_MANIFEST = "Implementation-Version";
 
   /** {@code Constants}, {@code Version}, {@code KafkaVersion}, {@code BuildInfo}. */
   private static final Pattern TELLS_VERSION =
@@ -27,61 +28,89 @@ final class VersionDraft {
 
   private final ClassFiles classes;
   private final MethodEffect effects;
-  private final Beginning beginning;
-  private final JarManifest manifest;
+  private final ServerStart start;
+  private final Product product;
 
-  VersionDraft(ClassFiles classes, Beginning beginning, JarManifest manifest) {
+  /** The class whose version is the product's. */
+  private final ClassShape own;
+
+  VersionDraft(ClassFiles classes, ServerStart start) {
     this.classes = classes;
     this.effects = new MethodEffect(classes);
-    this.beginning = beginning;
-    this.manifest = manifest;
+    this.start = start;
+    this.product = new Product(start.named().name(), classes);
+    this.own = start.named();
   }
 
-  /** The field as a profile has it; empty if nothing tells the version. */
-  String field() {
-    var ways = new ArrayList<String>();
-    // The first argument of "manifest", if the server's class is in another jar.
-    var ofMain = beginning.isElsewhere() ? "class(" + beginning.main().name() + "), " : "";
-    VERSIONS.stream()
-        // A framework's version is not the program's.
-        .filter(name -> ofMain.isEmpty() && givesText(name))
-        .findFirst()
-        .ifPresent(name -> ways.add("server." + name + "()"));
-    var server = beginning.server();
-    for (var getter : VERSIONS) {
-      var name = ProfileNames.property(getter);
-      if (ways.isEmpty()
-          && ofMain.isEmpty()
-          && "Ljava/lang/String;".equals(server.fields().get(name))) {
-        var owner =
-            server.staticFields().contains(name) ? "static(" + server.name() + ")" : "server";
-        ways.add(owner + "." + name);
-      }
+  /** Empty if nothing tells the version. */
+  Optional<DraftedField> field() {
+    var build = new BuildVersion(own.name(), classes);
+    var artifact = build.artifact();
+    if (artifact.isPresent()) {
+      return field(
+          List.of("resource('" + artifact.get().path() + "', 'version')"),
+          "from the file that Maven writes into the jar");
     }
-    var constants = new ArrayList<>(constants(beginning.main()));
-    constants.addAll(versionsInOtherClasses());
-    var strange = constants.stream().filter(this::isOfSomethingElse).toList();
-    constants.removeAll(strange);
-    ways.addAll(constants);
-    var hasManifest = manifest.mayHave(IN_MANIFEST);
-    // As a fallback, the version of something else would one day be sent without anybody looking.
-    if (ways.isEmpty() && !hasManifest) {
-      ways.addAll(strange);
+    var entry = build.manifestEntry();
+    if (entry.isPresent()) {
+      return field(List.of(manifest(entry.get())), "from the jar's manifest");
     }
-    var remark =
+    var ways = new ArrayList<>(inServer().stream().toList());
+    Stream.concat(constants(own).stream(), versionsInOtherClasses().stream())
+        .filter(way -> !isOfSomethingElse(way))
+        .distinct()
+        .forEach(ways::add);
+    var comment =
         ways.isEmpty()
-            ? "from the jar's manifest"
+            ? "from the manifest of the jar that you will build"
             : "these return text: does it look like a version?";
-    if (hasManifest) {
-      ways.add("manifest(" + ofMain + "'" + IN_MANIFEST + "')");
+    if (!classes.path().jarOf(own.name()).isBuilt()) {
+      ways.add(manifest("Implementation-Version"));
     }
-    if (ways.isEmpty()) {
-      return "";
-    }
-    return """
-            // %s
-            "version": { "version": ["%s"], "about": "Version of the server" }"""
-        .formatted(remark, String.join("\", \"", ways));
+    return field(ways, comment);
+  }
+
+  private static Optional<DraftedField> field(List<String> ways, String comment) {
+    var json = "{ \"version\": [\"%s\"], \"about\": \"Version of the server\" }";
+    return ways.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new DraftedField("", "version", json.formatted(String.join("\", \"", ways)), comment));
+  }
+
+  /** Without a class, the manifest is that of the hooked class, which may be a framework's. */
+  private String manifest(String entry) {
+    var hooked =
+        start.isConstruction()
+            ? start.server().name()
+            : start.starts().get(0).method().name().className();
+    return hooked.equals(own.name())
+        ? "manifest('" + entry + "')"
+        : "manifest(class(" + own.name() + "), '" + entry + "')";
+  }
+
+  /** A getter or a field of the server, unless a framework declares it. */
+  private Optional<String> inServer() {
+    var server = start.server();
+    var declaring =
+        classes.withSupers(server.name()).stream()
+            .filter(each -> product.has(each.name()))
+            .toList();
+    var getters =
+        VERSIONS.stream()
+            .filter(name -> declaring.stream().anyMatch(shape -> givesText(shape, name)))
+            .map(name -> "server." + name + "()");
+    var fields =
+        VERSIONS.stream()
+            .map(ProfileNames::property)
+            .filter(name -> product.has(server.name()))
+            .filter(name -> "Ljava/lang/String;".equals(server.fields().get(name)))
+            .map(
+                name ->
+                    server.staticFields().contains(name)
+                        ? "static(" + server.name() + ")." + name
+                        : "server." + name);
+    return Stream.concat(getters, fields).findFirst();
   }
 
   /** Such as {@code MOQUETTE_VERSION}. */
@@ -102,8 +131,8 @@ final class VersionDraft {
    */
   private boolean isOfSomethingElse(String way) {
     var of = way.replaceFirst("^static\\((.*)\\.[^.]*\\)\\..*", "$1.");
-    var own = beginning.main().name().replaceFirst("[^.]*$", "");
-    return !(of.startsWith(own) || own.startsWith(of)) || isNamedOtherwise(way);
+    var home = own.name().replaceFirst("[^.]*$", "");
+    return !(of.startsWith(home) || home.startsWith(of)) || isNamedOtherwise(way);
   }
 
   /**
@@ -113,14 +142,13 @@ final class VersionDraft {
    */
   private boolean isNamedOtherwise(String way) {
     var words = way.replaceFirst(".*\\.", "").replaceFirst("_?VERSION$", "").replace("_", "");
-    return !way.endsWith(")") && !beginning.main().name().toUpperCase(Locale.ROOT).contains(words);
+    return !way.endsWith(")") && !own.name().toUpperCase(Locale.ROOT).contains(words);
   }
 
   /** Static members of classes that exist to tell the version, in packages near the server's. */
   private List<String> versionsInOtherClasses() {
-    var near = beginning.main().name().replaceFirst("^((?:[^.]+\\.){2}).*", "$1");
     return classes.names().stream()
-        .filter(name -> name.startsWith(near) && TELLS_VERSION.matcher(name).matches())
+        .filter(name -> product.has(name) && TELLS_VERSION.matcher(name).matches())
         .sorted()
         .flatMap(name -> classes.find(name).stream())
         .flatMap(
@@ -140,13 +168,12 @@ final class VersionDraft {
         && method.name().matches("(get)?(Raw|Product|Server|Full)?[vV]ersion");
   }
 
-  private boolean givesText(String name) {
-    return classes
-        .methods(beginning.server().name())
+  private boolean givesText(ClassShape shape, String name) {
+    return shape.methods().stream()
         .anyMatch(
             method ->
                 method.name().equals(name)
                     && method.descriptor().equals("()Ljava/lang/String;")
-                    && effects.onlyReads(beginning.server(), method));
+                    && effects.onlyReads(start.server(), method));
   }
 }

@@ -6,7 +6,6 @@ import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape.Method;
 import dev.usagetelemetry.cli.classfile.DeclaredMembers;
 import dev.usagetelemetry.cli.classfile.JavaType;
-import dev.usagetelemetry.cli.classfile.LifeCycle;
 import dev.usagetelemetry.cli.classfile.ListedValues;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
@@ -176,7 +175,7 @@ public final class HookedMethods {
       return true;
     }
     return condition.kind() == Kind.COMPLETED
-        ? LifeCycle.isFuture(method, classes)
+        ? classes.mayBeCompletableFuture(method.result())
         : !typesAt(hook, condition.tested(), method).isEmpty() && whyNever(hook, method) == null;
   }
 

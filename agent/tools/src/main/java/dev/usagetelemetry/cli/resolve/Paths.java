@@ -179,9 +179,9 @@ public final class Paths extends ConditionCheck {
   /** The declaring type may be in another jar than the class that implements it. */
   private boolean mayHave(JavaType type, String entry) {
     return type.isUnknown()
-        || classes.path().manifestOf(type.name()).mayHave(entry)
+        || classes.path().jarOf(type.name()).mayHave(entry)
         || classes.subtypesOf(type.name()).stream()
-            .anyMatch(below -> classes.path().manifestOf(below).mayHave(entry));
+            .anyMatch(below -> classes.path().jarOf(below).mayHave(entry));
   }
 
   @Override
@@ -258,8 +258,13 @@ public final class Paths extends ConditionCheck {
 
   @Override
   public ResolvedType each(Expr.Each expr, @Nullable ResolvedType it) {
+    var of = follow(expr.of(), it);
     // On several values, it goes to the elements of each.
-    return elements(follow(expr.of(), it).map(JavaType::each), expr).map(JavaType::many);
+    var inside = elements(of.map(JavaType::each), expr).map(JavaType::many);
+    // A capture that keeps all stands for its objects, unless these are containers.
+    var isSet =
+        expr.of() instanceof Expr.Name && of instanceof Types types && types.first().isMany();
+    return isSet && inside instanceof Missing ? of : inside;
   }
 
   @Override

@@ -98,7 +98,7 @@ class ProfileDraftTest {
 
     var first = ProfileDraft.of(SHOP + "$Stall", List.of(jar));
 
-    assertThat(first).contains("// the manifest states no version");
+    assertThat(first).contains("// the jar states no version");
     assertResolves(first, jar);
   }
 

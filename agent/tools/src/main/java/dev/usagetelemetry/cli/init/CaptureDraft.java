@@ -1,0 +1,164 @@
+package dev.usagetelemetry.cli.init;
+
+import dev.usagetelemetry.bytecode.MethodCode;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import dev.usagetelemetry.cli.init.StartSearch.Evidence;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Writes the captures of a first profile: the server's start and its stop, with comments. */
+final class CaptureDraft {
+
+  /** {@code finishInitialization}, {@code onStarted}. */
+  private static final Pattern RUNS_WHEN_UP =
+      Pattern.compile("(finish|complete|after|on|notify).*(Init|Start|Ready|Online|Up).*");
+
+  private static final int MAX_SUGGESTIONS = 3;
+
+  private final ServerStart start;
+  private final ServerMethods starter;
+  private final ClassFiles classes;
+
+  CaptureDraft(ServerStart start, ClassFiles classes) {
+    this.start = start;
+    this.starter = start.starter();
+    this.classes = classes;
+  }
+
+  /** The captures up to the one that means "started", separated by commas. */
+  String start() {
+    var text = new StringBuilder();
+    var keys = new StringBuilder(start.isReturned() ? "\"take\": \"return\", " : "");
+    if (start.isElsewhere()) {
+      text.append(
+          """
+          // main starts the server's class %s, which other programs may use too
+          "main": { "on": "entry of %s.main(..)" },
+          """
+              .formatted(start.server().name(), start.named().name()));
+      keys.append("\"after\": \"main\", ");
+    }
+    if (start.isConstruction()) {
+      return text
+          + "// no method starts it: is the server up once its constructor returns?\n"
+          + started("construction of " + start.server().name() + "(..)", keys);
+    }
+    var method = start.starts().get(0).method();
+    if (returnsFuture(method)) {
+      keys.insert(0, "\"if\": \"return completes\", ");
+    } else if (needsInstances(method)) {
+      text.append(
+          """
+          // other classes inherit the same start method, so it counts only for these objects
+          "instances": { "on": "construction of %s(..)", "keep": "all" },
+          """
+              .formatted(starter.server().name()));
+      keys.insert(0, "\"if\": \"this = instances\", ");
+    }
+    return text + startAt(method, keys);
+  }
+
+  private String startAt(MethodCode method, CharSequence keys) {
+    var places =
+        start.starts().stream()
+            // A method that merely opens a port is worth a mention only if nothing else is found.
+            .filter(each -> each.method().equals(method) || each.evidence() != Evidence.LISTENS)
+            .map(each -> withOverloads(each.method()))
+            .distinct()
+            .limit(1 + MAX_SUGGESTIONS)
+            .collect(Collectors.toCollection(ArrayList::new));
+    var point = "exit of ";
+    String comment;
+    if (returnsFuture(method)) {
+      comment = "// it returns a future, and the server is up when that completes\n";
+    } else if (!start.isReturned() && returnsAtTheEnd(method)) {
+      point = "entry of ";
+      comment =
+          "// this method returns only at the end: prefer one that runs once it is up%s\n"
+              .formatted(suggestions());
+    } else {
+      comment =
+          "// the server is up once this returns; if that is only at the end, use \"entry of\"\n";
+      var inner =
+          start.isElsewhere() || start.isReturned()
+              ? Optional.<InnerStart>empty()
+              : InnerStart.of(method.name().name(), start.server(), classes);
+      if (inner.isPresent()) {
+        places.add(0, inner.get().place());
+        comment +=
+            "// the start method calls this one, and %s calls only this one\n"
+                .formatted(inner.get().caller());
+      }
+    }
+    if (places.size() > 1) {
+      comment += "// likely; or " + String.join(", ", places.subList(1, places.size())) + "\n";
+    }
+    return comment + started(point + places.get(0), keys);
+  }
+
+  private static String started(String on, CharSequence keys) {
+    return "\"server\": { \"on\": \"%s\", %s\"means\": \"started\" }".formatted(on, keys);
+  }
+
+  /** The capture that means "stopping"; empty if the server has no such method. */
+  Optional<String> stop() {
+    var methods = start.isReturned() ? new ServerMethods(start.server(), classes) : starter;
+    var stops = new StopSearch(methods, start.methodName()).stops();
+    var places =
+        stops.stream().map(stop -> "\"entry of " + ServerMethods.place(stop) + "\"").toList();
+    if (places.isEmpty()) {
+      return Optional.empty();
+    }
+    var isShared =
+        stops.stream().anyMatch(methods::isShared)
+            && stops.stream().noneMatch(stop -> stop.is(Opcodes.ACC_STATIC));
+    return Optional.of(
+        "%s\"end\": { \"on\": %s, %s\"means\": \"stopping\" }"
+            .formatted(
+                places.size() == 1 ? "" : "// each way to stop the server passes one of these\n",
+                places.size() == 1 ? places.get(0) : "[" + String.join(", ", places) + "]",
+                isShared ? "\"if\": \"this = server\", " : ""));
+  }
+
+  /** One overload calls the other, and a program may call either. */
+  private String withOverloads(MethodCode method) {
+    return starter.overloadsOf(method).size() == 1
+        ? ServerMethods.place(method)
+        : method.name().className() + "." + method.name().name() + "(..)";
+  }
+
+  /** Overloads count as one place, so each has to return a future. */
+  private boolean returnsFuture(MethodCode method) {
+    return starter.overloadsOf(method).stream()
+        .allMatch(each -> classes.mayBeCompletableFuture(ServerMethods.resultOf(each)));
+  }
+
+  private boolean returnsAtTheEnd(MethodCode method) {
+    var isThreadBody =
+        ServerMethods.place(method).endsWith(".run()")
+            && classes.isA(method.name().className(), "java.lang.Runnable");
+    return isThreadBody || starter.graph().acceptsClients(method);
+  }
+
+  /** An object is captured when its constructor returns, which is too late if that starts it. */
+  private boolean needsInstances(MethodCode method) {
+    return starter.isShared(method)
+        && !method.is(Opcodes.ACC_STATIC)
+        && starter.constructors().stream().flatMap(starter::calledBy).noneMatch(method::equals);
+  }
+
+  private String suggestions() {
+    var names =
+        start.server().methods().stream()
+            .filter(method -> method.hasBody() && RUNS_WHEN_UP.matcher(method.name()).matches())
+            .map(ClassShape.Method::written)
+            .sorted()
+            .limit(MAX_SUGGESTIONS)
+            .toList();
+    return names.isEmpty() ? "" : ", such as " + String.join(", ", names);
+  }
+}

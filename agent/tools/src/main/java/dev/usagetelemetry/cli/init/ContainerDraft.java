@@ -1,0 +1,62 @@
+package dev.usagetelemetry.cli.init;
+
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.ClassShape;
+import dev.usagetelemetry.cli.classfile.DeclaredMembers;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.Signature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Guesses a count for each collection, map and array of a server, each in its own section. */
+final class ContainerDraft {
+
+  private final DeclaredMembers members;
+
+  ContainerDraft(ClassFiles classes) {
+    this.members = new DeclaredMembers(classes);
+  }
+
+  List<DraftedField> fields(List<ValueSource> sources) {
+    var found = new ArrayList<DraftedField>();
+    for (var source : sources) {
+      if (source.kind() == ValueSource.Kind.SETTINGS) {
+        continue;
+      }
+      source
+          .fields()
+          .forEach(
+              (name, signature) -> {
+                var type = Signature.ofField(signature, Map.of());
+                // Counting an iterator in a field would use it up.
+                if (isContainer(type) && !members.isReadOnce(type)) {
+                  found.add(count(source, name, name, "the field " + name + " is a " + type));
+                }
+              });
+      // The getter of a part is often an operation that gathers its result anew each time.
+      var isServer = source.kind() == ValueSource.Kind.SERVER;
+      for (var getter : isServer ? source.getters() : List.<ClassShape.Method>of()) {
+        var name = getter.name();
+        var type = Signature.ofMethod(getter.signature(), Map.of()).get(0);
+        if (isContainer(type)) {
+          found.add(count(source, name, name + "()", "the method " + name + " returns a " + type));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static DraftedField count(ValueSource source, String member, String step, String why) {
+    var key = source.nameFor(member);
+    var json = "{ \"count\": \"%s.%s\", \"about\": \"Number of %s\" }";
+    return new DraftedField(key, "count", json.formatted(source.path(), step, key), why);
+  }
+
+  private boolean isContainer(JavaType type) {
+    if (type.isArray()) {
+      return !type.lastArgument().isPrimitive();
+    }
+    return !type.isUnknown() && !type.isPrimitive() && members.element(type).isPresent();
+  }
+}

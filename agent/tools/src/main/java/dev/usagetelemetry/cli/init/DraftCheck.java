@@ -1,0 +1,32 @@
+package dev.usagetelemetry.cli.init;
+
+import dev.usagetelemetry.cli.check.ProfileCheck;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.profile.ProfileException;
+import dev.usagetelemetry.profile.ProfileReader;
+import java.util.Map;
+
+/** Runs {@code check} on each guess, so that a draft has only what {@code check} accepts. */
+record DraftCheck(String captures, ClassFiles classes) {
+
+  boolean acceptsCaptures() {
+    return acceptsMessage("");
+  }
+
+  boolean accepts(DraftedField field) {
+    return acceptsMessage(field.entry());
+  }
+
+  private boolean acceptsMessage(String entries) {
+    var text =
+        "{ \"id\": \"draft\", \"product\": \"Draft\", \"capture\": {\n%s\n}, \"message\": { %s } }";
+    try {
+      var profile = ProfileReader.read(text.formatted(captures, entries));
+      return ProfileCheck.against(Map.of("this version", classes), profile).findings().stream()
+          .allMatch(finding -> finding.severity() == Finding.Severity.NOTE);
+    } catch (ProfileException refused) {
+      return false;
+    }
+  }
+}

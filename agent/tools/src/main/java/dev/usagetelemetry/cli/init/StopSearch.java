@@ -1,0 +1,114 @@
+package dev.usagetelemetry.cli.init;
+
+import dev.usagetelemetry.bytecode.MethodCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * Finds the methods that every way of stopping a server passes through. A method that stops only a
+ * part, such as one connection, must not be among them: its hook would end the messages of a server
+ * that still runs.
+ */
+final class StopSearch {
+
+  private static final String VERBS = "stop|shutdown|close|halt|destroy|terminate|abort|dispose";
+
+  private static final Pattern STOPS_THE_SERVER =
+      Pattern.compile("(?i)(" + VERBS + ")(Server|Now|Async|Gracefully|Immediately|AndWait)?");
+
+  /** Such as {@code doStop}, {@code stopInternal} and {@code finalizeShutdown}. */
+  private static final Pattern DOES_THE_WORK =
+      Pattern.compile("(?i)(do|finalize|internal|service)?(" + VERBS + ")(Internal|Impl|0)?");
+
+  /** Parameters that say how to stop. Any other first parameter may say which part to stop. */
+  private static final Pattern OPTION =
+      Pattern.compile("boolean|int|long|java\\.time\\.Duration|java\\.lang\\.Throwable|.*Mode");
+
+  private final ServerMethods methods;
+  private final String start;
+
+  /**
+   * @param start the name of the method that is hooked as the start
+   */
+  StopSearch(ServerMethods methods, String start) {
+    this.methods = methods;
+    this.start = start;
+  }
+
+  /** One method if all ways share it, several if they do not, and none if nothing stops it. */
+  List<MethodCode> stops() {
+    var named =
+        methods.all().stream()
+            .filter(method -> STOPS_THE_SERVER.matcher(method.name().name()).matches())
+            .filter(method -> !method.is(Opcodes.ACC_PRIVATE))
+            .toList();
+    var ways = named.stream().filter(StopSearch::takesOnlyOptions).toList();
+    if (ways.isEmpty()) {
+      // Some servers can be stopped only with a reason or a callback.
+      return named.stream()
+          .filter(method -> method.name().name().matches("(?i)stop|shutdown"))
+          .limit(1)
+          .toList();
+    }
+    var innermost = new ArrayList<>(ways);
+    innermost.removeIf(this::isPartOfListening);
+    for (var way : ways) {
+      if (reachedFrom(way).stream().anyMatch(innermost::contains)) {
+        innermost.remove(way);
+      }
+    }
+    return innermost.size() <= 1
+        ? innermost
+        : sharedBy(innermost, ways).map(List::of).orElse(innermost);
+  }
+
+  /**
+   * Whether a method such as {@code bind} calls this one to close the previous port. A program may
+   * call that method after the start.
+   */
+  private boolean isPartOfListening(MethodCode stop) {
+    return methods.all().stream()
+        .filter(method -> method.is(Opcodes.ACC_PUBLIC))
+        .filter(method -> !method.name().name().equals(start))
+        .filter(method -> methods.alwaysCalledBy(method).anyMatch(stop::equals))
+        .filter(method -> methods.calledBy(method).noneMatch(it -> it.name().name().equals(start)))
+        .anyMatch(methods.graph()::listens);
+  }
+
+  private static boolean takesOnlyOptions(MethodCode method) {
+    var parameters = ServerMethods.parametersOf(method.name());
+    return parameters.isEmpty() || OPTION.matcher(parameters.get(0)).matches();
+  }
+
+  /** A method that all these ways call, and that nothing but a stop calls. */
+  private Optional<MethodCode> sharedBy(List<MethodCode> innermost, List<MethodCode> ways) {
+    var stopping = new ArrayList<>(ways);
+    ways.forEach(way -> stopping.addAll(reachedFrom(way)));
+    var calledOtherwise =
+        methods.all().stream()
+            .filter(method -> !stopping.contains(method))
+            .flatMap(methods::calledBy)
+            .toList();
+    return reachedFrom(innermost.get(0)).stream()
+        .filter(method -> DOES_THE_WORK.matcher(method.name().name()).matches())
+        .filter(method -> takesOnlyOptions(method) && !calledOtherwise.contains(method))
+        .filter(method -> innermost.stream().allMatch(way -> reachedFrom(way).contains(method)))
+        .findFirst();
+  }
+
+  /** The other methods of the server that a method always calls, directly or not, nearest first. */
+  private List<MethodCode> reachedFrom(MethodCode way) {
+    var reached = new ArrayList<>(List.of(way));
+    for (var i = 0; i < reached.size(); i++) {
+      for (var called : methods.alwaysCalledBy(reached.get(i)).toList()) {
+        if (!reached.contains(called)) {
+          reached.add(called);
+        }
+      }
+    }
+    return reached.subList(1, reached.size());
+  }
+}
