@@ -222,7 +222,12 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   @Override
   public @Nullable Object each(Expr.Each expr, @Nullable Object it) {
     var of = value(expr.of(), it);
-    return of == null ? null : several.elements(of);
+    var inside = of == null ? null : several.elements(of);
+    // A capture that keeps all is several values already. If these are containers themselves,
+    // released profiles rely on [*] to go into them.
+    return inside == null && of instanceof ManyValues && expr.of() instanceof Expr.Name
+        ? of
+        : inside;
   }
 
   private @Nullable List<Object> elementsOf(Expr expr, @Nullable Object it) {
