@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that one profile has captured in this JVM. It holds all but plain values weakly, so
- * that the garbage collector can still take them. It distinguishes an object that is gone from one
- * that was never captured: only the latter says something about the server.
+ * The objects that one profile has captured in this JVM. It holds all but plain values weakly;
+ * {@link Retention} decides which of them are kept alive. It distinguishes an object that is gone
+ * from one that was never captured: only the latter says something about the server.
  *
  * <p>The server's threads fill it, in a few instructions; the agent's threads read it.
  */
@@ -60,7 +60,7 @@ public final class CapturedObjects {
     latest = reference;
     if (hook.meaning() == Meaning.STARTED) {
       if (hook.effect() == Effect.KEEP_FIRST && object != null) {
-        keepFirstThatRuns(hook.slot(), reference, object);
+        keepFirstThatRuns(hook.slot(), reference, new CapturedObject(object, hook, woven));
         return;
       }
       started = reference;
@@ -83,11 +83,11 @@ public final class CapturedObjects {
       } else {
         set.add(object);
         if (hook.meaning() == Meaning.STARTED) {
-          singles.put(hook.slot(), new CapturedObject(object));
+          singles.put(hook.slot(), new CapturedObject(object, hook, woven));
         }
       }
     } else if (effect == Effect.KEEP_LATEST || single(hook.slot()) == null) {
-      singles.put(hook.slot(), new CapturedObject(object));
+      singles.put(hook.slot(), new CapturedObject(object, hook, woven));
       if (effect == Effect.KEEP_LATEST) {
         unknown.remove(hook.slot());
       }
@@ -112,13 +112,13 @@ public final class CapturedObjects {
 
   /** The server that has started stays the server while it runs; a later one waits. */
   private synchronized void keepFirstThatRuns(
-      String slot, WeakReference<Class<?>> woven, Object server) {
+      String slot, WeakReference<Class<?>> woven, CapturedObject server) {
     var running = slot.equals(runningSlot) ? single(slot) : null;
     if (running == null) {
       runningSlot = slot;
       started = woven;
-      singles.put(slot, new CapturedObject(server));
-    } else if (running != server) {
+      singles.put(slot, server);
+    } else if (running != server.object()) {
       var line = succession == null ? new Succession() : succession;
       line.add(server, woven);
       succession = line;
@@ -224,6 +224,11 @@ public final class CapturedObjects {
   public @Nullable ClassLoader loader() {
     var woven = hostClass();
     return woven == null ? null : woven.getClassLoader();
+  }
+
+  /** The single objects by the names of their captures; a live view. */
+  Map<String, CapturedObject> singles() {
+    return singles;
   }
 
   private @Nullable Object single(String slot) {

@@ -193,7 +193,7 @@ public final class Readings {
   }
 
   /** Whether expressions are absent, or may be, because a captured object is gone. */
-  boolean dependsOnGoneObject(List<Expr> expressions) {
+  public boolean dependsOnGoneObject(List<Expr> expressions) {
     for (var capture : capturesIn(expressions)) {
       if (captured.isGone(capture)) {
         return true;

@@ -20,10 +20,11 @@ final class Succession {
 
   private final List<Waiting> line = new ArrayList<>();
 
-  void add(Object server, WeakReference<Class<?>> woven) {
+  void add(CapturedObject server, WeakReference<Class<?>> woven) {
     line.removeIf(each -> each.server.object() == null);
-    if (!contains(server)) {
-      line.add(new Waiting(new CapturedObject(server), woven));
+    var object = server.object();
+    if (object != null && !contains(object)) {
+      line.add(new Waiting(server, woven));
     }
   }
 

@@ -290,13 +290,16 @@ final class Dormant implements ClassFileTransformer, Runnable {
       ProtectionDomain domain,
       byte[] classFile)
       throws IllegalClassFormatException {
-    if (internalName == null
-        || (names != null && !names.contains(internalName) && !productListens(internalName))
-        // If a profile could hook the agent, it could read the endpoint's secret in the settings.
-        || loader == this.loader) {
+    // If a profile could hook the agent, it could read the endpoint's secret in the settings.
+    if (loader == this.loader) {
       return null;
     }
     ClassFileTransformer asked = watcher;
+    if (internalName == null
+        || (names != null && !names.contains(internalName) && !productListens(internalName))) {
+      // Without a name, the watcher only takes note of the class loader.
+      return asked == null ? null : asked.transform(loader, null, redefined, domain, classFile);
+    }
     if (asked == null) {
       asked = wakeUp();
     }

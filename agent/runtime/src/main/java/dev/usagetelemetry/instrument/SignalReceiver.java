@@ -66,6 +66,9 @@ public interface SignalReceiver {
   /** Reports a hook whose method exists, but would mislead it. It is among the unavailable too. */
   default void refused(Hook hook, Placement.Refused why) {}
 
+  /** The JVM is loading a class with this loader. Called for every class, so it must be cheap. */
+  default void loading(@Nullable ClassLoader loader) {}
+
   /** Whether to weave a class with which the JDK listens, now that it is being loaded. */
   default boolean needsListeners() {
     return false;

@@ -64,6 +64,7 @@ public final class Watcher
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] classFile) {
+    receiver.loading(loader);
     if (internalName == null) {
       return null;
     }

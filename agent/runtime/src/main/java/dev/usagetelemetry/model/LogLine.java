@@ -30,6 +30,9 @@ public enum LogLine {
   COLLECTION_ENDED(Form.NOTE, "nothing more is collected, since this collection ended on {DATE}"),
   NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),
   FIELDS_LEFT_OUT(Form.NOTE, "left out because they could not be read: {FIELDS}"),
+  FIELDS_LOST(
+      Form.NOTE,
+      "these fields are missing from now on, since the agent no longer has the objects that they are read from: {FIELDS}"),
   KEY_NOT_USED(Form.NOTE, "this server's pseudonymKey {PROBLEM}"),
   DEPRECATED_IN_USE(Form.NOTE, "this server uses a deprecated feature: {FEATURE}"),
   ADVISORIES(

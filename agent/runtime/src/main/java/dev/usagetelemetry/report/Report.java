@@ -17,13 +17,15 @@ import java.util.function.Predicate;
  *     {@code queues} or {@code configuration.maxThreads}
  * @param absent why other fields have no value; only if somebody has asked
  * @param deprecated what is in use, and no earlier message has found; for the log only
+ * @param lost the fields that this message is the first to lack because their object is gone
  */
 public record Report(
     Message message,
     Message withheld,
     Map<String, String> leftOut,
     Map<String, String> absent,
-    List<DeprecatedUse> deprecated) {
+    List<DeprecatedUse> deprecated,
+    List<String> lost) {
 
   /** Copies the maps, in their order. */
   public Report {
@@ -33,7 +35,7 @@ public record Report(
 
   /** A message that may be sent as a whole. */
   public Report(Message message, Map<String, String> leftOut, Map<String, String> absent) {
-    this(message, new Message(Map.of()), leftOut, absent, List.of());
+    this(message, new Message(Map.of()), leftOut, absent, List.of(), List.of());
   }
 
   /**
@@ -54,17 +56,18 @@ public record Report(
         message.with((key, part) -> split.apply(key, part).withheld()),
         leftOut,
         absent,
-        deprecated);
+        deprecated,
+        lost);
   }
 
   /** The same report, which also names what else is missing. */
   public Report alsoLeavingOut(Map<String, String> more) {
     var all = new LinkedHashMap<>(leftOut);
     all.putAll(more);
-    return new Report(message, withheld, all, absent, deprecated);
+    return new Report(message, withheld, all, absent, deprecated, lost);
   }
 
-  Report naming(List<DeprecatedUse> uses) {
-    return new Report(message, withheld, leftOut, absent, uses);
+  Report naming(List<DeprecatedUse> uses, List<String> lostFields) {
+    return new Report(message, withheld, leftOut, absent, uses, lostFields);
   }
 }

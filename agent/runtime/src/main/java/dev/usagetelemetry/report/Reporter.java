@@ -64,6 +64,7 @@ public final class Reporter {
   private final SwallowedErrors swallowed;
 
   private final DeprecatedFeatures deprecated = new DeprecatedFeatures();
+  private final LostFields lost = new LostFields();
   private boolean hasLoadedLibraries;
 
   private volatile Value.Version version = Value.Version.MASK;
@@ -171,7 +172,14 @@ public final class Reporter {
       }
       var report = new Report(message, leftOut, absent);
       return occasion == Occasion.MESSAGE
-          ? report.naming(deprecated.newIn(entries(others), parts))
+          ? report.naming(
+              deprecated.newIn(entries(others), parts),
+              lost.newIn(
+                  entries(others),
+                  parts,
+                  (key, field) ->
+                      readingsFor(key, own, others)
+                          .dependsOnGoneObject(field.source().expressions())))
           : report;
     }
   }
@@ -310,19 +318,22 @@ public final class Reporter {
     var all = new LinkedHashMap<String, Callable<PartResult>>();
     entries.forEach(
         (key, entry) -> {
-          var component =
-              others.stream()
-                  .filter(
-                      other ->
-                          other.addsSections()
-                              && other.profile().additionsTo(profile).containsKey(key))
-                  .findFirst();
-          var readings = component.map(Embedded::readings).orElse(own);
+          var readings = readingsFor(key, own, others);
           var gate = new Gate(readings, pseudonyms);
           Function<Field, String> whyAbsent = explains ? new Absence(readings)::why : null;
           all.put(key, () -> PartResult.read(key, entry, gate, whyAbsent, swallowed));
         });
     return all;
+  }
+
+  /** The readings of the component that adds this key to the message, or else the server's own. */
+  private Readings readingsFor(String key, Readings own, List<Embedded> others) {
+    return others.stream()
+        .filter(
+            other -> other.addsSections() && other.profile().additionsTo(profile).containsKey(key))
+        .findFirst()
+        .map(Embedded::readings)
+        .orElse(own);
   }
 
   /** How to read each part of a message. */

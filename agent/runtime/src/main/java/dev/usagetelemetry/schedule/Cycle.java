@@ -96,6 +96,9 @@ final class Cycle {
     if (!report.leftOut().isEmpty()) {
       log.info(LogLine.FIELDS_LEFT_OUT.with(reasons(report)));
     }
+    if (!report.lost().isEmpty()) {
+      log.info(LogLine.FIELDS_LOST.with(String.join(", ", report.lost())));
+    }
     for (var use : report.deprecated()) {
       log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
     }

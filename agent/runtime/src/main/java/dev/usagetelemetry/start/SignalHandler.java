@@ -4,6 +4,7 @@ import dev.usagetelemetry.attach.AnswerFile;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.bytecode.Obstacle;
 import dev.usagetelemetry.bytecode.Placement;
+import dev.usagetelemetry.capture.CustomLoaders;
 import dev.usagetelemetry.capture.HookedFields;
 import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.Modules;
@@ -14,6 +15,7 @@ import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.Tools;
 import dev.usagetelemetry.wiring.AgentContext;
+import dev.usagetelemetry.wiring.InstrumentedClasses;
 import dev.usagetelemetry.wiring.Telemetry;
 import java.io.IOException;
 import java.util.List;
@@ -30,6 +32,7 @@ final class SignalHandler implements SignalReceiver {
 
   private final AgentContext context;
   private final List<String> loadedAtRunTime;
+  private final CustomLoaders loaders;
 
   private @Nullable Thread thread;
   private volatile @Nullable Telemetry telemetry;
@@ -37,6 +40,16 @@ final class SignalHandler implements SignalReceiver {
   SignalHandler(AgentContext context, List<String> loadedAtRunTime) {
     this.context = context;
     this.loadedAtRunTime = loadedAtRunTime;
+    this.loaders = new CustomLoaders(new InstrumentedClasses(context.instrumentation()));
+  }
+
+  @Override
+  public void loading(@Nullable ClassLoader loader) {
+    if (loaders.add(loader)) {
+      for (var server : context.servers().values()) {
+        server.retention().releaseAllButTheServer();
+      }
+    }
   }
 
   @Override
@@ -174,6 +187,7 @@ final class SignalHandler implements SignalReceiver {
         server.recordStarters(new Throwable().getStackTrace());
       }
       var isNew = !server.isRunning();
+      server.retention().serverRuns(loaders);
       server.started();
       wake();
       if (isNew) {
@@ -181,9 +195,19 @@ final class SignalHandler implements SignalReceiver {
       }
     } else if (hook.capturesConfiguration()) {
       askForConsent();
-    } else if (hook.meaning() == Hook.Meaning.STOPPING
-        && !server.captured().runsAfterStopOf(taken)) {
+    } else if (hook.meaning() == Hook.Meaning.STOPPING) {
+      stop(server, taken);
+    } else if (hook.effect() != Hook.Effect.KEEP_ALL && hook.effect() != Hook.Effect.DROP) {
+      server.retention().update(hook.slot(), loaders);
+    }
+  }
+
+  private void stop(Server server, @Nullable Object stopping) {
+    if (server.captured().runsAfterStopOf(stopping)) {
+      server.retention().serverRuns(loaders);
+    } else {
       server.stopping();
+      server.retention().serverStopped();
     }
   }
 

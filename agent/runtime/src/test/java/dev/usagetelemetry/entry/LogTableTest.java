@@ -147,6 +147,10 @@ class LogTableTest {
                   + "the profile and the problem: the class of an exception, a wrong type, or a "
                   + "timeout. `capture NAME (this version does not have it)`: the server does not "
                   + "have the method that the profile hooks");
+      case FIELDS_LOST ->
+          inLog(
+              "the garbage collector has taken [a captured object](profile-reference.md#capture), or "
+                  + "a capture has more than 100,000 objects. Each field is named once");
       case MORE_NOTICES ->
           inLog(
               "the log has at most four notices about components and libraries, the most severe first");

@@ -116,7 +116,8 @@ class TelemetryLoopTest {
           reported.add(ticker.now());
           Optional.ofNullable(mishaps.poll()).ifPresent(Runnable::run);
           var message = new Message(Map.of("a", new Value.Count(1)));
-          return new Report(message, new Message(Map.of()), leftOut, Map.of(), deprecated);
+          return new Report(
+              message, new Message(Map.of()), leftOut, Map.of(), deprecated, List.of());
         }
 
         @Override

@@ -1,0 +1,125 @@
+package dev.usagetelemetry.it.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.CollectorJar;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The unedited draft of {@code init} gives true values for servers without a profile, also after a
+ * full garbage collection. Each program drops its server once it has started it.
+ */
+class DraftsIT {
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({
+    "StartLdap, com.unboundid:unboundid-ldapsdk:7.0.1,"
+        + " com.unboundid.ldap.listener.InMemoryDirectoryServer, /configuration/maxConnections, 37",
+    "StartSocketIo, com.corundumstudio.socketio:netty-socketio:2.0.11,"
+        + " com.corundumstudio.socketio.SocketIOServer, /configuration/workerThreads, 3",
+    "StartCoap, org.eclipse.californium:californium-core:3.12.1,"
+        + " org.eclipse.californium.core.CoapServer, /endpoints/count, 2"
+  })
+  void a_draft_gives_the_version_and_what_the_program_has_set(
+      String program, String artifact, String serverClass, String field, int value)
+      throws Exception {
+    var classPath = Artifacts.classPath(program, artifact);
+    var settings = "profiles=" + draft(serverClass, classPath) + ",";
+    try (var receiver = new Receiver();
+        var server =
+            command(program, classPath)
+                .agent(settings + QuickSettings.reportingTo(receiver))
+                .start()) {
+      receiver.awaitAny();
+      assertThat(server.tool("jcmd", server.pidOfJvm(), "GC.run"))
+          .contains("executed successfully");
+      receiver.awaitNext(any -> true);
+      var message = receiver.awaitNext(any -> true);
+
+      assertThat(message.at("/version").asString()).isEqualTo(artifact.replaceFirst(".*:", ""));
+      assertThat(message.at(field).asInt()).isEqualTo(value);
+      assertThat(message.toString()).doesNotContain("Port", "\"port");
+    }
+  }
+
+  @Test
+  void ftp_server_reports_the_same_values_before_and_after_a_collection_and_gets_its_page()
+      throws Exception {
+    var classPath = Artifacts.classPath("StartFtp", "org.apache.ftpserver:ftpserver-core:1.2.1");
+    var profile = draft("org.apache.ftpserver.impl.DefaultFtpServer", classPath);
+    var jar = directory.resolve("telemetry.jar");
+    AgentTool.in(directory).succeed("brand %s --profile %s --set company=Example", jar, profile);
+    var schema =
+        Files.writeString(
+            directory.resolve("schema.json"),
+            new AgentTool(directory, jar).succeed("dictionary %s --format json-schema", profile));
+    var id = Files.readString(profile).replaceFirst("(?s).*?\"id\": \"([^\"]+)\".*", "$1");
+
+    try (var collector = CollectorJar.start(directory, "--schema", id + "=" + schema);
+        var server =
+            command("StartFtp", classPath)
+                .keepingLedger()
+                .agent(jar, "first-report=PT2S,interval=PT2S,endpoint=" + collector.url() + id)
+                .start()) {
+      collector.awaitMessages(1);
+      assertThat(server.tool("jcmd", server.pidOfJvm(), "GC.run"))
+          .contains("executed successfully");
+      var before = sentBy(server).size();
+      Wait.until(() -> sentBy(server).size() >= before + 2);
+
+      var first = sentBy(server).get(0);
+      assertThat(first.at("/version").asString()).isEqualTo("1.2.1");
+      assertThat(first.at("/configuration/maxLogins").asInt()).isEqualTo(37);
+      assertThat(first.at("/listeners/count").asInt()).isEqualTo(1);
+      assertThat(sentBy(server)).containsOnly(first);
+      assertThat(server.console().split("\"maxLogins\": 37", -1)).hasSizeGreaterThan(before + 2);
+      assertThat(server.console()).containsOnlyOnce("Example collects usage data about");
+      assertThat(collector.figures().at("/products/0/charts").toString())
+          .contains("1.2.1", "configuration.maxLogins", "37");
+    }
+  }
+
+  /** The messages that the collector has taken, without their uptimes. */
+  private static List<JsonNode> sentBy(JavaProcess server) throws IOException {
+    return Files.readAllLines(server.ledger()).stream()
+        .map(Receiver::parse)
+        .filter(entry -> entry.at("/outcome").asString("").equals("sent"))
+        .<JsonNode>map(entry -> ((ObjectNode) entry.get("message")).without("uptime"))
+        .toList();
+  }
+
+  private Path draft(String serverClass, String classPath) throws IOException {
+    var tool = AgentTool.in(directory);
+    var draft = tool.succeed("init --class %s --classpath %s", serverClass, classPath);
+    var file = Files.writeString(directory.resolve("draft.json"), draft);
+    assertThat(tool.succeed("check %s --classpath %s", file, classPath)).contains("0 findings");
+    return file;
+  }
+
+  private JavaCommand command(String program, String classPath) throws IOException {
+    var source = "drafts/" + program + ".java";
+    var classes = ClientSources.compile(Built.jdk(), classPath, source, directory.resolve("main"));
+    return new JavaCommand(directory).main(classes + File.pathSeparator + classPath, program);
+  }
+}

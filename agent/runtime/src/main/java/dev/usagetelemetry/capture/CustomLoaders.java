@@ -1,0 +1,74 @@
+package dev.usagetelemetry.capture;
+
+import dev.usagetelemetry.model.JvmClasses;
+import java.lang.ref.WeakReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks whether this JVM has class loaders beside the JDK's and the agent's. Any such loader may
+ * be that of an application which is undeployed later. Only none, one and several are told apart:
+ * one is usually the server's own, as in an executable Spring Boot jar.
+ */
+public final class CustomLoaders {
+
+  private final JvmClasses jvm;
+  private final ClassLoader system = ClassLoader.getSystemClassLoader();
+  private final @Nullable ClassLoader platform = system.getParent();
+
+  private volatile @Nullable WeakReference<ClassLoader> first;
+  private volatile boolean areSeveral;
+  private volatile boolean hasSeenEarlierClasses;
+
+  /**
+   * @param jvm lists the classes that were loaded before the agent began to watch
+   */
+  public CustomLoaders(JvmClasses jvm) {
+    this.jvm = jvm;
+  }
+
+  /**
+   * Notes the loader of a class. Called for each class that the JVM loads, so the usual case takes
+   * no lock.
+   *
+   * @return whether it is the first or the second custom loader
+   */
+  public boolean add(@Nullable ClassLoader loader) {
+    return loader != null && !areSeveral && isCustom(loader) && !isFirst(loader) && addNew(loader);
+  }
+
+  private synchronized boolean addNew(ClassLoader loader) {
+    if (first == null) {
+      first = new WeakReference<>(loader);
+    } else if (!isFirst(loader)) {
+      areSeveral = true;
+    }
+    return true;
+  }
+
+  /** Whether no custom loader exists, apart from the one that has defined this class. */
+  boolean areOnlyThatOf(Class<?> type) {
+    if (!hasSeenEarlierClasses && !areSeveral) {
+      for (var loaded : jvm.loaded()) {
+        add(loaded.getClassLoader());
+      }
+      hasSeenEarlierClasses = true;
+    }
+    return !areSeveral && (first == null || isFirst(type.getClassLoader()));
+  }
+
+  private boolean isFirst(@Nullable ClassLoader loader) {
+    var known = first;
+    return loader != null && known != null && known.get() == loader;
+  }
+
+  /** The JDK makes loaders of its own for reflection, and each copy of the agent has one. */
+  private boolean isCustom(ClassLoader loader) {
+    if (loader == system || loader == platform) {
+      return false;
+    }
+    var name = loader.getClass().getName();
+    return !name.startsWith("jdk.internal.reflect.")
+        && !name.startsWith("sun.reflect.")
+        && !name.equals("dev.usagetelemetry.entry.IsolatedLoader");
+  }
+}

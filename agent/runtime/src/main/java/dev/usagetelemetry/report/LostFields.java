@@ -1,0 +1,53 @@
+package dev.usagetelemetry.report;
+
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Profile;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/**
+ * Finds the fields that a message lacks because a captured object is gone, and remembers them, so
+ * that the log names each field once.
+ */
+final class LostFields {
+
+  private final Set<String> named = new HashSet<>();
+
+  /**
+   * The names of the fields that no earlier message has lacked for this reason.
+   *
+   * @param parts the values that were read for the message
+   * @param needsGoneObject tests a field, given the key of the message that has it
+   */
+  List<String> newIn(
+      Map<String, Profile.Entry> entries,
+      Map<String, MessagePart> parts,
+      BiPredicate<String, Field> needsGoneObject) {
+    var lost = new ArrayList<String>();
+    entries.forEach(
+        (key, entry) -> {
+          if (entry instanceof Profile.Section section) {
+            var present =
+                parts.get(key) instanceof MessagePart.Section read
+                    ? read.fields().keySet()
+                    : Set.<String>of();
+            section
+                .fields()
+                .forEach(
+                    (name, field) -> {
+                      if (!present.contains(name) && needsGoneObject.test(key, field)) {
+                        lost.add(key + "." + name);
+                      }
+                    });
+          } else if (!parts.containsKey(key) && needsGoneObject.test(key, (Field) entry)) {
+            lost.add(key);
+          }
+        });
+    lost.removeIf(name -> !named.add(name));
+    return lost;
+  }
+}
