@@ -267,7 +267,9 @@ class PreviewIT {
         .containsOnlyOnce("configuration.failing")
         .contains("configuration.never: server.never() has no value")
         .contains("configuration.late: it had no value yet", "cluster: it had no value yet")
-        .doesNotContain("configuration.early", "cluster.leaderId");
+        .containsSubsequence("In this message, but missing", "configuration.early: ")
+        .containsOnlyOnce("configuration.early")
+        .doesNotContain("cluster.leaderId");
   }
 
   @Test

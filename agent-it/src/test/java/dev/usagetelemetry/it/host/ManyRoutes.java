@@ -20,6 +20,11 @@ public record ManyRoutes(Path directory, int routes) {
   /** With it, the names of a thousand hooked classes do not fit into one constant. */
   private static final String PACKAGE = "com.example.shop.backend.controllers.generated.routes";
 
+  public static final String MAIN_CLASS = PACKAGE + ".Shop";
+
+  /** The subclass that a customer has added, in the folder {@code customer}. */
+  public static final String CUSTOMERS_CLASS_FILE = PACKAGE.replace('.', '/') + "/Secret.class";
+
   private static final String PROFILE =
       """
       { "id": "shop", "product": "Shop",
@@ -77,7 +82,7 @@ public record ManyRoutes(Path directory, int routes) {
             shop.classes().toString(),
             source.toString())
         .succeed();
-    var secret = PACKAGE.replace('.', '/') + "/Secret.class";
+    var secret = CUSTOMERS_CLASS_FILE;
     Files.createDirectories(shop.ofTheCustomer().resolve(secret).getParent());
     Files.move(shop.classes().resolve(secret), shop.ofTheCustomer().resolve(secret));
     Files.writeString(shop.profile(), PROFILE.replace("PACKAGE", PACKAGE));
@@ -103,7 +108,7 @@ public record ManyRoutes(Path directory, int routes) {
   /** The server ends with its standard input. */
   public JavaCommand command() {
     var classPath = classes() + File.pathSeparator + ofTheCustomer();
-    return new JavaCommand(directory).main(classPath, PACKAGE + ".Shop", Integer.toString(routes));
+    return new JavaCommand(directory).main(classPath, MAIN_CLASS, Integer.toString(routes));
   }
 
   private Path ofTheCustomer() {

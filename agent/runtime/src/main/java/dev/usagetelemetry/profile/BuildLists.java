@@ -18,7 +18,8 @@ public final class BuildLists {
     if (phrase.text().startsWith(SUBTYPES) || phrase.text().contains(" of " + METHODS)) {
       throw phrase.error(
           "this list is made from your class files: give --classpath to check, dictionary or"
-              + " brand. A server and --diff need the jar that brand writes");
+              + " brand, or try it with preview -- COMMAND. A server and --diff need the jar that"
+              + " brand writes");
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads an operator's profiles in premain, so that mistakes are reported at once. */
-final class OperatorsProfiles {
+public final class OperatorsProfiles {
 
   /** In bytes; the longest of ours has 13 KiB. */
   private static final int LONGEST = 1024 * 1024;
@@ -45,7 +45,8 @@ final class OperatorsProfiles {
     return profiles;
   }
 
-  private static List<File> files(List<File> given) throws BadSetting {
+  /** The files of the profiles, with each folder replaced by the profiles in it. */
+  public static List<File> files(List<File> given) throws BadSetting {
     var files = new ArrayList<File>();
     for (var file : given) {
       var inside = file.listFiles();

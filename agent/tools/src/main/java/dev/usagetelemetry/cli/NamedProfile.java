@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A profile that the user has named, by the id of a built-in one or as a file.
@@ -71,6 +72,23 @@ public record NamedProfile(
     } catch (ProfileException problem) {
       throw new Command.Failed(problem.messageIn(name), problem);
     }
+  }
+
+  /** Whether a file is a profile that asks for a list of subtypes or methods. */
+  public static boolean asksForLists(String file) {
+    var isAsked = new AtomicBoolean();
+    var maker =
+        new ListMaker(
+            () -> {
+              isAsked.set(true);
+              return List.of();
+            });
+    try {
+      maker.withLists(JsoncReader.read(inFile(file)));
+    } catch (ProfileException | Command.Failed reportedWhenItIsRead) {
+      // The answer covers the part before the mistake.
+    }
+    return isAsked.get();
   }
 
   private static ClassFiles classesIn(List<Path> places) {

@@ -7,8 +7,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Says why a message in a ledger lacks fields. Only the server can tell, and for that it makes a
- * second message, in which a value may have come or gone, such as a newly elected leader.
+ * Says why a trial's message lacks fields, and which of its fields later messages will lack. Only
+ * the server can tell, so it is asked for a second message, which it makes after a garbage
+ * collection.
  */
 final class AbsentFields {
 
@@ -19,14 +20,18 @@ final class AbsentFields {
   /**
    * The reasons, by the names of the fields.
    *
-   * @param entry of the ledger
+   * @param entry the first message, as the ledger has it
    * @param later the server's answer to {@code preview}
    */
   static ObjectNode of(JsonNode entry, JsonNode later) {
     var reasons = JsonNodeFactory.instance.objectNode();
     later.path("absent").forEachEntry(reasons::set);
     var shown = entry.path("message");
-    reasons.remove(onlyIn(shown, later.path("message")));
+    for (var name : onlyIn(shown, later.path("message"))) {
+      if (later.path("leftOut").has(name)) {
+        reasons.set(name, later.path("leftOut").get(name));
+      }
+    }
     for (var name : onlyIn(later.path("message"), shown)) {
       var section = name.split("\\.", 2)[0];
       // One line is enough for a section that is missing as a whole.
@@ -35,6 +40,11 @@ final class AbsentFields {
       }
     }
     return reasons;
+  }
+
+  /** Whether a message has a section, or a field such as {@code queues.count}. */
+  static boolean isIn(JsonNode message, String name) {
+    return !message.at("/" + name.replace('.', '/')).isMissingNode();
   }
 
   /** The sections and fields of one message that the other lacks. */

@@ -47,6 +47,9 @@ final class Attachment {
     }
     try (var place = AnswerInbox.of(pid)) {
       Progress.show("Asking process " + pid);
+      if (!question.equals("status")) {
+        RemoteJvm.collectGarbageIfTheAgentCannot(pid);
+      }
       load("?" + question + ":" + place.remotePath());
       Progress.done();
       var text = place.answer();

@@ -114,9 +114,16 @@ public final class PreviewCommand extends Command {
             .at("/absent")
             .propertyStream()
             .collect(partitioningBy(each -> each.getKey().startsWith(Absence.OPERAND)));
+    var areShown =
+        areOperands.getOrDefault(false, List.of()).stream()
+            .collect(
+                partitioningBy(each -> AbsentFields.isIn(answer.at("/message"), each.getKey())));
     list(
         "Absent, since they have no value that can be used:",
-        areOperands.getOrDefault(false, List.of()));
+        areShown.getOrDefault(false, List.of()));
+    list(
+        "In this message, but missing from a second one, made after a garbage collection:",
+        areShown.getOrDefault(true, List.of()));
     list(
         "Skipped parts of expressions. Their fields may still have a value:",
         areOperands.getOrDefault(true, List.of()));

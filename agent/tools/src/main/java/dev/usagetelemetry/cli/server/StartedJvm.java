@@ -125,7 +125,7 @@ record StartedJvm(
   }
 
   /** Splits a variable as the JVM does. */
-  private static List<String> words(String options) {
+  static List<String> words(String options) {
     return QUOTED_WORD
         .matcher(options)
         .results()

@@ -106,7 +106,8 @@ final class Trial implements AutoCloseable {
     return hasLeftProcesses;
   }
 
-  private void say(String line) {
+  /** Prints a remark for the user. */
+  void say(String line) {
     Progress.done();
     remarks.println(ShownText.printable(line));
   }

@@ -50,7 +50,8 @@ final class TrialRun {
    * @throws Command.Failed when the command cannot be run, or no server has started
    */
   static JsonNode run(Trial trial, String agent) throws IOException, InterruptedException {
-    var run = new TrialRun(trial, agent, Files.createTempDirectory("usage-telemetry-preview"));
+    var folder = Files.createTempDirectory("usage-telemetry-preview");
+    var run = new TrialRun(trial, TrialProfiles.agentOption(trial, agent, folder), folder);
     var message = run.message();
     run.clear();
     return message;
@@ -135,13 +136,13 @@ final class TrialRun {
     answer.put("state", AgentState.STARTED.token());
     answer.set("message", entry.at("/message"));
     answer.set("leftOut", entry.has("leftOut") ? entry.get("leftOut") : none);
-    answer.set(
-        "absent",
-        search.answers("preview").stream()
-            .filter(each -> each.has("absent"))
-            .findFirst()
-            .map(each -> AbsentFields.of(entry, each))
-            .orElse(none));
+    var later = search.answers("preview").stream().filter(each -> each.has("absent")).findFirst();
+    answer.set("absent", later.map(each -> AbsentFields.of(entry, each)).orElse(none));
+    if (later.isEmpty()) {
+      trial.say(
+          "The server could not be asked for a second message, so it is unknown which fields are"
+              + " absent, and whether later messages will have all of these.");
+    }
     return answer;
   }
 

@@ -71,7 +71,8 @@ public final class VerifyCommand extends Command {
     var time = Duration.ofSeconds(seconds);
     var strace = SystemCallLog.isStraceAvailable();
     var ledger = folder.resolve("ledger.json");
-    var runs = new VerifyRuns(trial, new TrialSettings(OwnJar.option(), ledger), folder);
+    var agent = TrialProfiles.agentOption(trial, OwnJar.option(), folder);
+    var runs = new VerifyRuns(trial, new TrialSettings(agent, ledger), folder);
     // Not under strace, which would hide that there is no such program.
     Progress.show("Running without the agent");
     var first = runs.without("without", false, time);

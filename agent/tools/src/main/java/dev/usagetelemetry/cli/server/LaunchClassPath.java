@@ -1,0 +1,130 @@
+package dev.usagetelemetry.cli.server;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+
+/** Finds the jars and folders from which a JVM loads its classes. */
+final class LaunchClassPath {
+
+  private static final Set<String> PATH_OPTIONS =
+      Set.of("-cp", "-classpath", "--class-path", "-p", "--module-path");
+
+  private LaunchClassPath() {}
+
+  /**
+   * The existing places that the arguments of {@code java} name, or else its variable CLASSPATH.
+   *
+   * @param directory the JVM's working directory
+   */
+  static List<Path> named(List<String> arguments, Map<String, String> variables, Path directory) {
+    var words = arguments.stream().flatMap(word -> expanded(word, directory)).toList();
+    var places = new LinkedHashSet<Path>();
+    for (var i = 0; i + 1 < words.size(); i++) {
+      if (PATH_OPTIONS.contains(words.get(i))) {
+        places.addAll(entriesOf(words.get(i + 1), directory));
+      } else if (words.get(i).equals("-jar")) {
+        places.addAll(entriesOf(words.get(i + 1), directory));
+        break;
+      }
+    }
+    if (places.isEmpty()) {
+      places.addAll(entriesOf(variables.getOrDefault("CLASSPATH", ""), directory));
+    }
+    List.copyOf(places).forEach(jar -> places.addAll(inManifestOf(jar)));
+    return places.stream().filter(Files::exists).toList();
+  }
+
+  /**
+   * The places of a running JVM, as far as Linux shows them. A launcher such as Tomcat's loads jars
+   * that no argument names, and opens them one by one. So this includes every jar that is in a
+   * folder with such an open jar.
+   */
+  static List<Path> of(ProcessFiles jvm) {
+    try {
+      var directory = jvm.path("cwd").toRealPath();
+      var named = named(jvm.commandLine(), jvm.variables().orElse(Map.of()), directory);
+      var jdk = jvm.path("exe").toRealPath().resolve("../..").normalize();
+      var places = new LinkedHashSet<>(named);
+      for (var descriptor : filesIn(jvm.path("fd"))) {
+        var file = Files.readSymbolicLink(descriptor);
+        if (isJar(file) && !file.startsWith(jdk) && named.stream().noneMatch(file::startsWith)) {
+          filesIn(file.resolveSibling(".").normalize()).stream()
+              .filter(LaunchClassPath::isJar)
+              .forEach(places::add);
+        }
+      }
+      return List.copyOf(places);
+    } catch (IOException goneOrNotShown) {
+      return List.of();
+    }
+  }
+
+  /** Replaces {@code @file} by its words, and splits {@code --option=value}. */
+  private static Stream<String> expanded(String word, Path directory) {
+    var words = List.of(word);
+    if (word.startsWith("@")) {
+      try {
+        words = StartedJvm.words(Files.readString(directory.resolve(word.substring(1))));
+      } catch (IOException | InvalidPathException noArgumentFile) {
+        // The word is an argument of the program.
+      }
+    }
+    return words.stream()
+        .flatMap(each -> each.startsWith("--") ? Stream.of(each.split("=", 2)) : Stream.of(each));
+  }
+
+  private static List<Path> entriesOf(String classPath, Path directory) {
+    var entries = new ArrayList<Path>();
+    for (var entry : classPath.split(File.pathSeparator, -1)) {
+      try {
+        if (!entry.isEmpty()) {
+          entries.add(directory.resolve(entry.replaceFirst("\\*$", "")).normalize());
+        }
+      } catch (InvalidPathException noPath) {
+        // The option is one of the program's, such as -p for a port.
+      }
+    }
+    return entries;
+  }
+
+  private static List<Path> inManifestOf(Path jar) {
+    try (var file = new JarFile(jar.toFile())) {
+      var manifest = file.getManifest();
+      var entries =
+          manifest == null
+              ? null
+              : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+      return entries == null || entries.isBlank()
+          ? List.of()
+          : Stream.of(entries.strip().split("\\s+", -1))
+              .map(entry -> jar.toUri().resolve(URI.create(entry)))
+              .filter(address -> "file".equals(address.getScheme()))
+              .map(Path::of)
+              .toList();
+    } catch (IOException | IllegalArgumentException noJar) {
+      return List.of();
+    }
+  }
+
+  private static List<Path> filesIn(Path folder) throws IOException {
+    try (var files = Files.list(folder)) {
+      return files.sorted().toList();
+    }
+  }
+
+  private static boolean isJar(Path file) {
+    return file.toString().endsWith(".jar");
+  }
+}

@@ -1,0 +1,168 @@
+package dev.usagetelemetry.cli.server;
+
+import dev.usagetelemetry.cli.Command;
+import dev.usagetelemetry.cli.NamedProfile;
+import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.recognize.OperatorsProfiles;
+import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.Brand;
+import dev.usagetelemetry.settings.ProcessValues;
+import dev.usagetelemetry.settings.Settings;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a trial run with a profile that asks for a list of subtypes or methods. The agent reads only
+ * finished lists, so this class makes them as {@code brand} would, from the classes that the
+ * command runs.
+ */
+final class TrialProfiles {
+
+  /** A JVM that has opened no further jar for this long is not expected to open more. */
+  private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
+
+  private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(3);
+
+  private final Trial trial;
+  private final String agent;
+  private final Path folder;
+  private final List<File> files;
+
+  /** The profiles that ask for lists, once these are made. */
+  private final Map<File, NamedProfile> finished = new HashMap<>();
+
+  private List<Path> lastClassPath = List.of();
+  private long lastChangeNanos;
+  private Command.@Nullable Failed lastFailure;
+
+  private TrialProfiles(Trial trial, String agent, Path folder) {
+    this.trial = trial;
+    this.agent = agent;
+    this.folder = folder;
+    this.files = profilesOf(trial.command());
+  }
+
+  /**
+   * The JVM option that attaches the agent. It names finished copies of the user's profiles if any
+   * of them asks for a list.
+   *
+   * @param agent that option without arguments
+   * @param folder receives these copies
+   * @throws Command.Failed if a list cannot be made
+   */
+  static String agentOption(Trial trial, String agent, Path folder)
+      throws IOException, InterruptedException {
+    var profiles = new TrialProfiles(trial, agent, folder);
+    return profiles.files.stream().anyMatch(TrialProfiles::asksForLists)
+        ? agent + "=profiles=" + profiles.writeCopies()
+        : agent;
+  }
+
+  private static boolean asksForLists(File profile) {
+    return NamedProfile.asksForLists(profile.getPath());
+  }
+
+  private static List<File> profilesOf(TypedCommand command) {
+    var properties = new HashMap<String, String>();
+    for (var word : command.words()) {
+      if (word.startsWith("-Dusage.telemetry.") && word.contains("=")) {
+        var equals = word.indexOf('=');
+        properties.put(word.substring("-D".length(), equals), word.substring(equals + 1));
+      }
+    }
+    try {
+      var settings = Settings.read(null, new ProcessValues.OfThisProcess(properties), Brand.read());
+      return OperatorsProfiles.files(settings.profiles());
+    } catch (BadSetting reportedByTheAgent) {
+      return List.of();
+    }
+  }
+
+  /** Returns the value for the setting {@code profiles}. */
+  private String writeCopies() throws IOException, InterruptedException {
+    var words = trial.command().words();
+    if (!makeLists(LaunchClassPath.named(words, System.getenv(), Path.of("").toAbsolutePath()))) {
+      makeListsFromRunningJvm();
+    }
+    var paths = new ArrayList<String>();
+    for (var file : files) {
+      var profile = finished.get(file);
+      var path = file.toPath().toAbsolutePath();
+      if (profile != null) {
+        profile.notes().forEach(note -> trial.say(file + ": " + note));
+        path = Files.writeString(folder.resolve(paths.size() + ".json"), profile.text());
+      }
+      paths.add(path.toString());
+    }
+    return String.join(File.pathSeparator, paths);
+  }
+
+  /** Returns whether all lists could be made from this class path. */
+  private boolean makeLists(List<Path> classPath) {
+    if (classPath.isEmpty() || classPath.equals(lastClassPath)) {
+      return false;
+    }
+    lastClassPath = classPath;
+    try {
+      for (var file : files) {
+        if (asksForLists(file)) {
+          finished.put(file, NamedProfile.of(file.getPath(), List.of(classPath)));
+        }
+      }
+      return true;
+    } catch (Command.Failed notYet) {
+      finished.clear();
+      lastFailure = notYet;
+      return false;
+    } finally {
+      lastChangeNanos = System.nanoTime();
+    }
+  }
+
+  /** Only its JVM tells which jars a script uses, so this runs the command until they are known. */
+  private void makeListsFromRunningJvm() throws IOException, InterruptedException {
+    Progress.show("Starting the server once, to find its classes");
+    var builder = new ProcessBuilder(trial.command().words()).redirectErrorStream(true);
+    var output = folder.resolve("output.txt");
+    var process = trial.start(builder.redirectOutput(output.toFile()));
+    var settings = new TrialSettings(agent, folder.resolve("ledger.json"));
+    var search = new ServerSearch(process, settings, ServerSearch.Way.LEDGER);
+    lastChangeNanos = System.nanoTime();
+    try {
+      process.letRunUntil(() -> isDecided(process, search), PROBE_TIMEOUT);
+    } finally {
+      Progress.done();
+      process.end();
+    }
+    if (finished.isEmpty()) {
+      throw lastFailure != null
+          ? lastFailure
+          : new Command.Failed(
+              "the profile asks for a list, and the command has not shown the server's classes; its"
+                  + " output is in "
+                  + output
+                  + "\nGive the command that starts the JVM, with its class path.");
+    }
+  }
+
+  private boolean isDecided(StartedCommand process, ServerSearch search) {
+    search.look();
+    var classPath =
+        process.processes().stream()
+            .filter(StartedJvm::isJvm)
+            .flatMap(jvm -> LaunchClassPath.of(ProcessFiles.of(jvm)).stream())
+            .distinct()
+            .toList();
+    return makeLists(classPath)
+        || search.reasonToEnd().isPresent()
+        || (lastFailure != null && System.nanoTime() - lastChangeNanos > QUIET_PERIOD.toNanos());
+  }
+}
