@@ -85,6 +85,7 @@ class GuideWithOtherServersIT {
   /** These servers come as one jar, without a POM to build, and {@code preview} has run them. */
   private static boolean leadsToPage(FencedBlock block) {
     return block.isCommand()
+        && !VendorsGuideIT.isTheBuild(block)
         && !block.text().contains("mvn -q package")
         && !block.text().contains("dist");
   }

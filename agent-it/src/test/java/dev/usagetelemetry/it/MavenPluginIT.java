@@ -94,11 +94,16 @@ class MavenPluginIT {
     }
   }
 
+  /** Installs the two jars by hand, as scripts do that were written for 1.2.0. */
   static String installation() throws IOException {
-    return blocks("vendors.md", "sh")
-        .lines()
-        .filter(line -> line.contains("install:install-file"))
-        .collect(Collectors.joining("\n"));
+    var version =
+        blocks("vendors.md", "xml")
+            .replaceFirst("(?s).*plugin</artifactId>\\s*<version>([^<]+).*", "$1");
+    var command =
+        "mvn -q install:install-file -Dfile=%1$s.jar -DgroupId=dev.usagetelemetry -DartifactId=%1$s"
+            + " -Dversion=%2$s -Dpackaging=jar -DgeneratePom\n";
+    return command.formatted("usage-telemetry-agent", version)
+        + command.formatted("usage-telemetry-maven-plugin", version);
   }
 
   private static void writePom(VendorsProject project, String version, String configuration)

@@ -7,8 +7,10 @@ import dev.usagetelemetry.it.assertion.PrintedSchema;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Wait;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +27,21 @@ class VendorsGuideIT {
   static final Path GUIDE = Built.documents().resolve("vendors.md");
 
   @TempDir Path directory;
+  @TempDir Path checkout;
+
+  /** Whether a block of the guide runs in the checkout of this project. */
+  static boolean isTheBuild(FencedBlock block) {
+    return block.text().contains(" -am install ");
+  }
+
+  /** The jars under test must not be built again while other tests use them. */
+  private Path copyOfTheCheckout() throws IOException {
+    var copy =
+        "git -C \"$0\" ls-files -zco --exclude-standard | tar -cC \"$0\" --null -T - | tar -x";
+    var root = Built.documents().getParent().toString();
+    new JavaCommand(checkout).program(Path.of("/bin/bash"), "-c", copy, root).succeed();
+    return checkout;
+  }
 
   @Test
   void the_guide_leads_to_a_distribution_that_reports_and_to_its_page() throws Exception {
@@ -33,7 +50,9 @@ class VendorsGuideIT {
     try (var terminal =
         new Terminal(directory, Network.createIsolated(directory)).withOwnMavenRepository()) {
       for (var block : FencedBlock.in(GUIDE)) {
-        if (block.isCommand()) {
+        if (isTheBuild(block)) {
+          terminal.buildIn(copyOfTheCheckout(), block.text());
+        } else if (block.isCommand()) {
           printed = terminal.run(block.text());
           commands++;
         } else if (block.language().equals("jsonc")) {

@@ -10,6 +10,7 @@ import dev.usagetelemetry.it.process.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class Terminal implements AutoCloseable {
   private static final Map<String, String> SERVERS =
       Map.of(
           "collector.jar run ", "Listening on ",
+          "\"$COLLECTOR\" run ", "Listening on ",
           "agent.jar receive ", "Receiving at ",
           // The end of a message.
           "-javaagent:dist/", "\n}\n",
@@ -31,9 +33,12 @@ public final class Terminal implements AutoCloseable {
           "-jar my-server.jar", "\n}\n",
           "-jar job-server.jar", "\n}\n");
 
+  private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
+
   private final Path folder;
   private final Optional<Network> network;
   private final Map<String, JavaProcess> serving = new HashMap<>();
+  private final Map<String, String> variables = new HashMap<>();
   private Path mavenRepository = Path.of(System.getProperty("it.maven.repository"));
 
   /**
@@ -47,6 +52,17 @@ public final class Terminal implements AutoCloseable {
     this.network = network;
     Files.copy(Built.agent(), folder.resolve("usage-telemetry-agent.jar"));
     Files.createSymbolicLink(folder.resolve("usage-telemetry-collector.jar"), Built.collector());
+    variables.put("AGENT", folder.resolve("usage-telemetry-agent.jar").toString());
+    variables.put("COLLECTOR", folder.resolve("usage-telemetry-collector.jar").toString());
+  }
+
+  /** Runs commands in another folder, and keeps the paths of the two jars that they export. */
+  public void buildIn(Path checkout, String commands) throws IOException {
+    var printing = commands + "\nprintf '\\n%s' \"$AGENT\" \"$COLLECTOR\"";
+    var lines =
+        shell(checkout, printing).waitingUpTo(BUILD_TIMEOUT).succeed().out().split("\n", -1);
+    variables.put("AGENT", lines[lines.length - 2]);
+    variables.put("COLLECTOR", lines[lines.length - 1]);
   }
 
   /**
@@ -94,6 +110,10 @@ public final class Terminal implements AutoCloseable {
   }
 
   private JavaCommand shell(String commands) {
+    return shell(folder, commands);
+  }
+
+  private JavaCommand shell(Path directory, String commands) {
     var path =
         System.getProperty("it.maven.home")
             + "/bin:"
@@ -101,11 +121,12 @@ public final class Terminal implements AutoCloseable {
             + "/bin:"
             + System.getenv("PATH");
     var shell =
-        new JavaCommand(folder)
+        new JavaCommand(directory)
             .program(Path.of("/bin/bash"), "-e", "-c", commands)
             .variable("PATH", path)
             .variable("JAVA_HOME", Built.jdk().toString())
             .withQuickJvms();
+    variables.forEach(shell::variable);
     // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
     return commands.startsWith("mvn ")
         ? shell
