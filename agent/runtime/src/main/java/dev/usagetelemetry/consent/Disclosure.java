@@ -1,9 +1,7 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogLine;
-import java.util.Optional;
 
 /**
  * The text that the agent shows once the server has started: a heading, a rule and three sentences.
@@ -43,7 +41,7 @@ public final class Disclosure {
   }
 
   /** The text for a state. Lines are separated by {@code \n}, without a final line end. */
-  public static String text(Identity identity, Optional<IdLifetime> ids, Consent consent) {
+  public static String text(Identity identity, Ids ids, Consent consent) {
     // Each instanceof loads a class while the server is starting, so the usual cases come first.
     if (consent instanceof Consent.Granted granted) {
       return granted.explicitOptIn().isPresent()
@@ -87,7 +85,7 @@ public final class Disclosure {
         : identity.moreInformation();
   }
 
-  private static String will(Identity identity, Optional<IdLifetime> ids) {
+  private static String will(Identity identity, Ids ids) {
     return capitalized(identity.company())
         + " collects "
         + data(identity)
@@ -100,7 +98,7 @@ public final class Disclosure {
    * "anonymous" instead: if ids last, two messages show whether they are from one server, and most
    * servers are the only ones with their exact sizes.
    */
-  private static String promise(Identity identity, Optional<IdLifetime> ids) {
+  private static String promise(Identity identity, Ids ids) {
     var names =
         identity.service().isEmpty()
             ? " It holds no names"
@@ -111,14 +109,12 @@ public final class Disclosure {
         + (identity.until().isEmpty() ? "" : " This ends on " + identity.until() + ".");
   }
 
-  private static String addressesAnd(Optional<IdLifetime> ids) {
-    var change = " and no addresses, and its ids change ";
-    if (ids.isEmpty()) {
-      return ", no addresses and no ids.";
-    } else if (ids.get().longest() == Ids.PROCESS) {
-      return change + "at each start.";
-    }
-    return change + (ids.get() == IdLifetime.PERIOD ? "every 90 days." : "at least every 90 days.");
+  /** "At least", since ids change at each start if the cluster has no usable key. */
+  private static String addressesAnd(Ids ids) {
+    return ids == Ids.NONE
+        ? ", no addresses and no ids."
+        : " and no addresses, and its ids change "
+            + (ids == Ids.PROCESS ? "at each start." : "at least every 90 days.");
   }
 
   private static String data(Identity identity) {
@@ -162,14 +158,14 @@ public final class Disclosure {
   private static final class AskingFirst {
     private AskingFirst() {}
 
-    static String asking(Identity identity, Optional<IdLifetime> ids, Consent.NotOptedIn not) {
+    static String asking(Identity identity, Ids ids, Consent.NotOptedIn not) {
       var declinedBy = not.answer().declinedBy();
       return declinedBy != null && declinedBy.isByVariable()
           ? line(identity, "nothing is sent, " + not.because())
           : block(identity, would(identity, ids), question(not));
     }
 
-    private static String would(Identity identity, Optional<IdLifetime> ids) {
+    private static String would(Identity identity, Ids ids) {
       return capitalized(identity.company())
           + " would like to collect "
           + data(identity)
@@ -189,7 +185,7 @@ public final class Disclosure {
               : ", or to " + fields + " to share today's fields and no later ones.");
     }
 
-    static String optedIn(Identity identity, Optional<IdLifetime> ids, OptIn.Yes yes) {
+    static String optedIn(Identity identity, Ids ids, OptIn.Yes yes) {
       return yes.isByVariable()
           ? line(
               identity,

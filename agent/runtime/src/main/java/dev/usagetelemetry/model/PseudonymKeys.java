@@ -46,7 +46,7 @@ public final class PseudonymKeys {
     return key.getBytes(StandardCharsets.UTF_8).length < SHORTEST_KEY_BYTES;
   }
 
-  /** A key may wrap its UUID, as {@code urn:uuid:} does. A start cannot afford a regex. */
+  /** A key may wrap its UUID, as {@code urn:uuid:} does. */
   private static String withoutNameBasedUuids(String key) {
     var rest = new StringBuilder();
     var at = 0;

@@ -42,6 +42,7 @@ final class Cycle {
   private final List<CycleListener> listeners;
   private final SwallowedErrors swallowed;
   private boolean hasLoggedEnd;
+  private boolean hasNamedRefusedKey;
 
   Cycle(
       MessageSender sender,
@@ -71,6 +72,7 @@ final class Cycle {
       return;
     }
     Report whole = sender.report();
+    Optional<String> keyRefusal = hasNamedRefusedKey ? Optional.empty() : sender.keyRefusal();
     if (!pause.until(ticker.nanos())) {
       // The values may be those of a half-stopped server, and a ledger would send them later.
       return;
@@ -98,6 +100,9 @@ final class Cycle {
     }
     if (!report.lost().isEmpty()) {
       log.info(LogLine.FIELDS_LOST.with(String.join(", ", report.lost())));
+    }
+    if (keyRefusal.isPresent()) {
+      hasNamedRefusedKey = log.info(LogLine.KEY_NOT_USED.with(keyRefusal.get()));
     }
     for (var use : report.deprecated()) {
       log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.schedule;
 
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.model.IdLifetime;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Report;
@@ -23,8 +23,13 @@ public interface MessageSender {
     return consent();
   }
 
-  /** How long the ids of a message would last now; empty without ids. May read the server's key. */
-  Optional<IdLifetime> ids() throws IOException;
+  /** The longest that the ids in this server's messages can last. Reads nothing from the server. */
+  Ids ids() throws IOException;
+
+  /** Reads the server's {@code pseudonymKey}, and returns why it is refused, if it is. */
+  default Optional<String> keyRefusal() throws IOException {
+    return Optional.empty();
+  }
 
   /** Reads the server. */
   Report report() throws Exception;

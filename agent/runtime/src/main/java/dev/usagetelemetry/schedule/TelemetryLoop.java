@@ -4,8 +4,6 @@ import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.logging.TelemetryLog;
-import dev.usagetelemetry.model.IdLifetime;
-import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogLine;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,11 +51,6 @@ public final class TelemetryLoop implements Runnable {
 
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
-
-  /** What the disclosure has said about ids. */
-  private Ids disclosedIds = Ids.NONE;
-
-  private boolean hasNamedRefusedKey;
 
   /** When the loop last looked for deprecated features, in nanoseconds of the ticker. */
   private long lastLook;
@@ -142,23 +135,10 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
-  /** Ids can come to last longer than disclosed, as when a component joins a cluster. */
-  private void discloseIfDue() throws IOException {
-    var ids = sender.ids();
-    var longest = ids.isPresent() ? ids.get().longest() : Ids.NONE;
-    if (!disclosed || longest.outlasts(disclosedIds)) {
-      disclosedIds = longest;
-      disclose(ids);
-    }
-    if (ids.isPresent() && ids.get().refusesKey() && !hasNamedRefusedKey) {
-      hasNamedRefusedKey = log.info(LogLine.KEY_NOT_USED.with(ids.get().refusal()));
-    }
-  }
-
-  private void disclose(Optional<IdLifetime> ids) {
+  private void disclose() throws IOException {
     var heldBack = sender.consent().heldBack();
     var consent = sender.lastingConsent();
-    disclosed = log.disclose(Disclosure.text(identity, ids, consent));
+    disclosed = log.disclose(Disclosure.text(identity, sender.ids(), consent));
     if (heldBack.isPresent()) {
       log.info(heldBack.get());
     }
@@ -214,10 +194,10 @@ public final class TelemetryLoop implements Runnable {
 
   private void tryDisclose() {
     try {
-      discloseIfDue();
+      if (!disclosed) {
+        disclose();
+      }
     } catch (Throwable failure) {
-      // What was disclosed may no longer be true.
-      disclosed = false;
       failed(failure, true);
     }
   }

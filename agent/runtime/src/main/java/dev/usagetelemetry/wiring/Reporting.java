@@ -2,7 +2,6 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
-import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -12,10 +11,12 @@ import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
+import dev.usagetelemetry.report.SwitchReader;
 import dev.usagetelemetry.schedule.MessageSender;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -41,7 +42,7 @@ public final class Reporting implements MessageSender {
 
   private volatile @Nullable Consent lastDecision;
   private volatile @Nullable String fields;
-  private @Nullable KeyReader key;
+  private @Nullable SwitchReader keyReader;
   private @Nullable Delivery delivery;
 
   /** For a server and the header of its profile. */
@@ -85,29 +86,35 @@ public final class Reporting implements MessageSender {
   }
 
   @Override
-  public Optional<IdLifetime> ids() throws IOException {
-    var ofProfiles = header.ids() == Ids.NONE && hasComponentWithIds() ? Ids.PERIOD : header.ids();
-    var allowed = ofProfiles.limitedTo(context.settings().ids());
-    if (allowed == Ids.NONE || lastDecision instanceof Consent.Over) {
-      return Optional.empty();
-    } else if (allowed == Ids.PROCESS) {
-      return Optional.of(IdLifetime.PROCESS);
-    }
-    key = key == null ? new KeyReader(context, server) : key;
-    return Optional.of(key.lifetime());
+  public Ids ids() throws IOException {
+    return idsOfProfiles().limitedTo(context.settings().ids());
   }
 
-  /** The ids of a component get their pseudonyms from the key of the server around it. */
-  private boolean hasComponentWithIds() throws IOException {
-    for (var other : context.servers().values()) {
-      if (other != server && other.isRunning()) {
-        var ofOther = context.profiles().header(other.profile());
-        if (ofOther.ids() != Ids.NONE && context.addsSections(ofOther)) {
-          return true;
+  /**
+   * A component with ids may start at any time, so it counts from the start. Its pseudonyms are
+   * made with the key of the server around it.
+   */
+  private Ids idsOfProfiles() throws IOException {
+    if (header.ids() == Ids.NONE) {
+      for (var other : context.profiles().known()) {
+        if (other.ids() != Ids.NONE && context.addsSections(other)) {
+          var key = context.profiles().get(header.id()).pseudonymKey();
+          return key.isEmpty() ? Ids.PROCESS : Ids.PERIOD;
         }
       }
     }
-    return false;
+    return header.ids();
+  }
+
+  @Override
+  public Optional<String> keyRefusal() throws IOException {
+    if (ids() != Ids.PERIOD) {
+      return Optional.empty();
+    }
+    if (keyReader == null) {
+      keyReader = new SwitchReader(Duration.ofSeconds(2), context.swallowed());
+    }
+    return new ServerReaders(context, server).keyRefusal(keyReader);
   }
 
   @Override

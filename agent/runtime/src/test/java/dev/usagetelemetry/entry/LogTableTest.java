@@ -165,7 +165,7 @@ class LogTableTest {
                   + "This is no all-clear");
       case KEY_NOT_USED ->
           inLog(
-              "the id of the cluster is too easy to guess for a [key of pseudonyms](privacy.md#pseudonyms). PROBLEM says why, and that ids change at each start. Logged once");
+              "the id of the cluster is too easy to guess for a [key of pseudonyms](privacy.md#pseudonyms). PROBLEM says why, and that ids change at each start. Logged once, with the first message");
       case ADVISORIES ->
           inLog(
               "a [notice](notices.md) about the server, a component or a library, with the package and the version to update to");

@@ -14,6 +14,7 @@ import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.IdLifetime;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.MessageJson;
@@ -79,7 +80,8 @@ class TelemetryLoopTest {
   private List<DeprecatedUse> deprecated = List.of();
 
   private boolean hasMarks;
-  private Optional<IdLifetime> ids = Optional.of(IdLifetime.PERIOD);
+  private Optional<String> keyRefusal = Optional.empty();
+  private final List<Duration> keyReadings = new ArrayList<>();
 
   /** What the next looks between messages find, in order. */
   private final Deque<DeprecatedUse> uses = new ArrayDeque<>();
@@ -121,8 +123,14 @@ class TelemetryLoopTest {
         }
 
         @Override
-        public Optional<IdLifetime> ids() {
-          return ids;
+        public Ids ids() {
+          return Ids.PERIOD;
+        }
+
+        @Override
+        public Optional<String> keyRefusal() {
+          keyReadings.add(ticker.now());
+          return keyRefusal;
         }
 
         @Override
@@ -225,7 +233,7 @@ class TelemetryLoopTest {
     run(Duration.ofMinutes(59));
 
     assertThat(reported).isEmpty();
-    assertThat(log).containsExactly(Disclosure.text(IDENTITY, ids, granted()));
+    assertThat(log).containsExactly(Disclosure.text(IDENTITY, Ids.PERIOD, granted()));
   }
 
   @Test
@@ -246,48 +254,34 @@ class TelemetryLoopTest {
     var message = "Sending usage telemetry to https://example.org/t:\n{\n  \"a\": 1\n}";
     assertThat(log)
         .containsExactly(
-            Disclosure.text(IDENTITY, ids, granted()), message, "<sent>", message, "<sent>");
+            Disclosure.text(IDENTITY, Ids.PERIOD, granted()), message, "<sent>", message, "<sent>");
     assertThat(bodies).containsOnly("{\"a\":1}");
   }
 
   @Test
-  void says_once_that_a_key_is_not_used_and_what_follows() {
-    ids = Optional.of(IdLifetime.SHORT_KEY);
+  void names_a_refused_key_once_and_with_the_first_message() {
+    keyRefusal = Optional.of(IdLifetime.SHORT_KEY.refusal());
 
     run(Duration.ofDays(3));
 
-    assertThat(log.get(0)).contains("its ids change at each start.");
+    assertThat(keyReadings).containsExactly(HOUR);
+    assertThat(log.get(0)).contains("its ids change at least every 90 days.");
+    assertThat(log.get(1)).startsWith("Sending usage telemetry");
     assertThat(log)
         .filteredOn(line -> line.contains("pseudonymKey"))
-        .singleElement()
-        .asString()
-        .contains("fewer than 16 bytes", "not used", "at each start");
+        .containsExactly(log.get(2))
+        .allMatch(line -> line.contains("fewer than 16 bytes, so it is not used"));
   }
 
   @Test
-  void discloses_again_before_the_first_message_whose_ids_last_longer_than_it_has_said() {
-    ids = Optional.empty();
-    ticker.at(Duration.ofHours(2), () -> ids = Optional.of(IdLifetime.PERIOD));
+  void names_a_refused_key_that_comes_later_without_a_second_disclosure() {
+    ticker.at(Duration.ofHours(2), () -> keyRefusal = Optional.of("is a well-known one"));
 
     run(Duration.ofDays(3));
 
-    assertThat(log).filteredOn(line -> line.contains("-----")).hasSize(2);
-    assertThat(log.get(0)).contains("no addresses and no ids.");
-    assertThat(log.get(3)).contains("its ids change every 90 days.");
-  }
-
-  @Test
-  void a_key_that_comes_after_the_start_needs_no_second_disclosure() {
-    ids = Optional.of(IdLifetime.KEY_ABSENT);
-    ticker.at(Duration.ofMinutes(2), () -> ids = Optional.of(IdLifetime.PERIOD));
-
-    run(Duration.ofDays(3));
-
+    assertThat(log).filteredOn(line -> line.contains("-----")).hasSize(1);
     assertThat(log)
-        .filteredOn(line -> line.contains("-----"))
-        .singleElement()
-        .asString()
-        .contains("its ids change at least every 90 days.");
+        .containsOnlyOnce("Usage telemetry: this server's pseudonymKey is a well-known one");
   }
 
   @Test
@@ -436,7 +430,7 @@ class TelemetryLoopTest {
     run(Duration.ofDays(5));
 
     assertThat(reported).containsExactly(HOUR, HOUR.plusDays(3), HOUR.plusDays(4));
-    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, ids, granted()));
+    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, Ids.PERIOD, granted()));
   }
 
   @Test
@@ -467,7 +461,7 @@ class TelemetryLoopTest {
 
     assertThat(reported).containsExactly(HOUR);
     assertThat(sent).isEmpty();
-    assertThat(log).containsExactly(Disclosure.text(IDENTITY, ids, granted()));
+    assertThat(log).containsExactly(Disclosure.text(IDENTITY, Ids.PERIOD, granted()));
     assertThat(account).isEmpty();
   }
 
@@ -531,7 +525,7 @@ class TelemetryLoopTest {
         .first()
         .asString()
         .startsWith("Usage telemetry, not sent, since it could not be disclosed:");
-    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, ids, granted()));
+    assertThat(log).containsOnlyOnce(Disclosure.text(IDENTITY, Ids.PERIOD, granted()));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.consent.Consent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,7 @@ class DisclosedWordsTest {
 
         Telemetry
         ---------
-        Example Ltd collects usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change every 90 days.
+        Example Ltd collects usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change at least every 90 days.
         To opt out, set the environment variable KAFKA_TELEMETRY_OPTOUT to true.
         For more information, see https://example.com/telemetry""");
   }
@@ -60,6 +61,25 @@ class DisclosedWordsTest {
   void the_words_about_ids_follow_the_profile() throws Exception {
     assertThat(jvm.disclosure("tomcat")).contains("It holds no names, no addresses and no ids.");
     assertThat(jvm.disclosure("zookeeper")).contains("its ids change at each start.");
+  }
+
+  /** The disclosure comes once, so it has to be true of a component that starts after it. */
+  @Test
+  void a_server_without_ids_discloses_those_of_a_component_that_may_start(@TempDir Path folder)
+      throws Exception {
+    var component =
+        Files.writeString(
+            folder.resolve("grid.json"),
+            """
+            {
+              "id": "grid", "product": "Grid", "rank": "component",
+              "capture": { "node": { "on": "exit of a.Grid.join()", "means": "started" } },
+              "message": { "grid": { "nodeId": { "id": "node.name" } } }
+            }
+            """);
+
+    assertThat(Jvm.disclosure(jvm.agentWith(component), new Consent.NoEndpoint(), "tomcat"))
+        .contains("its ids change at each start.");
   }
 
   /** Names in capital letters are variables; the others are in the vendor's jar. */
@@ -90,7 +110,7 @@ class DisclosedWordsTest {
 
         Telemetry
         ---------
-        Example Ltd would like to collect usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change every 90 days.
+        Example Ltd would like to collect usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change at least every 90 days.
         Nothing is sent unless you opt in: set the environment variable KAFKA_TELEMETRY_OPTIN to true, or to FIELDS to share today's fields and no later ones.
         For more information, see https://example.com/telemetry"""
             .replace("FIELDS", jvm.fields("kafka").name()));

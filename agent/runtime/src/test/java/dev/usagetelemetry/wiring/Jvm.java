@@ -4,8 +4,8 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
-import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.FakeProcess;
@@ -74,8 +74,7 @@ final class Jvm {
   /** The disclosure for a decision. */
   static String disclosure(AgentContext agent, Consent consent, String profile) throws IOException {
     var identity = Identity.of(agent.profiles().header(profile), agent.settings());
-    var ids =
-        IdLifetime.of(agent.profiles().header(profile).ids().limitedTo(agent.settings().ids()));
+    var ids = new Reporting(agent, new Server(profile), agent.profiles().header(profile)).ids();
     return Disclosure.text(identity, ids, consent);
   }
 

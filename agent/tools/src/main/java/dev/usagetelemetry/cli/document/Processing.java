@@ -5,7 +5,6 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.consent.OptIn;
-import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
@@ -204,6 +203,6 @@ public record Processing(
     var statements = settings.statements().all(Key.CONSENT);
     var undecided =
         Consent.decide(statements, settings, profile.id(), question, System.currentTimeMillis());
-    return Disclosure.text(identity, IdLifetime.of(sentIds()), undecided).strip();
+    return Disclosure.text(identity, sentIds(), undecided).strip();
   }
 }
