@@ -131,7 +131,8 @@ class HouseTest {
         .that(not(resideInAPackage(ROOT + "entry..")))
         .should()
         .dependOnClassesThat(
-            resideInAPackage(ROOT + "entry..").and(not(nameMatching(".*\\.entry\\.Typed"))))
+            resideInAPackage(ROOT + "entry..")
+                .and(not(nameMatching(".*\\.entry\\.(Typed|AwakeAgent)"))))
         .check(CLASSES);
   }
 
@@ -241,7 +242,7 @@ class HouseTest {
         .that(
             not(
                 nameMatching(
-                    ".*\\.AgentThread(\\$Making)?|.*\\.wiring\\.Telemetry|.*\\.entry\\.Dormant")))
+                    ".*\\.AgentThread(\\$Making)?|.*\\.wiring\\.Telemetry|.*\\.entry\\.WorkerTimer")))
         .should()
         .callConstructorWhere(target(owner(assignableTo(Thread.class))))
         .check(CLASSES);

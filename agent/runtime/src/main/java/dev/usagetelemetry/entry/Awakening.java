@@ -1,6 +1,5 @@
 package dev.usagetelemetry.entry;
 
-import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.security.AccessController;
 import java.security.PrivilegedExceptionAction;
@@ -15,7 +14,7 @@ import java.util.function.Supplier;
  * loads a class. The class loader was created before a server could forbid it, and this class may
  * read its own jar.
  */
-final class Awakening implements PrivilegedExceptionAction<ClassFileTransformer> {
+final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
 
   private static final String START = "dev.usagetelemetry.start.Start";
 
@@ -42,10 +41,10 @@ final class Awakening implements PrivilegedExceptionAction<ClassFileTransformer>
   }
 
   /**
-   * The transformer to which {@link Dormant} passes classes from now on; null if the agent stays
+   * Starts the agent to which {@link Dormant} passes classes from now on; null if the agent stays
    * off, with or without a message.
    */
-  ClassFileTransformer watcher() {
+  AwakeAgent start() {
     try {
       return privileged();
     } catch (Throwable failure) {
@@ -54,7 +53,7 @@ final class Awakening implements PrivilegedExceptionAction<ClassFileTransformer>
     return null;
   }
 
-  private ClassFileTransformer privileged() throws Exception {
+  private AwakeAgent privileged() throws Exception {
     try {
       return AccessController.doPrivileged(this);
     } catch (NoClassDefFoundError | NoSuchMethodError gone) {
@@ -73,16 +72,16 @@ final class Awakening implements PrivilegedExceptionAction<ClassFileTransformer>
    */
   @Override
   @SuppressWarnings("unchecked") // Start implements exactly these types.
-  public ClassFileTransformer run() throws Exception {
-    BiFunction<Instrumentation, Object[], Optional<ClassFileTransformer>> start =
-        (BiFunction<Instrumentation, Object[], Optional<ClassFileTransformer>>)
+  public AwakeAgent run() throws Exception {
+    BiFunction<Instrumentation, Object[], Optional<AwakeAgent>> start =
+        (BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>)
             loader.loadClass(START).getConstructor().newInstance();
     Object[] given = {dormant, arguments, allArguments, properties, Premain.LOADED_AT_RUN_TIME};
-    ClassFileTransformer watcher = start.apply(instrumentation, given).orElse(null);
+    AwakeAgent agent = start.apply(instrumentation, given).orElse(null);
     String refusal = ((Supplier<String>) start).get();
     if (!refusal.isEmpty()) {
       RefusalReasons.add(refusal);
     }
-    return watcher;
+    return agent;
   }
 }

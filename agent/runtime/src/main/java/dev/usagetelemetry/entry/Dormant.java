@@ -15,8 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Waits for a server: a transformer that looks up the name of each class that the JVM loads. In a
@@ -42,14 +40,12 @@ import java.util.function.Supplier;
  * never listens pays nothing for that setting. So they do if a distribution has defaults, which may
  * hold it.
  *
- * <p>A worker shows itself by no class, only by its age. So with {@code unknown-servers}, one
- * daemon thread sleeps for a minute, and then asks whether a policy labels this process as a
- * service. This class is that thread's work too, since a fourth class would cost every tool of an
- * image.
+ * <p>A worker shows itself by no class, only by its age. So with {@code unknown-servers}, it also
+ * starts a {@link WorkerTimer}.
  *
  * <p>docs/performance.md has what this costs, and docs/decisions/0001 why it is built this way.
  */
-final class Dormant implements ClassFileTransformer, Runnable {
+final class Dormant implements ClassFileTransformer {
 
   /** The keys of all settings. */
   static final Set<String> SETTINGS = namesIn(HookedClasses.SETTINGS);
@@ -64,9 +60,6 @@ final class Dormant implements ClassFileTransformer, Runnable {
 
   private static final String UNKNOWN_SERVERS = "unknown-servers";
   private static final String WORKERS = "dev.usagetelemetry.start.Workers";
-
-  /** A process that ends sooner is a tool or a short job. */
-  private static final long WORKERS_AGE_NANOS = 60_000_000_000L;
 
   /** A file of defaults has a few lines. */
   private static final int LONGEST_DEFAULTS = 65_536;
@@ -87,7 +80,7 @@ final class Dormant implements ClassFileTransformer, Runnable {
   private final boolean watchesListeners;
   private final boolean awaitsWorker;
 
-  private volatile ClassFileTransformer watcher;
+  private volatile AwakeAgent agent;
   private boolean woken;
 
   private Dormant(String arguments, Instrumentation instrumentation, List<String> allArguments) {
@@ -128,64 +121,31 @@ final class Dormant implements ClassFileTransformer, Runnable {
     instrumentation.addTransformer(dormant, true);
     boolean awaitsWorker = dormant.awaitsWorker;
     if (dormant.names == null || dormant.hasMissedHookedClass()) {
-      ClassFileTransformer watcher = dormant.wakeUp();
-      if (watcher instanceof Runnable) {
-        ((Runnable) watcher).run();
+      AwakeAgent agent = dormant.wakeUp();
+      if (agent != null) {
+        agent.retransformLoadedClasses();
       }
       // The agent has read all settings by now, also those in a file.
-      awaitsWorker =
-          watcher instanceof Supplier && Boolean.TRUE.equals(((Supplier<?>) watcher).get());
+      awaitsWorker = agent != null && agent.countsWorkers();
     }
     if (awaitsWorker) {
-      dormant.startTimer();
+      WorkerTimer.start(dormant, dormant.begin);
     }
   }
 
-  /** Like {@code AgentThread}, which this package cannot see. */
-  private void startTimer() {
-    ThreadGroup root = Thread.currentThread().getThreadGroup();
-    while (root.getParent() != null) {
-      root = root.getParent();
+  /**
+   * Returns the agent if it is awake, or wakes it if a policy labels this process as a service.
+   * Otherwise returns null, and the agent stays asleep and silent.
+   */
+  @SuppressWarnings("unchecked") // Workers implements exactly this type.
+  AwakeAgent wakeUpIfWorker() throws ReflectiveOperationException {
+    if (agent != null) {
+      return agent;
     }
-    Thread timer = new Thread(root, this, "usage-telemetry-timer");
-    timer.setDaemon(true);
-    timer.setContextClassLoader(null);
-    try {
-      timer.start();
-    } catch (OutOfMemoryError noThread) {
-      // Servers are still recognized by their classes.
-    }
-  }
-
-  /** The timer's work. The agent stays asleep, and so silent, unless this process is a worker. */
-  @Override
-  @SuppressWarnings("unchecked") // Workers and Watcher implement exactly these types.
-  public void run() {
-    try {
-      sleepUntil(begin + WORKERS_AGE_NANOS);
-      ClassFileTransformer awake = watcher;
-      if (awake == null) {
-        Object workers = loader.loadClass(WORKERS).getConstructor().newInstance();
-        boolean isWorker =
-            ((BiPredicate<String, Map<String, String>>) workers).test(arguments, properties);
-        awake = isWorker ? wakeUp() : null;
-      }
-      if (awake instanceof Consumer) {
-        ((Consumer<Long>) awake).accept(begin);
-      }
-    } catch (Throwable ours) {
-      // The host's handler of uncaught exceptions must not hear of this thread.
-    }
-  }
-
-  private static void sleepUntil(long nanos) {
-    for (long left = nanos - System.nanoTime(); left > 0; left = nanos - System.nanoTime()) {
-      try {
-        Thread.sleep(left / 1_000_000 + 1);
-      } catch (InterruptedException byTheHost) {
-        // Some hosts interrupt every thread that they find.
-      }
-    }
+    Object workers = loader.loadClass(WORKERS).getConstructor().newInstance();
+    return ((BiPredicate<String, Map<String, String>>) workers).test(arguments, properties)
+        ? wakeUp()
+        : null;
   }
 
   /** Only decides on the timer; the settings are parsed when it ends. */
@@ -294,7 +254,7 @@ final class Dormant implements ClassFileTransformer, Runnable {
     if (loader == this.loader) {
       return null;
     }
-    ClassFileTransformer asked = watcher;
+    AwakeAgent asked = agent;
     if (internalName == null
         || (names != null && !names.contains(internalName) && !productListens(internalName))) {
       // Without a name, the watcher only takes note of the class loader.
@@ -315,7 +275,7 @@ final class Dormant implements ClassFileTransformer, Runnable {
   private boolean productListens(String internalName) {
     if (!internalName.equals(SERVER_CHANNEL)) {
       return false;
-    } else if (watcher != null) {
+    } else if (agent != null) {
       return true;
     }
     for (String code : namesIn(HookedClasses.OWN_CODE)) {
@@ -326,17 +286,16 @@ final class Dormant implements ClassFileTransformer, Runnable {
     return false;
   }
 
-  /** The watcher; null while its own classes are loading, and if the agent is off. */
-  private synchronized ClassFileTransformer wakeUp() {
+  /** Returns the agent; null while its own classes are loading, and if it stays off. */
+  private synchronized AwakeAgent wakeUp() {
     if (!woken) {
       woken = true;
-      watcher =
-          new Awakening(this, loader, arguments, allArguments, properties, instrumentation)
-              .watcher();
-      if (watcher == null) {
+      agent =
+          new Awakening(this, loader, arguments, allArguments, properties, instrumentation).start();
+      if (agent == null) {
         instrumentation.removeTransformer(this);
       }
     }
-    return watcher;
+    return agent;
   }
 }

@@ -19,11 +19,11 @@ import java.util.Enumeration;
  * class in it. So all classes except those of {@code entry} are stored below {@code agent/},
  * grouped by folder into {@link Pack}s. Libraries keep their package names; nothing is relocated.
  *
- * <p>How it shields them: it is child-first, and takes only the JDK's own classes and {@link Typed}
- * from above. Its parent is the bootstrap loader. It asks the platform loader only for names in JDK
- * packages, and accepts only classes that a JDK loader defined. A parent alone does not isolate:
- * the platform loader delegates the packages of named modules to the application's loader, so on a
- * module path the agent would get the host's Jackson.
+ * <p>How it shields them: it is child-first, and takes only the JDK's own classes, {@link Typed}
+ * and {@link AwakeAgent} from above. Its parent is the bootstrap loader. It asks the platform
+ * loader only for names in JDK packages, and accepts only classes that a JDK loader defined. A
+ * parent alone does not isolate: the platform loader delegates the packages of named modules to the
+ * application's loader, so on a module path the agent would get the host's Jackson.
  *
  * <p>Under a SecurityManager (OpenSearch 2 installs one after premain) the agent's classes need
  * their own permissions: their protection domain has all of them, and callbacks run privileged.
@@ -34,6 +34,9 @@ final class IsolatedLoader extends ClassLoader {
 
   /** The reader of typed values, which premain and the rest of the agent share. */
   private static final String TYPED = "dev.usagetelemetry.entry.Typed";
+
+  /** The interface through which premain calls the rest of the agent. */
+  private static final String AWAKE_AGENT = "dev.usagetelemetry.entry.AwakeAgent";
 
   static {
     registerAsParallelCapable();
@@ -84,6 +87,8 @@ final class IsolatedLoader extends ClassLoader {
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     if (name.equals(TYPED)) {
       return Typed.class;
+    } else if (name.equals(AWAKE_AGENT)) {
+      return AwakeAgent.class;
     }
     try {
       if (isOfTheJdk(name)) {

@@ -5,7 +5,7 @@ package dev.usagetelemetry.entry;
  * here: {@code docker run --env-file} passes {@code "true"} on with its quotes, Notepad puts a byte
  * order mark before the first word, and values in a file from Windows end in a carriage return.
  *
- * <p>The only class of this package that the rest of the agent can use.
+ * <p>The rest of the agent can use only this class and {@link AwakeAgent} of this package.
  */
 public final class Typed {
 

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.entry.AwakeAgent;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.security.ProtectionDomain;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * sends nothing ({@code settings.Statements}). If the mistake is found only when a hooked class is
  * loaded, {@code Dormant} passes that class to this transformer.
  */
-public final class DisabledWatcher implements ClassFileTransformer {
+public final class DisabledWatcher implements AwakeAgent {
 
   private final HookIndex index;
   private final Instrumentation instrumentation;
@@ -57,6 +58,17 @@ public final class DisabledWatcher implements ClassFileTransformer {
     }
     return null;
   }
+
+  @Override
+  public void retransformLoadedClasses() {}
+
+  @Override
+  public boolean countsWorkers() {
+    return false;
+  }
+
+  @Override
+  public void reportIfWorker(long startNanos) {}
 
   /** True only once, since the copy's other transformer may get the same class. */
   private synchronized boolean tryMark() {

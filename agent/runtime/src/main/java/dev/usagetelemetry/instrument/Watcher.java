@@ -1,5 +1,6 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.LogLine;
 import java.lang.instrument.ClassFileTransformer;
@@ -9,8 +10,6 @@ import java.security.ProtectionDomain;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>In a server, it stays as long as the JVM runs: if another agent retransforms a woven class,
  * the JVM starts from the original class file and calls only the registered transformers. Without
  * the watcher, the class would lose its hooks (docs/decisions/0007).
- *
- * <p>The entry sees only the JDK's types, and so calls this class through the JDK's interfaces.
  */
-public final class Watcher
-    implements ClassFileTransformer, Runnable, Supplier<Boolean>, Consumer<Long> {
+public final class Watcher implements AwakeAgent {
 
   private final HookIndex index;
   private final Instrumentation instrumentation;
@@ -144,19 +140,17 @@ public final class Watcher
     return !gone;
   }
 
-  /** Whether the entry should say when this process has run for a minute. */
   @Override
-  public Boolean get() {
+  public boolean countsWorkers() {
     return receiver.countsWorkers();
   }
 
-  /** This process has run for a minute, since this value of {@link System#nanoTime}. */
   @Override
-  public void accept(Long begin) {
+  public void reportIfWorker(long startNanos) {
     Privileged.perform(
         () -> {
           if (receiver.isWorker() && defineDispatcher()) {
-            receiver.workerRuns(begin);
+            receiver.workerRuns(startNanos);
           }
         });
   }
@@ -199,7 +193,7 @@ public final class Watcher
    * It handles them one by one, since the JVM would refuse a whole list because of one class.
    */
   @Override
-  public void run() {
+  public void retransformLoadedClasses() {
     @Nullable Throwable refusal = null;
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
       if (lines(loaded.getName().replace('.', '/')) != null

@@ -2,6 +2,7 @@ package dev.usagetelemetry.start;
 
 import dev.usagetelemetry.debug.DebugFile;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.instrument.DisabledWatcher;
 import dev.usagetelemetry.instrument.Privileged;
 import dev.usagetelemetry.instrument.Watcher;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * bad.
  */
 public final class Start
-    implements BiFunction<Instrumentation, Object[], Optional<ClassFileTransformer>>,
-        Supplier<String> {
+    implements BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>, Supplier<String> {
 
   private String refusal = "";
 
@@ -51,12 +51,11 @@ public final class Start
    * @return the watcher, or a transformer that keeps other copies off; empty if there is neither
    */
   @Override
-  public Optional<ClassFileTransformer> apply(Instrumentation instrumentation, Object[] given) {
+  public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] given) {
     // The server may have installed a SecurityManager since premain.
     return Privileged.isNeeded()
         ? Privileged.run(
-            (PrivilegedAction<Optional<ClassFileTransformer>>)
-                () -> started(instrumentation, given))
+            (PrivilegedAction<Optional<AwakeAgent>>) () -> started(instrumentation, given))
         : started(instrumentation, given);
   }
 
@@ -67,8 +66,7 @@ public final class Start
   }
 
   @SuppressWarnings("unchecked") // Awakening passes exactly these types.
-  private Optional<ClassFileTransformer> started(
-      Instrumentation instrumentation, @Nullable Object[] given) {
+  private Optional<AwakeAgent> started(Instrumentation instrumentation, @Nullable Object[] given) {
     var registered = (ClassFileTransformer) given[0];
     var arguments = (String) given[1];
     var process = new ProcessValues.OfThisProcess((Map<String, String>) given[3]);
@@ -122,7 +120,7 @@ public final class Start
   }
 
   /** Another copy may be attached without the invalid arguments, and must stay off too. */
-  private static Optional<ClassFileTransformer> keepOthersOff(
+  private static Optional<AwakeAgent> keepOthersOff(
       Instrumentation instrumentation, ClassFileTransformer registered) {
     try {
       var disabled = new DisabledWatcher(Profiles.builtIn(), instrumentation, registered);
