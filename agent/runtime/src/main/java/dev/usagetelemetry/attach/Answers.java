@@ -1,5 +1,6 @@
 package dev.usagetelemetry.attach;
 
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
@@ -27,6 +28,9 @@ import tools.jackson.core.json.JsonFactory;
  * contains no value that a request could not contain.
  */
 public final class Answers {
+
+  /** In an answer if a setting has come too late to have an effect: a line for each. */
+  public static final String IGNORED_SETTINGS = "ignoredSettings";
 
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
@@ -66,6 +70,8 @@ public final class Answers {
     if (!unfollowed.isEmpty()) {
       answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
     }
+    // This also applies the restrictions that the server has set since the last message.
+    writeIgnored(context.ignoredSettings(), answer);
     if (server == null) {
       if (DormantAnswer.countsAnyServer(context.settings())) {
         answer.writeBooleanProperty(DormantAnswer.UNKNOWN_SERVERS, true);
@@ -96,6 +102,14 @@ public final class Answers {
     }
     if (question.equals("explain")) {
       Cost.addTo(answer, context.instrumentation(), status);
+    }
+  }
+
+  static void writeIgnored(List<LogText> ignored, JsonGenerator answer) {
+    if (!ignored.isEmpty()) {
+      answer.writeArrayPropertyStart(IGNORED_SETTINGS);
+      ignored.forEach(line -> answer.writeString(line.body()));
+      answer.writeEndArray();
     }
   }
 

@@ -157,9 +157,11 @@ public sealed interface Consent {
       unclearOptOuts = List.copyOf(unclearOptOuts);
     }
 
-    /** Whether somebody has really opted out; false if a source only cannot be read. */
+    /** Whether somebody has really opted out; false if a source only cannot be read or obeyed. */
     public boolean isCertain() {
-      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT && by.isLasting();
+      return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
+          && by.origin().kind() != Origin.Kind.LATE_SETTING
+          && by.isLasting();
     }
 
     @Override

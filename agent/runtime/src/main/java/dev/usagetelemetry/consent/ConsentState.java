@@ -1,8 +1,10 @@
 package dev.usagetelemetry.consent;
 
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.Key;
+import dev.usagetelemetry.settings.LateSettings;
 import dev.usagetelemetry.settings.LateStatements;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
@@ -44,6 +46,9 @@ public final class ConsentState {
 
   private int copiesRead;
 
+  /** Null until a setting has come late. */
+  private @Nullable LateSettings late;
+
   /**
    * Begins with what the settings were read from.
    *
@@ -66,6 +71,12 @@ public final class ConsentState {
   public synchronized boolean requiresOptIn() {
     refresh();
     return Consent.isAsked(statements, settings);
+  }
+
+  /** A line for each setting that has come too late to have an effect. The list only grows. */
+  public synchronized List<LogText> ignoredSettings() {
+    refresh();
+    return late == null ? List.of() : late.ignored();
   }
 
   /** The variables that opt out of a product's messages, the disclosed one first. */
@@ -115,6 +126,9 @@ public final class ConsentState {
     }
     var forNow = new ArrayList<Statement>(0);
     keepLasting(variables.in(process), forNow);
+    if (late != null) {
+      add(late.objections(products.needsUnknownServers(reporting)));
+    }
     // After an opt-out, no source of a configuration gets a reason to open a socket.
     if (!hasOptOut()) {
       keepLasting(scope.objections(reporting, variables), forNow);
@@ -220,17 +234,17 @@ public final class ConsentState {
   }
 
   /** Adds what the server and other copies of the agent have said since the last time. */
-  private void refresh() {
+  public synchronized void refresh() {
     var properties = Statements.inCurrentProperties(process);
-    add(properties);
+    addSettings(add(properties), false);
     // Usually none of them is set, and then a start loads no class for the options.
-    if (!properties.isEmpty()) {
+    if (Statements.canSayNo(properties)) {
       add(LateStatements.inReplacedOptions(process));
     }
     for (; copiesRead < copies.size(); copiesRead++) {
       var arguments = copies.get(copiesRead);
       if (!arguments.equals(settings.statements().arguments())) {
-        add(LateStatements.inArgumentsOfCopy(arguments));
+        addSettings(add(LateStatements.inArgumentsOfCopy(arguments)), true);
       }
       if (copies.size() > 1) {
         add(LateStatements.inJarsOfCopies());
@@ -238,7 +252,18 @@ public final class ConsentState {
     }
   }
 
-  private void add(List<Statement> later) {
+  private void addSettings(List<Statement> heard, boolean isOfAnotherCopy) {
+    for (var each : heard) {
+      if (late == null) {
+        late = new LateSettings(settings);
+      }
+      late.add(each, isOfAnotherCopy);
+    }
+  }
+
+  /** Keeps the statements that are new, with those in a file that they name, and returns them. */
+  private List<Statement> add(List<Statement> later) {
+    var before = statements.size();
     for (var each : later) {
       if (isNew(each)) {
         statements.add(each);
@@ -247,6 +272,11 @@ public final class ConsentState {
         }
       }
     }
+    var added = new ArrayList<Statement>(0);
+    for (var i = before; i < statements.size(); i++) {
+      added.add(statements.get(i));
+    }
+    return added;
   }
 
   private boolean isNew(Statement statement) {

@@ -48,6 +48,11 @@ public interface Products {
     return false;
   }
 
+  /** Whether this process reports only because of the setting {@code unknown-servers}. */
+  default boolean needsUnknownServers(ProfileHeader reporting) {
+    return false;
+  }
+
   /** How far a product has come, in the process in which another one reports. */
   default Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
     return Activity.NONE;

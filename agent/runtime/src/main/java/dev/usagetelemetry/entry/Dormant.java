@@ -24,8 +24,9 @@ import java.util.function.BiPredicate;
  *
  * <ol>
  *   <li>It notes the system properties that are settings, since those that a server sets while it
- *       starts come too late. It does not parse them. Only three settings decide what a server is:
- *       the operator's own profiles, a product without a profile, and a file that may hold either.
+ *       starts can only restrict. It does not parse them. Only three settings decide what a server
+ *       is: the operator's own profiles, a product without a profile, and a file that may hold
+ *       either.
  *   <li>It puts the names of the hooked classes, a constant that the build writes, into a set.
  *   <li>It creates the {@link IsolatedLoader}, which opens no file yet. A server may install a
  *       SecurityManager that would forbid this later.
@@ -87,7 +88,7 @@ final class Dormant implements ClassFileTransformer {
     this.arguments = arguments;
     this.allArguments = allArguments;
     this.instrumentation = instrumentation;
-    this.properties = properties();
+    this.properties = currentProperties();
     this.names =
         allArguments.size() > 1 || hasServerSetting() ? null : namesIn(HookedClasses.NAMES);
     String variable = System.getenv("USAGE_TELEMETRY_UNKNOWN_SERVERS");
@@ -116,7 +117,8 @@ final class Dormant implements ClassFileTransformer {
    *     in this copy's arguments keeps both off, so it has to be found before the other one sees a
    *     server
    */
-  static void watch(String arguments, Instrumentation instrumentation, List<String> allArguments) {
+  static Dormant watch(
+      String arguments, Instrumentation instrumentation, List<String> allArguments) {
     Dormant dormant = new Dormant(arguments, instrumentation, allArguments);
     instrumentation.addTransformer(dormant, true);
     boolean awaitsWorker = dormant.awaitsWorker;
@@ -131,6 +133,17 @@ final class Dormant implements ClassFileTransformer {
     if (awaitsWorker) {
       WorkerTimer.start(dormant, dormant.begin);
     }
+    return dormant;
+  }
+
+  /** The arguments of this copy; empty if there are none. */
+  String arguments() {
+    return arguments == null ? "" : arguments;
+  }
+
+  /** The system properties that are settings, as they were in premain. */
+  Map<String, String> properties() {
+    return properties;
   }
 
   /**
@@ -188,7 +201,7 @@ final class Dormant implements ClassFileTransformer {
     return text.toString();
   }
 
-  private static Map<String, String> properties() {
+  private static Map<String, String> currentProperties() {
     Map<String, String> properties = new HashMap<>(4);
     for (String setting : SETTINGS) {
       String name = PROPERTY.concat(setting);

@@ -50,6 +50,9 @@ public final class Premain {
   /** The same for the copies that a program has loaded at run time, without an option. */
   static final List<String> LOADED_AT_RUN_TIME = new CopyOnWriteArrayList<>();
 
+  /** The copies that have begun to wait for a server. */
+  private static final List<Dormant> WATCHING = new CopyOnWriteArrayList<>();
+
   private Premain() {}
 
   /** Called by the JVM for {@code -javaagent}, before the application's main method. */
@@ -87,7 +90,7 @@ public final class Premain {
       return;
     }
     try {
-      Question.answer(arguments, ALL_ARGUMENTS);
+      Question.answer(arguments, ALL_ARGUMENTS, WATCHING);
     } catch (Throwable unanswered) {
       // The command line sees that there is no answer; the host sees nothing.
     }
@@ -97,7 +100,7 @@ public final class Premain {
     try {
       ALL_ARGUMENTS.add(arguments == null ? "" : arguments);
       if (mayStart()) {
-        Dormant.watch(arguments, instrumentation, ALL_ARGUMENTS);
+        WATCHING.add(Dormant.watch(arguments, instrumentation, ALL_ARGUMENTS));
       }
     } catch (Throwable failure) {
       SteppingAside.printFailure(failure);

@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * Answers a question that the command line asks by attaching to a JVM: {@code ?preview:FILE}. The
@@ -33,8 +34,9 @@ final class Question {
    *
    * @param copies the arguments of each agent that is attached; one that does not answer has seen
    *     no server
+   * @param watching the copies that have begun to wait for a server
    */
-  static void answer(String arguments, List<String> copies)
+  static void answer(String arguments, List<String> copies, List<Dormant> watching)
       throws IOException, ReflectiveOperationException {
     boolean attached = !copies.isEmpty();
     boolean isAwake = true;
@@ -57,7 +59,7 @@ final class Question {
         try (OutputStream out = new FileOutputStream(file, true)) {
           String answer =
               attached && !RefusalReasons.hasAny()
-                  ? ofDormant(copies.get(0))
+                  ? ofDormant(watching)
                   : RefusalReasons.answer("no agent");
           out.write(answer.getBytes(StandardCharsets.UTF_8));
         }
@@ -66,10 +68,16 @@ final class Question {
   }
 
   @SuppressWarnings("unchecked") // DormantAnswer implements exactly this type.
-  private static String ofDormant(String arguments) {
+  private static String ofDormant(List<Dormant> watching) {
+    if (watching.isEmpty()) {
+      return RefusalReasons.answer("dormant");
+    }
+    Dormant first = watching.get(0);
     try {
       Class<?> answer = new IsolatedLoader(Premain.ownJar()).loadClass(DORMANT_ANSWER);
-      return ((UnaryOperator<String>) answer.getConstructor().newInstance()).apply(arguments);
+      return ((BiFunction<String, Map<String, String>, String>)
+              answer.getConstructor().newInstance())
+          .apply(first.arguments(), first.properties());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownSettings) {
       // The jar may be gone, or a SecurityManager may forbid a class loader.
       return RefusalReasons.answer("dormant");

@@ -64,6 +64,12 @@ public enum LogLine {
       "it could not start ({KIND}). USAGE_TELEMETRY_DISABLED=true silences this line."),
   NO_DISPATCHER(Form.STAYS_OFF, "the dispatcher could not be defined ({KIND})."),
   SETTING_REPEATED(Form.NOTE, "setting {KEY} in {PLACE} replaces an earlier one in the same place"),
+  SETTING_TOO_LATE(
+      Form.NOTE,
+      "setting {KEY} in {PLACE} has no effect, since it came after the JVM had started. Use the environment variable {VARIABLE} instead"),
+  SETTING_OF_A_COPY(
+      Form.NOTE,
+      "setting {KEY} in {PLACE} has no effect, since that copy does not report. Use the environment variable {VARIABLE} instead"),
   PROFILE_REPEATED(
       Form.NOTE, "profile {FILE} replaces another one of yours with the same id: {ID}"),
   USELESS_POLICY_ITEM(

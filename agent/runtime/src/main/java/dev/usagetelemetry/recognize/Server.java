@@ -329,7 +329,8 @@ public final class Server {
     started(nanos);
   }
 
-  boolean isWorker() {
+  /** Whether it counts by its age and its service label, without a port. */
+  public boolean isWorker() {
     return isWorker;
   }
 

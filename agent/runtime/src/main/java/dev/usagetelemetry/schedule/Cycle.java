@@ -79,6 +79,11 @@ final class Cycle {
     }
     // Ask again: creating the message takes time, and an opt-out in that time counts.
     Consent consent = sender.consent();
+    if (sender.isLastReportTooDetailed()) {
+      // This ends, since a setting can only become stricter, and has few steps.
+      run(disclosed, pause);
+      return;
+    }
     Report report = whole.sending(consent::covers, consent::coversToken);
     Payload payload =
         consent instanceof Consent.Granted granted
@@ -200,6 +205,9 @@ final class Cycle {
       if (!(now instanceof Consent.Granted)) {
         log.info(LogLine.NO_FURTHER_ATTEMPT.with(now.because()));
         return new CycleOutcome(withoutConsent(now));
+      } else if (attempt > 1 && sender.isLastReportTooDetailed()) {
+        log.info(LogLine.NO_FURTHER_ATTEMPT.with("since a setting now restricts the messages"));
+        return new CycleOutcome(Kind.OPTED_OUT);
       }
       if (!(sender.send(granted, payload) instanceof Outcome.Failed failed)) {
         return new CycleOutcome(Kind.SENT);

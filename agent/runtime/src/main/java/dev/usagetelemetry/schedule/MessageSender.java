@@ -34,6 +34,16 @@ public interface MessageSender {
   /** Reads the server. */
   Report report() throws Exception;
 
+  /** Whether a setting has restricted the messages since {@link #report} was last called. */
+  default boolean isLastReportTooDetailed() {
+    return false;
+  }
+
+  /** A line for each setting that has come too late to have an effect. The list only grows. */
+  default List<LogText> ignoredSettings() {
+    return List.of();
+  }
+
   /** False if there is nothing to look for between two messages. */
   default boolean mayFindDeprecated() {
     return false;

@@ -52,6 +52,9 @@ public final class TelemetryLoop implements Runnable {
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
 
+  /** How many of the ignored settings the log has shown. */
+  private int namedSettings;
+
   /** When the loop last looked for deprecated features, in nanoseconds of the ticker. */
   private long lastLook;
 
@@ -147,6 +150,13 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
+  private void nameIgnoredSettings() {
+    var ignored = sender.ignoredSettings();
+    while (namedSettings < ignored.size() && log.info(ignored.get(namedSettings))) {
+      namedSettings++;
+    }
+  }
+
   /** When the first message after a given time is due; this may already be in the past. */
   private long nextDue(Phase now, long after) {
     return now.serving ? schedule.nextAfter(after) : Ticker.NEVER;
@@ -197,6 +207,7 @@ public final class TelemetryLoop implements Runnable {
       if (!disclosed) {
         disclose();
       }
+      nameIgnoredSettings();
     } catch (Throwable failure) {
       failed(failure, true);
     }

@@ -46,7 +46,9 @@ public final class Key {
   static final String PROPERTY = "usage.telemetry.";
 
   /** Not a setting, and refused: an operator who names a policy here would get no policy. */
-  static final String POLICY_PROPERTY = "usage.telemetry.policy";
+  static final String POLICY = "policy";
+
+  static final String POLICY_PROPERTY = PROPERTY + POLICY;
 
   /** Stands after the last key. */
   static final String[] ALL = DECLARED.toArray(new String[0]);

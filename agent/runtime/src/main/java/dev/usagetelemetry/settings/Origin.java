@@ -37,6 +37,8 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
     /** The same, of a product that has not started, so that nothing is amiss yet. */
     UNREADY_PRODUCT_SETTING("the agent cannot read"),
+    /** A setting that came too late and must not just be ignored. The name says which, and why. */
+    LATE_SETTING(""),
     UNREADABLE_ENVIRONMENT("the environment of this process cannot be read");
 
     private final String words;
@@ -65,6 +67,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     return kind == Kind.VARIABLE
         || kind == Kind.PROPERTY
         || kind == Kind.TRIAL_MARK
+        || kind == Kind.LATE_SETTING
         || kind == Kind.UNREADABLE_ENVIRONMENT
         || kind == Kind.PRODUCT_SETTING
         || kind == Kind.UNREADABLE_PRODUCT_SETTING

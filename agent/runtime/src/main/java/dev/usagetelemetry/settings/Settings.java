@@ -18,7 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of vendor and operator. If a value is empty, the profile or a default applies. */
+/**
+ * The settings of vendor and operator. If a value is empty, the profile or a default applies.
+ *
+ * <p>A few values can become stricter while the server runs ({@link #restrict}), so do not keep
+ * them from one message to the next. No value ever becomes less strict.
+ */
 public final class Settings {
 
   /** No setting can change this path, since that would bypass a distribution's defaults. */
@@ -33,7 +38,7 @@ public final class Settings {
   private final @Nullable Duration firstReport;
   private final @Nullable Duration interval;
   private final @Nullable String version;
-  private final Precision precision;
+  private volatile Precision precision;
   private final @Nullable String rotation;
   private final @Nullable File ledger;
   private final @Nullable Policy policy;
@@ -42,13 +47,13 @@ public final class Settings {
   private @Nullable Boolean isPolicyUntrusted;
   private final ConsoleMode console;
   private final @Nullable File debug;
-  private final Ids ids;
-  private final @Nullable LocalDate until;
-  private final boolean hasReceipt;
+  private volatile Ids ids;
+  private volatile @Nullable LocalDate until;
+  private volatile boolean hasReceipt;
   private final boolean isThirdParty;
-  private final boolean countsUnknownServers;
-  private final boolean asksForNotices;
-  private final @Nullable String supportEnds;
+  private volatile boolean countsUnknownServers;
+  private volatile boolean asksForNotices;
+  private volatile @Nullable String supportEnds;
   private final List<String> brandedFor;
   private final @Nullable Format format;
   private final List<HeaderField> headers;
@@ -110,6 +115,41 @@ public final class Settings {
       @Nullable String arguments, ProcessValues process, Map<String, String> brand, File defaults)
       throws BadSetting {
     return new Settings(new Statements(arguments, process, brand, defaults), process, brand);
+  }
+
+  /**
+   * Applies a late statement as far as it makes messages say less, or end sooner.
+   *
+   * @return whether the value in effect is now the one that the statement asks for
+   * @throws BadSetting if the statement may have been meant to restrict, but its value is invalid
+   */
+  synchronized boolean restrict(Statement late) throws BadSetting {
+    var key = late.key();
+    var reader = new SettingsReader(new Statements(late.by(Statement.Authority.FULL)));
+    if (reader.precision().compareTo(precision) > 0) {
+      precision = reader.precision();
+    }
+    ids = ids.limitedTo(reader.ids());
+    var end = reader.until().orElse(null);
+    // Not isBefore: its parameter would make the verifier load four classes at each start.
+    if (end != null && (until == null || end.toEpochDay() < until.toEpochDay())) {
+      until = end;
+    }
+    if (reader.isOffByAnOperator(Key.RECEIPT)) {
+      hasReceipt = false;
+    } else if (reader.isOffByAnOperator(Key.NOTICES)) {
+      asksForNotices = false;
+      supportEnds = null;
+    } else if (reader.isOffByAnOperator(Key.UNKNOWN_SERVERS)) {
+      countsUnknownServers = false;
+    }
+    return key.equals(Key.PRIVACY)
+        || (key.equals(Key.PRECISION) && precision == reader.precision())
+        || (key.equals(Key.IDS) && ids == reader.ids())
+        || (end != null && end.equals(until))
+        || reader.isOffByAnOperator(Key.RECEIPT)
+        || reader.isOffByAnOperator(Key.NOTICES)
+        || reader.isOffByAnOperator(Key.UNKNOWN_SERVERS);
   }
 
   /** Where messages are posted; empty: nothing is sent. */

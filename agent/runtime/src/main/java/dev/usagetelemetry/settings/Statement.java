@@ -21,7 +21,7 @@ public record Statement(String key, String value, Origin origin, Authority autho
     CONSENT_ONLY,
     /** Sets a value, but cannot opt in: a vendor or a distribution. */
     VALUE_ONLY,
-    /** Can only say no: a server that is starting, or another copy of the agent. */
+    /** Can only say no or restrict: a server that is starting, or another copy of the agent. */
     OPT_OUT_ONLY
   }
 

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * by {@code config}, a distribution's defaults, a vendor's jar.
  *
  * <p>Precedence is for values only. What an overruled file says is here too, since it may say no.
- * For what is said later, see {@link LateStatements}.
+ * For what is said later, see {@link LateStatements} and {@link LateSettings}.
  *
  * <p>In properties and environment, the agent looks up only known keys, since others may use the
  * prefix, as Kubernetes does for a service named {@code usage-telemetry}.
  */
 public final class Statements {
 
-  /** The settings that can say no; a server may set them long after premain. */
+  /** The settings that can say no. */
   static final String[] OF_CONSENT = {Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG};
 
   private final List<Statement> all = new ArrayList<>();
@@ -70,6 +70,12 @@ public final class Statements {
     for (Map.Entry<String, String> each : brand.entrySet()) {
       add(each.getKey(), each.getValue(), Origin.Kind.VENDORS_JAR, Authority.VALUE_ONLY);
     }
+  }
+
+  /** Holds a single statement, so that a {@link SettingsReader} can parse it. */
+  Statements(Statement only) {
+    this.arguments = "";
+    all.add(only);
   }
 
   /** The value that counts; null if there is none. An empty value counts as not set. */
@@ -143,17 +149,33 @@ public final class Statements {
     return arguments;
   }
 
-  /** What the system properties say about consent now: a server may set them at any time. */
+  /** What the system properties say now: a server may set them at any time. */
   public static List<Statement> inCurrentProperties(ProcessValues process) {
-    List<Statement> statement = new ArrayList<>(0);
-    for (String key : OF_CONSENT) {
-      String value = process.property(Key.propertyOf(key));
-      if (value != null) {
-        statement.add(
-            new Statement(key, value, Origin.of(Origin.Kind.PROPERTIES), Authority.OPT_OUT_ONLY));
+    List<Statement> statements = new ArrayList<>(0);
+    for (String key : Key.ALL) {
+      addCurrentProperty(key, process, statements);
+    }
+    addCurrentProperty(Key.POLICY, process, statements);
+    return statements;
+  }
+
+  private static void addCurrentProperty(String key, ProcessValues process, List<Statement> to) {
+    String value = process.property(Key.propertyOf(key));
+    if (value != null) {
+      to.add(new Statement(key, value, Origin.of(Origin.Kind.PROPERTIES), Authority.OPT_OUT_ONLY));
+    }
+  }
+
+  /** Whether any of the statements is about a setting that can say no. */
+  public static boolean canSayNo(List<Statement> statements) {
+    for (Statement each : statements) {
+      for (String key : OF_CONSENT) {
+        if (each.key().equals(key)) {
+          return true;
+        }
       }
     }
-    return statement;
+    return false;
   }
 
   private void add(String key, String value, Origin.Kind kind, Authority authority) {

@@ -4,6 +4,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.ConsentState;
 import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Precedence;
@@ -100,6 +101,11 @@ public final class AgentContext {
       consent = new ConsentState(settings, process, copies, new ProductsInJvm(this));
     }
     return consent;
+  }
+
+  /** A line for each setting that has come too late to have an effect. The list only grows. */
+  public List<LogText> ignoredSettings() {
+    return consent().ignoredSettings();
   }
 
   /** Asks whether the messages of a product may be sent now. */

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.consent.Products;
+import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.settings.BadSetting;
@@ -80,6 +81,16 @@ final class ProductsInJvm implements Products {
   @Override
   public boolean hasCustomProfile(ProfileHeader product) {
     return context.profiles().customIds().contains(product.id());
+  }
+
+  @Override
+  public boolean needsUnknownServers(ProfileHeader reporting) {
+    for (var server : context.servers().values()) {
+      if (server.isWorker()) {
+        return true;
+      }
+    }
+    return reporting.id().equals(HookIndex.UNKNOWN_SERVER);
   }
 
   @Override

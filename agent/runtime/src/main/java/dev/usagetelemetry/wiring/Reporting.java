@@ -9,6 +9,7 @@ import dev.usagetelemetry.notice.NoticeBoard;
 import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
+import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
 import dev.usagetelemetry.report.SwitchReader;
@@ -41,7 +42,9 @@ public final class Reporting implements MessageSender {
   private volatile boolean mayHaveMarks = true;
 
   private volatile @Nullable Consent lastDecision;
-  private volatile @Nullable String fields;
+  private volatile @Nullable NamedFields fields;
+  private @Nullable Detail detailOfReporter;
+  private @Nullable Detail detailOfLastReport;
   private @Nullable SwitchReader keyReader;
   private @Nullable Delivery delivery;
 
@@ -52,18 +55,39 @@ public final class Reporting implements MessageSender {
     this.header = header;
   }
 
-  /** The reporter for all messages; it creates one message at a time. */
+  /** The reporter, which creates one message at a time. A late restriction replaces it. */
   public Reporter reporter() throws IOException {
     synchronized (creatingReporter) {
       var ready = reporter;
-      if (ready == null) {
+      var detail = detail();
+      if (ready == null || !detail.equals(detailOfReporter)) {
         var readers = new ServerReaders(context, server);
-        ready = readers.newReporter();
+        ready = readers.newReporter(detail);
         mayHaveMarks = readers.haveDeprecatedFields();
         reporter = ready;
+        detailOfReporter = detail;
       }
       return ready;
     }
+  }
+
+  private Detail detail() {
+    var settings = context.settings();
+    return new Detail(
+        settings.precision(),
+        settings.ids(),
+        settings.rotation().orElse(""),
+        settings.hasReceipt());
+  }
+
+  @Override
+  public boolean isLastReportTooDetailed() {
+    return !detail().equals(detailOfLastReport);
+  }
+
+  @Override
+  public List<LogText> ignoredSettings() {
+    return context.ignoredSettings();
   }
 
   @Override
@@ -119,6 +143,7 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Report report() throws IOException {
+    detailOfLastReport = detail();
     return reporter()
         .report(Reporter.Occasion.MESSAGE)
         .alsoLeavingOut(new HookStates(server).missingCaptures());
@@ -142,13 +167,16 @@ public final class Reporting implements MessageSender {
 
   /** Name of the set of all fields that may be sent; empty if the jar is gone. */
   String fields() {
-    var name = fields;
-    if (name == null) {
-      name = new ProductFields(context, server.profile()).name();
-      fields = name;
+    var known = fields;
+    var detail = detail();
+    if (known == null || !known.detail().equals(detail)) {
+      known = new NamedFields(detail, new ProductFields(context, server.profile()).name());
+      fields = known;
     }
-    return name;
+    return known.name();
   }
+
+  private record NamedFields(Detail detail, String name) {}
 
   /** Fresh readings of the server. */
   Readings readings() throws IOException {

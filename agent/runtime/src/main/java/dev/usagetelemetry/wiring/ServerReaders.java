@@ -37,20 +37,15 @@ final class ServerReaders {
     this.classes = new InstrumentedClasses(context.instrumentation());
   }
 
-  Reporter newReporter() throws IOException {
+  Reporter newReporter(Detail detail) throws IOException {
     var profile = context.profiles().get(server.profile());
-    var settings = context.settings();
     return new Reporter(
         profile,
         occasion -> forReport(profile, occasion),
         this::embedded,
         server::uptimeNanos,
         Clock.systemUTC(),
-        new Detail(
-            settings.precision(),
-            settings.ids(),
-            settings.rotation().orElse(""),
-            settings.hasReceipt()),
+        detail,
         context.swallowed());
   }
 

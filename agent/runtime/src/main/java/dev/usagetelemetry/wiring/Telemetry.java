@@ -131,6 +131,8 @@ public final class Telemetry implements Runnable {
   }
 
   private TelemetryLoop loop(Server server, ProfileHeader header, Ticker ticker) {
+    // The disclosure describes the messages with the restrictions that the server has set by now.
+    context.consent().refresh();
     var settings = context.settings();
     var identity =
         Identity.of(header, settings, header.isPlatform() && Starters.isStandalone(server));

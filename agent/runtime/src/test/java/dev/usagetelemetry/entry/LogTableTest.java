@@ -115,7 +115,9 @@ class LogTableTest {
               "a source that cannot be read may have said no. CAUSE is `the environment of "
                   + "this process cannot be read`, or `the agent cannot read SETTING (WHY)` for a "
                   + "product's own switch or an application's configuration. The agent asks "
-                  + "those again for the next message");
+                  + "those again for the next message. If CAUSE begins with `the setting`, the "
+                  + "agent [cannot obey that setting](settings.md#properties-that-the-server-sets), "
+                  + "and sends nothing until the restart");
       case NOT_DISCLOSED ->
           aboveMessage("you could not read the disclosure in the log or on standard error");
       case NO_ENDPOINT -> aboveMessage("this is what the agent would have sent");
@@ -171,7 +173,8 @@ class LogTableTest {
               "a [notice](notices.md) about the server, a component or a library, with the package and the version to update to");
       case SUPPORT_ENDS -> inLog("a notice, from 90 days before");
       case SUPPORT_ENDED, NEWER_RELEASE -> inLog("a notice");
-      case NO_FURTHER_ATTEMPT -> inLog("you have opted out between two attempts to send a message");
+      case NO_FURTHER_ATTEMPT ->
+          inLog("you have opted out, or restricted the messages, between two attempts to send one");
       case SENDING_FAILED ->
           inLog(
               "all attempts of this cycle failed, or one got a status that a retry would not "
@@ -201,6 +204,12 @@ class LogTableTest {
       case START_FAILED -> onStandardError("a bug in the agent; please report it");
       case NO_DISPATCHER -> onStandardError("this JVM does not allow the agent");
       case SETTING_REPEATED -> onStandardError("the last value counts; remove the other one");
+      case SETTING_TOO_LATE ->
+          inLog(
+              "the server has set this system property itself, and [only a restriction counts then](settings.md#properties-that-the-server-sets). Logged once");
+      case SETTING_OF_A_COPY ->
+          inLog(
+              "of [two copies](compatibility.md), the one that does not report can only restrict. Logged once");
       case PROFILE_REPEATED -> onStandardError("the last profile counts; remove the other one");
       case USELESS_POLICY_ITEM ->
           onStandardError("this item of your organization's policy matches nothing");

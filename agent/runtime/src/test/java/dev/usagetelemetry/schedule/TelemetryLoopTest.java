@@ -15,6 +15,8 @@ import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.IdLifetime;
 import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Message;
 import dev.usagetelemetry.report.MessageJson;
@@ -80,6 +82,8 @@ class TelemetryLoopTest {
   private List<DeprecatedUse> deprecated = List.of();
 
   private boolean hasMarks;
+  private boolean isLastReportTooDetailed;
+  private final List<LogText> ignoredSettings = new ArrayList<>();
   private Optional<String> keyRefusal = Optional.empty();
   private final List<Duration> keyReadings = new ArrayList<>();
 
@@ -116,6 +120,7 @@ class TelemetryLoopTest {
         @Override
         public Report report() {
           reported.add(ticker.now());
+          isLastReportTooDetailed = false;
           Optional.ofNullable(mishaps.poll()).ifPresent(Runnable::run);
           var message = new Message(Map.of("a", new Value.Count(1)));
           return new Report(
@@ -131,6 +136,16 @@ class TelemetryLoopTest {
         public Optional<String> keyRefusal() {
           keyReadings.add(ticker.now());
           return keyRefusal;
+        }
+
+        @Override
+        public boolean isLastReportTooDetailed() {
+          return isLastReportTooDetailed;
+        }
+
+        @Override
+        public List<LogText> ignoredSettings() {
+          return ignoredSettings;
         }
 
         @Override
@@ -282,6 +297,40 @@ class TelemetryLoopTest {
     assertThat(log).filteredOn(line -> line.contains("-----")).hasSize(1);
     assertThat(log)
         .containsOnlyOnce("Usage telemetry: this server's pseudonymKey is a well-known one");
+  }
+
+  @Test
+  void names_each_ignored_setting_once_after_the_disclosure_or_before_the_next_message() {
+    var early = LogLine.SETTING_TOO_LATE.with("interval");
+    var later = LogLine.SETTING_TOO_LATE.with("ledger");
+    ignoredSettings.add(early);
+    ticker.at(Duration.ofMinutes(5), () -> ignoredSettings.add(later));
+
+    run(Duration.ofDays(3));
+
+    assertThat(log.subList(1, 3)).containsExactly(early.toString(), later.toString());
+    assertThat(log).containsOnlyOnce(early.toString(), later.toString());
+  }
+
+  @Test
+  void makes_a_message_again_if_a_restriction_came_while_it_was_made() {
+    mishaps.add(() -> isLastReportTooDetailed = true);
+
+    run(Duration.ofHours(2));
+
+    assertThat(reported).containsExactly(HOUR, HOUR);
+    assertThat(sent).containsExactly(HOUR);
+  }
+
+  @Test
+  void does_not_retry_a_message_that_a_restriction_has_overtaken() {
+    answers.add(STATUS_500);
+    ticker.at(HOUR.plusSeconds(1), () -> isLastReportTooDetailed = true);
+
+    run(Duration.ofHours(2));
+
+    assertThat(sent).containsExactly(HOUR);
+    assertThat(log.get(log.size() - 1)).contains("no further attempt is made, since a setting");
   }
 
   @Test

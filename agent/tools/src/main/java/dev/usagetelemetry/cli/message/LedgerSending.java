@@ -54,13 +54,14 @@ final class LedgerSending {
     this.alreadySent = SentMessages.of(ledger.file());
     this.err = err;
     this.transmission = new Transmission(process::variable, SwallowedErrors.discarding());
+    var withEndpoint = new WithEndpoint(process, endpoint);
     try {
-      this.settings = Settings.read(null, new WithEndpoint(process, endpoint), Brand.read());
+      this.settings = Settings.read(null, withEndpoint, Brand.read());
     } catch (BadSetting bad) {
       throw new Command.Failed(String.valueOf(bad.getMessage()), bad);
     }
     var known = Profiles.builtInHeaders();
-    this.consentState = new ConsentState(settings, process, List.of(), () -> known);
+    this.consentState = new ConsentState(settings, withEndpoint, List.of(), () -> known);
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.usagetelemetry.cli.message;
 
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.settings.ProcessValues;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,5 +28,20 @@ final class WithEndpoint implements ProcessValues {
   @Override
   public @Nullable String variable(String name) {
     return process.variable(name);
+  }
+
+  @Override
+  public List<String> options() {
+    return process.options();
+  }
+
+  @Override
+  public Set<String> variables() {
+    return process.variables();
+  }
+
+  @Override
+  public Set<String> properties() {
+    return process.properties();
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.attach.Answers;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +23,7 @@ public final class StatusCommand extends AskingCommand {
   void printText(JsonNode answer) {
     line("Product", answer.at("/product").asString(""));
     line("State", describe(answer));
+    answer.path(Answers.IGNORED_SETTINGS).forEach(setting -> line("Ignored", setting.asString()));
     if (!answer.has("consent")) {
       return;
     }
