@@ -23,4 +23,13 @@ public interface AwakeAgent extends ClassFileTransformer {
    * @param startNanos the value of {@link System#nanoTime} when the agent was attached
    */
   void reportIfWorker(long startNanos);
+
+  /** Leaves the usual dispatcher to the copy of a branded jar, which has been attached too. */
+  void standBy();
+
+  /** Ends this copy without a word, since the branded jar's product runs here. Never waits. */
+  void giveWay();
+
+  /** The name of the dispatcher class that this copy has defined, or the usual name if none. */
+  String dispatcherName();
 }

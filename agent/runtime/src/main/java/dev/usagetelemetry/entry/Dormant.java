@@ -82,7 +82,10 @@ final class Dormant implements ClassFileTransformer {
   private final boolean awaitsWorker;
 
   private volatile AwakeAgent agent;
-  private boolean woken;
+  private volatile boolean woken;
+
+  /** The copy of a branded jar that was attached after this plain one; null if there is none. */
+  private volatile BrandedCopy branded;
 
   private Dormant(String arguments, Instrumentation instrumentation, List<String> allArguments) {
     this.arguments = arguments;
@@ -136,6 +139,30 @@ final class Dormant implements ClassFileTransformer {
     return dormant;
   }
 
+  /** From now on, this copy reports only as long as no product of the branded copy shows up. */
+  synchronized void standBy(BrandedCopy copy) {
+    branded = copy;
+    if (copy.claimsThisJvm()) {
+      giveWay();
+    } else if (agent != null) {
+      agent.standBy();
+    }
+  }
+
+  private synchronized void giveWay() {
+    woken = true;
+    instrumentation.removeTransformer(this);
+    if (agent != null) {
+      agent.giveWay();
+      agent = null;
+    }
+  }
+
+  /** Null while this copy is asleep, and if it is off. */
+  AwakeAgent agentIfAwake() {
+    return agent;
+  }
+
   /** The arguments of this copy; empty if there are none. */
   String arguments() {
     return arguments == null ? "" : arguments;
@@ -152,8 +179,8 @@ final class Dormant implements ClassFileTransformer {
    */
   @SuppressWarnings("unchecked") // Workers implements exactly this type.
   AwakeAgent wakeUpIfWorker() throws ReflectiveOperationException {
-    if (agent != null) {
-      return agent;
+    if (woken) {
+      return wakeUp();
     }
     Object workers = loader.loadClass(WORKERS).getConstructor().newInstance();
     return ((BiPredicate<String, Map<String, String>>) workers).test(arguments, properties)
@@ -263,6 +290,10 @@ final class Dormant implements ClassFileTransformer {
       ProtectionDomain domain,
       byte[] classFile)
       throws IllegalClassFormatException {
+    if (branded != null && branded.claims(internalName)) {
+      giveWay();
+      return null;
+    }
     // If a profile could hook the agent, it could read the endpoint's secret in the settings.
     if (loader == this.loader) {
       return null;
@@ -303,11 +334,14 @@ final class Dormant implements ClassFileTransformer {
   private synchronized AwakeAgent wakeUp() {
     if (!woken) {
       woken = true;
-      agent =
+      AwakeAgent started =
           new Awakening(this, loader, arguments, allArguments, properties, instrumentation).start();
-      if (agent == null) {
+      if (started == null) {
         instrumentation.removeTransformer(this);
+      } else if (branded != null) {
+        started.standBy();
       }
+      agent = started;
     }
     return agent;
   }

@@ -75,7 +75,7 @@ final class IsolatedLoader extends ClassLoader {
    * The last ancestor of the system loader. {@code getPlatformClassLoader} came with Java 9, and
    * calling it by reflection makes the JVM load a hundred classes to inspect its annotations.
    */
-  private static ClassLoader platformLoader() {
+  static ClassLoader platformLoader() {
     ClassLoader loader = ClassLoader.getSystemClassLoader();
     while (loader.getParent() != null) {
       loader = loader.getParent();

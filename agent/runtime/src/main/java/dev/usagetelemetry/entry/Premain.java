@@ -1,5 +1,6 @@
 package dev.usagetelemetry.entry;
 
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.net.URL;
 import java.security.CodeSource;
@@ -41,9 +42,9 @@ public final class Premain {
 
   /**
    * The arguments of each copy that was attached to this JVM, in that order. The JVM puts each jar
-   * on the system class path, so all copies share this class, from the first jar. The copy that
-   * reports looks at the arguments of the others: an opt-out counts even if its copy does not know
-   * this server.
+   * on the system class path, so all copies share this class, from the first jar, except for a
+   * {@link BrandedCopy}. The copy that reports looks at the arguments of the others: an opt-out
+   * counts even if its copy does not know this server.
    */
   private static final List<String> ALL_ARGUMENTS = new CopyOnWriteArrayList<>();
 
@@ -53,44 +54,64 @@ public final class Premain {
   /** The copies that have begun to wait for a server. */
   private static final List<Dormant> WATCHING = new CopyOnWriteArrayList<>();
 
+  /** Null unless a second option has found more than one jar of the agent. */
+  private static volatile SeveralJars severalJars;
+
   private Premain() {}
 
   /** Called by the JVM for {@code -javaagent}, before the application's main method. */
   public static void premain(String arguments, Instrumentation instrumentation) {
-    if (!repeatsAnOption(arguments == null ? "" : arguments)) {
+    if (ALL_ARGUMENTS.isEmpty()
+        || !joinsEarlierCopy(arguments == null ? "" : arguments, instrumentation)) {
       enter(arguments, instrumentation);
     }
   }
 
   /**
-   * Whether the only jar of the agent was attached with these arguments before. An image names the
-   * agent in two variables, since a pod may replace either, and that is one copy.
+   * Handles an option after the first one, unless it needs a second copy of this jar's code. An
+   * image names one jar in two variables, since a pod may replace either, and that is one copy.
    */
-  private static boolean repeatsAnOption(String arguments) {
+  private static boolean joinsEarlierCopy(String arguments, Instrumentation instrumentation) {
     try {
-      if (!ALL_ARGUMENTS.contains(arguments)) {
-        return false;
-      }
-      Enumeration<URL> jars =
-          ClassLoader.getSystemResources(
-              Premain.class.getName().replace('.', '/').concat(".class"));
+      Enumeration<URL> jars = classFileInEachJar();
       jars.nextElement();
-      return !jars.hasMoreElements();
+      if (!jars.hasMoreElements() || WATCHING.isEmpty()) {
+        return ALL_ARGUMENTS.contains(arguments);
+      }
+      if (severalJars == null) {
+        severalJars = new SeveralJars(ALL_ARGUMENTS, WATCHING);
+      }
+      return severalJars.attach(arguments, instrumentation);
     } catch (Throwable unknown) {
       return false;
     }
   }
 
+  /** The file of this class in each jar of the agent that is on the system class path. */
+  static Enumeration<URL> classFileInEachJar() throws IOException {
+    return ClassLoader.getSystemResources(
+        Premain.class.getName().replace('.', '/').concat(".class"));
+  }
+
   /** Called by the JVM when the agent is attached while the JVM is running. */
   public static void agentmain(String arguments, Instrumentation instrumentation) {
-    // Asked here, since the class may be gone: somebody may have overwritten the jar.
-    if (arguments == null || !arguments.startsWith("?")) {
-      LOADED_AT_RUN_TIME.add(arguments == null ? "" : arguments);
-      enter(arguments, instrumentation);
-      return;
-    }
+    String text = arguments == null ? "" : arguments;
+    BrandedCopy branded = severalJars == null ? null : severalJars.brandedCopy();
     try {
-      Question.answer(arguments, ALL_ARGUMENTS, WATCHING);
+      // Asked here, since the class may be gone: somebody may have overwritten the jar.
+      if (!text.startsWith("?")) {
+        LOADED_AT_RUN_TIME.add(text);
+        if (branded == null) {
+          enter(arguments, instrumentation);
+        } else {
+          ALL_ARGUMENTS.add(text);
+          branded.agentmain(text);
+        }
+      } else if (branded != null && branded.claimsThisJvm()) {
+        branded.agentmain(text);
+      } else {
+        Question.answer(text, ALL_ARGUMENTS, WATCHING);
+      }
     } catch (Throwable unanswered) {
       // The command line sees that there is no answer; the host sees nothing.
     }

@@ -41,8 +41,7 @@ final class Question {
     boolean attached = !copies.isEmpty();
     boolean isAwake = true;
     try {
-      // Found through this class's loader: using the boot loader directly needs a permission.
-      Class.forName(DISPATCHER).getMethod("ask", String.class).invoke(null, arguments.substring(1));
+      dispatcher(watching).getMethod("ask", String.class).invoke(null, arguments.substring(1));
     } catch (ClassNotFoundException noServerWasSeen) {
       isAwake = false;
     }
@@ -65,6 +64,20 @@ final class Question {
         }
       }
     }
+  }
+
+  /**
+   * The dispatcher of the copies that run this jar's code. It is found through this class's loader,
+   * since using the boot loader directly needs a permission.
+   */
+  private static Class<?> dispatcher(List<Dormant> watching) throws ClassNotFoundException {
+    for (Dormant copy : watching) {
+      AwakeAgent agent = copy.agentIfAwake();
+      if (agent != null && !agent.dispatcherName().equals(DISPATCHER)) {
+        return Class.forName(agent.dispatcherName());
+      }
+    }
+    return Class.forName(DISPATCHER);
   }
 
   @SuppressWarnings("unchecked") // DormantAnswer implements exactly this type.

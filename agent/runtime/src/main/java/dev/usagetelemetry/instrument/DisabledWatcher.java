@@ -70,6 +70,18 @@ public final class DisabledWatcher implements AwakeAgent {
   @Override
   public void reportIfWorker(long startNanos) {}
 
+  @Override
+  public void standBy() {}
+
+  /** Goes on keeping the branded copy off. */
+  @Override
+  public void giveWay() {}
+
+  @Override
+  public String dispatcherName() {
+    return DispatcherBridge.CLASS_NAME;
+  }
+
   /** True only once, since the copy's other transformer may get the same class. */
   private synchronized boolean tryMark() {
     var first = !marked;
@@ -81,8 +93,9 @@ public final class DisabledWatcher implements AwakeAgent {
     instrumentation.removeTransformer(this);
     instrumentation.removeTransformer(registered);
     try {
-      if (tryMark() && !DispatcherBridge.isDispatcherDefined()) {
-        DispatcherBridge.open(instrumentation, new SignalReceiver() {});
+      if (tryMark() && !DispatcherBridge.isDefined(DispatcherBridge.CLASS_NAME)) {
+        DispatcherBridge.open(
+            DispatcherBridge.CLASS_NAME, instrumentation, new SignalReceiver() {});
       }
     } catch (Exception undefined) {
       // It stays off all the same.

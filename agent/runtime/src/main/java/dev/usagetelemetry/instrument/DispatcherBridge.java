@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.Hook;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,8 +27,15 @@ import org.jspecify.annotations.Nullable;
 public final class DispatcherBridge
     implements Function<Hook, Integer>, BiConsumer<Integer, Object[]>, Consumer<String> {
 
+  static final String CLASS_NAME = "java.lang.UsageTelemetryDispatcher";
   static final String INTERNAL_NAME = "java/lang/UsageTelemetryDispatcher";
-  private static final String CLASS_NAME = "java.lang.UsageTelemetryDispatcher";
+
+  /**
+   * The name that a plain jar gives its dispatcher if a branded jar may need the usual one. Both
+   * names have the same length, so that one can replace the other in the class file.
+   */
+  static final String CLASS_NAME_BESIDE_A_BRAND = "java.lang.UsageTelemetryOfPlainJar";
+
   private static final String CLASS_FILE = "/" + INTERNAL_NAME + ".classdata";
 
   /** The signal of each woven hook, by the hook's number. */
@@ -47,13 +55,19 @@ public final class DispatcherBridge
   }
 
   /**
+   * Defines the dispatcher.
+   *
+   * @param className {@link #CLASS_NAME} or {@link #CLASS_NAME_BESIDE_A_BRAND}
    * @throws ReflectiveOperationException or IOException when the class cannot be defined
    */
-  static DispatcherBridge open(Instrumentation instrumentation, SignalReceiver receiver)
+  static DispatcherBridge open(
+      String className, Instrumentation instrumentation, SignalReceiver receiver)
       throws ReflectiveOperationException, IOException {
     Modules.open(instrumentation, Object.class);
     var inJavaLang = MethodHandles.privateLookupIn(Object.class, MethodHandles.lookup());
-    var dispatcher = inJavaLang.defineClass(classFile());
+    var dispatcher =
+        inJavaLang.defineClass(
+            className.equals(CLASS_NAME) ? classFile() : renamed(classFile(), className));
     return connect(dispatcher, receiver);
   }
 
@@ -77,10 +91,16 @@ public final class DispatcherBridge
     }
   }
 
-  /** Whether a copy of the agent has already defined its dispatcher. */
-  static boolean isDispatcherDefined() {
+  private static byte[] renamed(byte[] classFile, String className) {
+    return new String(classFile, StandardCharsets.ISO_8859_1)
+        .replace(INTERNAL_NAME, className.replace('.', '/'))
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /** Whether a copy of the agent has already defined a dispatcher with this name. */
+  static boolean isDefined(String className) {
     try {
-      Class.forName(CLASS_NAME, false, null);
+      Class.forName(className, false, null);
       return true;
     } catch (ClassNotFoundException notDefined) {
       return false;

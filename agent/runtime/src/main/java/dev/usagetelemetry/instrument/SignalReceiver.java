@@ -95,6 +95,14 @@ public interface SignalReceiver {
     return false;
   }
 
+  /** Whether this copy runs from a vendor's jar. */
+  default boolean isBranded() {
+    return false;
+  }
+
+  /** Another copy reports this JVM. This one must not disclose or send anything from now on. */
+  default void giveWay() {}
+
   /** Reports an error that the agent caught and that the host must not see. */
   default void recordError(String where, Throwable failure) {}
 }

@@ -36,6 +36,8 @@ public final class Watcher implements AwakeAgent {
 
   private @Nullable Weaver weaver;
   private boolean gone;
+  private volatile boolean standsBy;
+  private volatile String dispatcherName = DispatcherBridge.CLASS_NAME;
 
   /**
    * Creates a watcher that has not seen a class yet.
@@ -126,18 +128,55 @@ public final class Watcher implements AwakeAgent {
   private Weaver weaver() throws Exception {
     var ready = weaver;
     if (ready == null) {
-      var bridge = DispatcherBridge.open(instrumentation, receiver);
-      ready = new Weaver(DispatcherBridge.INTERNAL_NAME, bridge, receiver);
+      if (standsBy || (!receiver.isBranded() && isInPremain())) {
+        dispatcherName = DispatcherBridge.CLASS_NAME_BESIDE_A_BRAND;
+      }
+      var bridge = DispatcherBridge.open(dispatcherName, instrumentation, receiver);
+      ready = new Weaver(dispatcherName.replace('.', '/'), bridge, receiver);
       weaver = ready;
     }
     return ready;
   }
 
   private synchronized boolean isFirstCopy() {
-    if (!gone && weaver == null && DispatcherBridge.isDispatcherDefined()) {
+    if (!gone && weaver == null && isDispatcherTaken()) {
       stepAside();
     }
     return !gone;
+  }
+
+  private boolean isDispatcherTaken() {
+    return (!standsBy && DispatcherBridge.isDefined(DispatcherBridge.CLASS_NAME))
+        || (!receiver.isBranded()
+            && DispatcherBridge.isDefined(DispatcherBridge.CLASS_NAME_BESIDE_A_BRAND));
+  }
+
+  /**
+   * Whether the JVM is still starting its agents, so that a branded jar may yet follow. Another
+   * agent can wake this one that early, as an exporter of metrics does when it opens its port.
+   */
+  private static boolean isInPremain() {
+    for (var frame : new Throwable().getStackTrace()) {
+      if (frame.getMethodName().equals("loadClassAndCallPremain")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void standBy() {
+    standsBy = true;
+  }
+
+  @Override
+  public void giveWay() {
+    receiver.giveWay();
+  }
+
+  @Override
+  public String dispatcherName() {
+    return dispatcherName;
   }
 
   @Override

@@ -114,8 +114,10 @@ public final class TelemetryLoop implements Runnable {
     enter(new Phase(false, true, ticker.nanos()));
   }
 
-  private void enter(Phase next) {
-    phase = next;
+  private synchronized void enter(Phase next) {
+    if (!phase.last) {
+      phase = next;
+    }
     LockSupport.unpark(runner);
   }
 

@@ -54,6 +54,7 @@ public final class Settings {
   private volatile boolean countsUnknownServers;
   private volatile boolean asksForNotices;
   private volatile @Nullable String supportEnds;
+  private final boolean isBranded;
   private final List<String> brandedFor;
   private final @Nullable Format format;
   private final List<HeaderField> headers;
@@ -90,6 +91,7 @@ public final class Settings {
     countsUnknownServers = reader.isOn(Key.UNKNOWN_SERVERS);
     asksForNotices = reader.isOn(Key.NOTICES) && !reader.isOffByAnOperator(Key.NOTICES);
     supportEnds = reader.isOffByAnOperator(Key.NOTICES) ? null : brand.get(Brand.SUPPORT_ENDS);
+    isBranded = !brand.isEmpty();
     brandedFor = Brand.productsOf(brand);
     format = SettingsReader.format(statements.inEffectForEndpoint(Key.FORMAT, brand)).orElse(null);
     headers =
@@ -291,6 +293,11 @@ public final class Settings {
    */
   public Optional<String> supportEnds() {
     return Optional.ofNullable(supportEnds);
+  }
+
+  /** Whether the agent runs from a vendor's jar. */
+  public boolean isBranded() {
+    return isBranded;
   }
 
   /** The ids of the profiles that a vendor's jar is for; empty: for all. */

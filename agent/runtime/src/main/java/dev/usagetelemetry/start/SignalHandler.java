@@ -58,6 +58,20 @@ final class SignalHandler implements SignalReceiver {
   }
 
   @Override
+  public boolean isBranded() {
+    return context.settings().isBranded();
+  }
+
+  @Override
+  public void giveWay() {
+    context.giveWay();
+    var running = telemetry;
+    if (running != null) {
+      running.end();
+    }
+  }
+
+  @Override
   public void woven(List<Hook> placed, List<Hook> unavailable) {
     for (var hook : placed) {
       server(hook).recordPlaced(hook);
@@ -240,7 +254,7 @@ final class SignalHandler implements SignalReceiver {
   private synchronized void wake() {
     if (thread != null) {
       LockSupport.unpark(thread);
-    } else {
+    } else if (!context.hasGivenWay()) {
       var first = new Telemetry(context);
       telemetry = first;
       thread = first.begin();

@@ -34,6 +34,8 @@ public final class AgentContext {
   /** Created when it is first asked: a tool that only loads a server's class never asks. */
   private @Nullable ConsentState consent;
 
+  private volatile boolean hasGivenWay;
+
   /**
    * Creates the context, with no server yet.
    *
@@ -75,6 +77,15 @@ public final class AgentContext {
   /** By the id of their profile; present as soon as one of their classes was woven. */
   public Map<String, Server> servers() {
     return servers;
+  }
+
+  /** Notes that the copy of a branded jar reports this JVM, so that this copy stays silent. */
+  public void giveWay() {
+    hasGivenWay = true;
+  }
+
+  public boolean hasGivenWay() {
+    return hasGivenWay;
   }
 
   /** Whether a profile adds its sections to the messages of the server that it runs in. */

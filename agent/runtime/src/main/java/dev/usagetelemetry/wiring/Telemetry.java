@@ -73,17 +73,32 @@ public final class Telemetry implements Runnable {
     }
   }
 
+  /** Ends the reporting, if it has begun. Never waits. */
+  public void end() {
+    var loop = running;
+    if (loop != null) {
+      loop.end();
+    }
+  }
+
   @Override
   public void run() {
     try {
       var chosen = choose();
+      if (context.hasGivenWay()) {
+        return;
+      }
       // Do not count from the start of this thread: a connection pool may have woken it long before
       // the server started.
       var sinceTheStart = new Ticker(chosen.uptimeNanos());
       for (var note : notes(context)) {
         note.print();
       }
-      loop(chosen, context.profiles().header(chosen.profile()), sinceTheStart).run();
+      var loop = loop(chosen, context.profiles().header(chosen.profile()), sinceTheStart);
+      // Until the loop existed, end() could not reach it.
+      if (!context.hasGivenWay()) {
+        loop.run();
+      }
     } catch (Throwable failure) {
       context.swallowed().note("the start", failure);
       if (!SwallowedErrors.isOfAnUnreadableJar(failure)) {
@@ -112,7 +127,7 @@ public final class Telemetry implements Runnable {
 
   /** A vendor's jar says nothing about the products of others. */
   private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
-    if (context.settings().brandedFor().isEmpty()) {
+    if (context.settings().brandedFor().isEmpty() && !context.hasGivenWay()) {
       for (var product : context.unfollowed().beside(reporting)) {
         LogLine.VERSION_NOT_FOLLOWED.with(product).print();
       }

@@ -1,0 +1,108 @@
+package dev.usagetelemetry.entry;
+
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.net.URL;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Handles the {@code -javaagent} options after the first one if the agent has several jars in this
+ * JVM, as when a vendor's product runs on a base image. The branded jar reports its products, in
+ * either order, and each copy gets the arguments of the others, since they may say no.
+ *
+ * <p>The JVM does not say which jar an option names. It adds each jar to the class path before it
+ * calls {@code premain} for it, so an option is taken to name a jar that no earlier option has
+ * named. The JVM calls {@code premain} on one thread.
+ */
+final class SeveralJars {
+
+  private final List<String> allArguments;
+  private final List<Dormant> watching;
+  private final boolean isFirstJarBranded;
+
+  private final Set<String> namedJars = new HashSet<>();
+
+  private volatile BrandedCopy branded;
+
+  /**
+   * Begins with the jar of this class as the only one that an option has named.
+   *
+   * @param allArguments the arguments of each copy so far; this class adds to the list
+   * @param watching the copies that run the code of the first jar
+   */
+  SeveralJars(List<String> allArguments, List<Dormant> watching) throws IOException {
+    this.allArguments = allArguments;
+    this.watching = watching;
+    AgentJar first = new AgentJar(Premain.class.getResource("Premain.class"));
+    this.isFirstJarBranded = first.isBranded();
+    namedJars.add(first.id());
+  }
+
+  /** The copy of a branded jar that came after a plain one; null if there is none. */
+  BrandedCopy brandedCopy() {
+    return branded;
+  }
+
+  /**
+   * Handles one option.
+   *
+   * @return false if the option is for a second copy of the first jar's code
+   */
+  boolean attach(String arguments, Instrumentation instrumentation)
+      throws IOException, ReflectiveOperationException {
+    AgentJar jar = nextJar();
+    boolean isBranded = jar != null && jar.isBranded();
+    // Such an option starts no copy. The branded one reads its arguments.
+    boolean isPlainAfterBranded = jar != null && !isBranded && isFirstJarBranded;
+    if (jar == null && allArguments.contains(arguments)) {
+      // An image names its jar in two variables, since a pod may replace either.
+      return true;
+    } else if (branded != null) {
+      if (isBranded || !arguments.isEmpty()) {
+        branded.premain(arguments);
+      }
+    } else if (isBranded && !isFirstJarBranded) {
+      start(new BrandedCopy(jar, instrumentation), arguments);
+    } else if (!isPlainAfterBranded) {
+      return false;
+    }
+    allArguments.add(arguments);
+    return true;
+  }
+
+  private void start(BrandedCopy copy, String arguments) throws ReflectiveOperationException {
+    for (Dormant plain : watching) {
+      plain.standBy(copy);
+    }
+    branded = copy;
+    copy.premain(arguments);
+    for (String earlier : new LinkedHashSet<>(allArguments)) {
+      if (!earlier.isEmpty() && !earlier.equals(arguments)) {
+        copy.premain(earlier);
+      }
+    }
+  }
+
+  /**
+   * A jar that no earlier option has named, or null if there is none. A branded one comes first:
+   * Java 8 adds all jars to the class path at once.
+   */
+  private AgentJar nextJar() throws IOException {
+    AgentJar next = null;
+    for (URL each : Collections.list(Premain.classFileInEachJar())) {
+      AgentJar jar = new AgentJar(each);
+      if (!namedJars.contains(jar.id())
+          && (next == null || (jar.isBranded() && !next.isBranded()))) {
+        next = jar;
+      }
+    }
+    if (next != null) {
+      namedJars.add(next.id());
+    }
+    return next;
+  }
+}
