@@ -45,8 +45,25 @@ public final class Answers {
     this.telemetry = telemetry;
   }
 
+  /**
+   * Answers into the file that the command line has created.
+   *
+   * @param question {@code WORD:FILE}
+   */
+  public void writeAnswerTo(String question) {
+    try {
+      var colon = question.indexOf(':');
+      var answer = answerTo(question.substring(0, colon));
+      if (answer != null) {
+        AnswerFile.write(question.substring(colon + 1), answer);
+      }
+    } catch (IOException unreadableJar) {
+      // The file stays empty.
+    }
+  }
+
   /** The answer as JSON, null if the question is unknown. */
-  public @Nullable String answerTo(String question) throws IOException {
+  private @Nullable String answerTo(String question) throws IOException {
     if (!List.of("status", "preview", "explain").contains(question)) {
       return null;
     }

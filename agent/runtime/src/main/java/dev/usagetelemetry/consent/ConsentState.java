@@ -238,7 +238,7 @@ public final class ConsentState {
     var properties = Statements.inCurrentProperties(process);
     addSettings(add(properties), false);
     // Usually none of them is set, and then a start loads no class for the options.
-    if (Statements.canSayNo(properties)) {
+    if (!properties.isEmpty()) {
       add(LateStatements.inReplacedOptions(process));
     }
     for (; copiesRead < copies.size(); copiesRead++) {

@@ -96,21 +96,16 @@ public final class Premain {
   /** Called by the JVM when the agent is attached while the JVM is running. */
   public static void agentmain(String arguments, Instrumentation instrumentation) {
     String text = arguments == null ? "" : arguments;
-    BrandedCopy branded = severalJars == null ? null : severalJars.brandedCopy();
     try {
+      if (severalJars != null && severalJars.passToBrandedCopy(text)) {
+        return;
+      }
       // Asked here, since the class may be gone: somebody may have overwritten the jar.
-      if (!text.startsWith("?")) {
-        LOADED_AT_RUN_TIME.add(text);
-        if (branded == null) {
-          enter(arguments, instrumentation);
-        } else {
-          ALL_ARGUMENTS.add(text);
-          branded.agentmain(text);
-        }
-      } else if (branded != null && branded.claimsThisJvm()) {
-        branded.agentmain(text);
-      } else {
+      if (text.startsWith("?")) {
         Question.answer(text, ALL_ARGUMENTS, WATCHING);
+      } else {
+        LOADED_AT_RUN_TIME.add(text);
+        enter(arguments, instrumentation);
       }
     } catch (Throwable unanswered) {
       // The command line sees that there is no answer; the host sees nothing.

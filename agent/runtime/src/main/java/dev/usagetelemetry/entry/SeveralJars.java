@@ -42,9 +42,21 @@ final class SeveralJars {
     namedJars.add(first.id());
   }
 
-  /** The copy of a branded jar that came after a plain one; null if there is none. */
-  BrandedCopy brandedCopy() {
-    return branded;
+  /**
+   * Passes on what was attached to the running JVM if a branded copy has to handle it: another
+   * copy's arguments, or a question about the vendor's product.
+   *
+   * @return false if it is for the first jar's code
+   */
+  boolean passToBrandedCopy(String arguments) throws ReflectiveOperationException {
+    boolean isQuestion = arguments.startsWith("?");
+    if (branded == null || (isQuestion && !branded.claimsThisJvm())) {
+      return false;
+    } else if (!isQuestion) {
+      allArguments.add(arguments);
+    }
+    branded.agentmain(arguments);
+    return true;
   }
 
   /**

@@ -12,13 +12,11 @@ public final class Modules {
 
   /** Opens the package of a class to the unnamed module of the isolated loader. */
   public static void open(Instrumentation instrumentation, Class<?> inPackage) {
+    // Map.of with one entry would load a class of its own at each start.
+    var closed = new HashMap<String, Set<Module>>(2);
+    closed.put(inPackage.getPackageName(), Set.of(Modules.class.getModule()));
     instrumentation.redefineModule(
-        inPackage.getModule(),
-        Set.of(),
-        Map.of(),
-        Map.of(inPackage.getPackageName(), Set.of(Modules.class.getModule())),
-        Set.of(),
-        Map.of());
+        inPackage.getModule(), Set.of(), Map.of(), closed, Set.of(), Map.of());
   }
 
   /** Opens all packages of a named module, unless they are open. Never those of java.base. */

@@ -1,13 +1,17 @@
 package dev.usagetelemetry.settings;
 
+import static java.util.Comparator.naturalOrder;
+
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,11 +75,31 @@ public final class LateSettings {
           || late.declines()
           || (late.key().equals(Key.CONSENT) && Brand.requiresOptIn(late.value()))
           || late.key().equals(Key.CONFIG)
-          || settings.restrict(late);
+          || (!Typed.saysYes(late.value()) && settings.turnOff(late.key()))
+          || restrict(late);
     } catch (BadSetting meantToRestrict) {
       objections.add(objection(late, "has an invalid value"));
       return false;
     }
+  }
+
+  /**
+   * Applies a statement as far as it makes messages coarser, their ids shorter or their end sooner.
+   *
+   * @return whether the value in effect is now the one that the statement asks for
+   * @throws BadSetting if the statement is about one of these, but its value is invalid
+   */
+  private boolean restrict(Statement late) throws BadSetting {
+    var asked = new SettingsReader(new Statements(late.by(Authority.FULL)));
+    var precision = Collections.max(List.of(settings.precision(), asked.precision()));
+    var ids = settings.ids().limitedTo(asked.ids());
+    var until =
+        Stream.concat(settings.until().stream(), asked.until().stream()).min(naturalOrder());
+    settings.restrict(precision, ids, until.orElse(null));
+    return late.key().equals(Key.PRIVACY)
+        || (late.key().equals(Key.PRECISION) && precision == asked.precision())
+        || (late.key().equals(Key.IDS) && ids == asked.ids())
+        || (late.key().equals(Key.UNTIL) && until.equals(asked.until()));
   }
 
   /** A line for each setting that has no effect, in the order in which they were found. */

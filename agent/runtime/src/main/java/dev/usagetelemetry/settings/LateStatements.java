@@ -12,13 +12,17 @@ import java.util.List;
  */
 public final class LateStatements {
 
+  /** The settings that can say no. */
+  private static final List<String> OF_CONSENT =
+      List.of(Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG);
+
   private LateStatements() {}
 
   /** If an option is given twice, as by an image and a start script, the JVM shows the last one. */
   public static List<Statement> inReplacedOptions(ProcessValues process) {
     var statements = new ArrayList<Statement>();
     try {
-      for (var key : Statements.OF_CONSENT) {
+      for (var key : isAnySet(process) ? OF_CONSENT : List.<String>of()) {
         for (var value : replaced(Key.propertyOf(key), process)) {
           statements.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
         }
@@ -29,6 +33,16 @@ public final class LateStatements {
       }
     }
     return statements;
+  }
+
+  /** Usually none is set, and then a start loads none of the JDK's classes for the options. */
+  private static boolean isAnySet(ProcessValues process) {
+    for (var key : OF_CONSENT) {
+      if (process.property(Key.propertyOf(key)) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The same for a property that is no setting; none if this runtime cannot show its options. */
@@ -55,7 +69,7 @@ public final class LateStatements {
   /** An operator who adds {@code optout=true} may not know of another copy in the image. */
   public static List<Statement> inArgumentsOfCopy(String arguments) {
     try {
-      return Statements.inArguments(
+      return ListedSettings.inArguments(
           arguments, Origin.Kind.ARGUMENTS_OF_A_COPY, Authority.OPT_OUT_ONLY);
     } catch (BadSetting notUnderstood) {
       return List.of(statement(Key.OPTOUT, "true", Origin.Kind.UNREADABLE_ARGUMENTS_OF_A_COPY));
@@ -72,7 +86,7 @@ public final class LateStatements {
   /** What the file says that {@code config} names. */
   public static List<Statement> inFile(Statement config) {
     try {
-      return Statements.inFile(config);
+      return ListedSettings.inFile(config);
     } catch (BadSetting unreadable) {
       return List.of(config.unreadable());
     }

@@ -100,7 +100,7 @@ final class PolicyReader {
 
   private String serviceVariable() throws BadSetting {
     var given = statements.get(SERVICE_FROM);
-    if (given != null && !given.value().matches(SettingsReader.VARIABLE)) {
+    if (given != null && !given.value().matches(SettingValues.VARIABLE)) {
       throw given.bad("is not the name of an environment variable, such as OTEL_SERVICE_NAME");
     }
     return given == null ? "" : given.value();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of vendor and operator. If a value is empty, the profile or a default applies.
  *
- * <p>A few values can become stricter while the server runs ({@link #restrict}), so do not keep
+ * <p>A few values can become stricter while the server runs ({@link LateSettings}), so do not keep
  * them from one message to the next. No value ever becomes less strict.
  */
 public final class Settings {
@@ -70,7 +70,7 @@ public final class Settings {
     company = reader.text(Key.COMPANY).orElse(null);
     moreInformation = reader.webPage().orElse(null);
     optOutVariable = reader.variable().orElse(null);
-    profiles = List.copyOf(SettingsReader.files(statements.inEffect(Key.PROFILES)));
+    profiles = List.copyOf(reader.files(Key.PROFILES));
     firstReport = reader.duration(Key.FIRST_REPORT).orElse(null);
     interval = reader.duration(Key.INTERVAL).orElse(null);
     version = reader.version().orElse(null);
@@ -119,39 +119,26 @@ public final class Settings {
     return new Settings(new Statements(arguments, process, brand, defaults), process, brand);
   }
 
-  /**
-   * Applies a late statement as far as it makes messages say less, or end sooner.
-   *
-   * @return whether the value in effect is now the one that the statement asks for
-   * @throws BadSetting if the statement may have been meant to restrict, but its value is invalid
-   */
-  synchronized boolean restrict(Statement late) throws BadSetting {
-    var key = late.key();
-    var reader = new SettingsReader(new Statements(late.by(Statement.Authority.FULL)));
-    if (reader.precision().compareTo(precision) > 0) {
-      precision = reader.precision();
-    }
-    ids = ids.limitedTo(reader.ids());
-    var end = reader.until().orElse(null);
-    // Not isBefore: its parameter would make the verifier load four classes at each start.
-    if (end != null && (until == null || end.toEpochDay() < until.toEpochDay())) {
-      until = end;
-    }
-    if (reader.isOffByAnOperator(Key.RECEIPT)) {
+  /** Sets the values that {@link LateSettings} has made stricter. */
+  void restrict(Precision coarser, Ids shorter, @Nullable LocalDate earlier) {
+    precision = coarser;
+    ids = shorter;
+    until = earlier;
+  }
+
+  /** Turns a switch off, and returns whether the key names one that restricts when it is off. */
+  boolean turnOff(String key) {
+    if (key.equals(Key.RECEIPT)) {
       hasReceipt = false;
-    } else if (reader.isOffByAnOperator(Key.NOTICES)) {
+    } else if (key.equals(Key.NOTICES)) {
       asksForNotices = false;
       supportEnds = null;
-    } else if (reader.isOffByAnOperator(Key.UNKNOWN_SERVERS)) {
+    } else if (key.equals(Key.UNKNOWN_SERVERS)) {
       countsUnknownServers = false;
+    } else {
+      return false;
     }
-    return key.equals(Key.PRIVACY)
-        || (key.equals(Key.PRECISION) && precision == reader.precision())
-        || (key.equals(Key.IDS) && ids == reader.ids())
-        || (end != null && end.equals(until))
-        || reader.isOffByAnOperator(Key.RECEIPT)
-        || reader.isOffByAnOperator(Key.NOTICES)
-        || reader.isOffByAnOperator(Key.UNKNOWN_SERVERS);
+    return true;
   }
 
   /** Where messages are posted; empty: nothing is sent. */
@@ -280,6 +267,11 @@ public final class Settings {
   /** Whether a JVM that serves reports even if no profile knows it. */
   public boolean countsUnknownServers() {
     return countsUnknownServers;
+  }
+
+  /** Whether a process without a port may count. A vendor's jar is for its own products. */
+  public boolean countsWorkers() {
+    return countsUnknownServers && brandedFor.isEmpty();
   }
 
   /** Whether a message asks for notices in return. */

@@ -1,20 +1,15 @@
 package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
-import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.model.HeaderField;
-import dev.usagetelemetry.model.HostAndPort;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
-import dev.usagetelemetry.model.VersionText;
-import dev.usagetelemetry.profile.ShownText;
 import java.io.File;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * ({@code java.nio.file}, logging, JMX).
  */
 public final class SettingsReader {
-
-  /** The names that every shell can set. */
-  static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
 
   private final Statements all;
 
@@ -71,123 +63,45 @@ public final class SettingsReader {
     }
   }
 
-  /** One line of text, since it is shown to the operator. */
   Optional<String> text(String key) throws BadSetting {
     Statement statement = all.inEffect(key);
-    if (statement == null) {
-      return Optional.empty();
-    }
-    String text = statement.value();
-    if (text.indexOf(AsciiLocale.UNDECODED) >= 0) {
-      text = AsciiLocale.readable(text);
-    }
-    String fault = ShownText.fault(text);
-    if (fault != null) {
-      throw statement.bad(fault);
-    }
-    return Optional.of(text);
+    return statement == null ? Optional.empty() : Optional.of(SettingValues.text(statement));
   }
 
   Optional<String> webPage() throws BadSetting {
     Statement statement = all.inEffect(Key.MORE_INFORMATION);
-    if (statement != null && !HostAndPort.isWebPage(statement.value())) {
-      throw statement.bad("is not an http or https URL");
-    }
-    return text(Key.MORE_INFORMATION);
+    return statement == null ? Optional.empty() : Optional.of(SettingValues.webPage(statement));
   }
 
-  /** Accepts names that every shell can set, but no opt-in variable. */
   Optional<String> variable() throws BadSetting {
     Statement statement = all.inEffect(Key.OPT_OUT_VARIABLE);
-    if (statement == null) {
-      return Optional.empty();
-    } else if (!statement.value().matches(VARIABLE)) {
-      throw statement.bad("is not the name of an environment variable");
-    } else if (statement.value().contains("TELEMETRY_OPTIN")) {
-      throw statement.bad("is the name of a variable that opts in");
-    }
-    return Optional.of(statement.value());
+    return statement == null ? Optional.empty() : Optional.of(SettingValues.variable(statement));
   }
 
-  /**
-   * Separated like a class path, since paths may contain blanks. A comma or semicolon separates too
-   * if there is no file with this name.
-   */
-  public static List<File> files(@Nullable Statement statement) throws BadSetting {
-    List<File> files = new ArrayList<>(0);
-    if (statement != null) {
-      for (String path : statement.value().split(File.pathSeparator, -1)) {
-        boolean isOne = new File(Typed.text(path)).exists();
-        for (String each : path.split(isOne ? "\\z" : "[,;]", -1)) {
-          if (!Typed.text(each).isEmpty()) {
-            files.add(file(statement, Typed.text(each)));
-          }
-        }
-      }
-    }
-    return files;
+  List<File> files(String key) throws BadSetting {
+    Statement statement = all.inEffect(key);
+    return statement == null ? List.of() : SettingValues.files(statement);
   }
 
   Optional<File> file(String key) throws BadSetting {
     Statement statement = all.inEffect(key);
-    return statement == null ? Optional.empty() : Optional.of(file(statement, statement.value()));
+    return statement == null
+        ? Optional.empty()
+        : Optional.of(SettingValues.file(statement, statement.value()));
   }
 
-  private static File file(Statement statement, String path) throws BadSetting {
-    if (path.matches("(?s).*[\\x00-\\x1f].*")) {
-      throw statement.bad("has a tab or line end, as \\t and \\n mean in a file; write / or \\\\");
-    } else if (!path.matches("[ -~]*") && !NamedFile.canBeNamed(path)) {
-      throw statement.bad("names a file that ".concat(NamedFile.NO_LOCALE));
-    }
-    return new File(path);
-  }
-
-  /** Loads no java.time classes unless a duration is set. */
   Optional<Duration> duration(String key) throws BadSetting {
     Statement statement = all.inEffect(key);
-    if (statement == null) {
-      return Optional.empty();
-    } else if (key.equals(Key.SPREAD) && statement.value().matches("0|(?i:P0D|PT0[SMH])")) {
-      // Overrides a vendor's spread.
-      return Optional.of(Duration.ZERO);
-    }
-    try {
-      Duration duration = Duration.parse(statement.value());
-      if (duration.compareTo(Duration.ofMillis(100)) >= 0
-          && duration.compareTo(Duration.ofDays(3650)) <= 0) {
-        return Optional.of(duration);
-      }
-    } catch (RuntimeException notADuration) {
-      // Reported below, with what is allowed.
-    }
-    throw statement.isNot("an ISO-8601 duration from PT0.1S to P3650D, such as PT24H");
+    return statement == null ? Optional.empty() : Optional.of(SettingValues.duration(statement));
   }
 
-  /** Header fields hold secret keys, and every user of a machine can read a command line. */
   static List<HeaderField> headers(@Nullable Statement statement) throws BadSetting {
-    if (statement == null) {
-      return List.of();
-    }
-    Origin.Kind kind = statement.origin().kind();
-    if (kind == Origin.Kind.ARGUMENTS || kind == Origin.Kind.PROPERTIES) {
-      throw statement.bad("could be read by others; set it in the environment or in a file");
-    }
-    try {
-      return HeaderField.parse(statement.value());
-    } catch (IllegalArgumentException problem) {
-      throw statement.bad(String.valueOf(problem.getMessage()));
-    }
+    return statement == null ? List.of() : SettingValues.headers(statement);
   }
 
-  /** Loads no regular expression classes unless a version is set. */
   Optional<String> version() throws BadSetting {
     Statement statement = all.inEffect(Key.VERSION);
-    Optional<String> version =
-        statement == null ? Optional.empty() : VersionText.find(statement.value());
-    if (statement != null && version.isEmpty()) {
-      throw statement.isNot("a version such as 2.4.1");
-    }
-    return version;
+    return statement == null ? Optional.empty() : Optional.of(SettingValues.version(statement));
   }
 
   /** If {@code privacy} is set, it can only be strict, and no other setting weakens it. */
@@ -201,14 +115,7 @@ public final class SettingsReader {
 
   Optional<LocalDate> until() throws BadSetting {
     Statement statement = all.inEffect(Key.UNTIL);
-    if (statement == null) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(LocalDate.parse(statement.value()));
-    } catch (RuntimeException notADay) {
-      throw statement.isNot("a date such as 2027-06-30");
-    }
+    return statement == null ? Optional.empty() : Optional.of(SettingValues.date(statement));
   }
 
   boolean isOn(String key) throws BadSetting {

@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Statements {
 
-  /** The settings that can say no. */
-  static final String[] OF_CONSENT = {Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG};
-
   private final List<Statement> all = new ArrayList<>();
   private final List<LogText> notes = new ArrayList<>(0);
   private final String arguments;
@@ -42,7 +39,7 @@ public final class Statements {
       throws BadSetting {
     this.arguments = arguments == null ? "" : arguments;
     if (!this.arguments.isBlank()) {
-      addOnce(inArguments(this.arguments, Origin.Kind.ARGUMENTS, Authority.FULL));
+      addOnce(ListedSettings.inArguments(this.arguments, Origin.Kind.ARGUMENTS, Authority.FULL));
     }
     for (String key : Key.ALL) {
       String property = process.property(Key.propertyOf(key));
@@ -61,7 +58,7 @@ public final class Statements {
       if (!named.value().isEmpty()) {
         boolean isOverruled =
             named.hasEffect() && config != null && !named.value().equals(config.value());
-        addOnce(inFile(isOverruled ? named.by(Authority.CONSENT_ONLY) : named));
+        addOnce(ListedSettings.inFile(isOverruled ? named.by(Authority.CONSENT_ONLY) : named));
       }
     }
     if (Presence.of(defaults) != Presence.NOT_THERE) {
@@ -166,31 +163,8 @@ public final class Statements {
     }
   }
 
-  /** Whether any of the statements is about a setting that can say no. */
-  public static boolean canSayNo(List<Statement> statements) {
-    for (Statement each : statements) {
-      for (String key : OF_CONSENT) {
-        if (each.key().equals(key)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
   private void add(String key, String value, Origin.Kind kind, Authority authority) {
     all.add(new Statement(key, value, Origin.of(kind), authority));
-  }
-
-  /** What the file says that {@code config} names. */
-  static List<Statement> inFile(Statement config) throws BadSetting {
-    List<Statement> statement = SettingsFile.read(config, Origin.Kind.CONFIGURATION_FILE, Key.ALL);
-    for (Statement each : statement) {
-      if (each.key().equals(Key.CONFIG)) {
-        throw each.bad("cannot name another file");
-      }
-    }
-    return statement;
   }
 
   /** Adds what one place says. The last value for a key counts; what others name can say no. */
@@ -211,29 +185,5 @@ public final class Statements {
       }
       all.add(statement);
     }
-  }
-
-  /** Parses {@code key=value,key=value}. Ignores empty pieces. */
-  static List<Statement> inArguments(String text, Origin.Kind kind, Authority authority)
-      throws BadSetting {
-    List<Statement> statement = new ArrayList<>(0);
-    Origin origin = Origin.of(kind);
-    for (String piece : text.split(",", -1)) {
-      int equals = piece.indexOf('=');
-      String typed = piece.substring(0, Math.max(equals, 0)).strip();
-      String key = Key.named(typed, Key.ALL);
-      if (equals < 0 && !piece.isBlank()) {
-        throw new BadSetting(
-            Key.shown(piece.strip()),
-            origin,
-            "has no value; write key=value,key=value (a value with a comma can be set as a system"
-                + " property, in the environment or in the configuration file)");
-      } else if (key != null) {
-        statement.add(new Statement(key, piece.substring(equals + 1), origin, authority));
-      } else if (!piece.isBlank()) {
-        throw new BadSetting(Key.shown(typed), origin, Key.unknown(typed, Key.ALL));
-      }
-    }
-    return statement;
   }
 }

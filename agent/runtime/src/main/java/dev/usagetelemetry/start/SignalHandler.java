@@ -1,6 +1,5 @@
 package dev.usagetelemetry.start;
 
-import dev.usagetelemetry.attach.AnswerFile;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.bytecode.Obstacle;
 import dev.usagetelemetry.bytecode.Placement;
@@ -113,7 +112,7 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public boolean countsWorkers() {
-    return Workers.mayCount(context.settings());
+    return context.settings().countsWorkers();
   }
 
   @Override
@@ -145,15 +144,7 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public void answer(String question) {
-    try {
-      var colon = question.indexOf(':');
-      var answer = new Answers(context, telemetry).answerTo(question.substring(0, colon));
-      if (answer != null) {
-        AnswerFile.write(question.substring(colon + 1), answer);
-      }
-    } catch (IOException unreadableJar) {
-      // The file stays empty.
-    }
+    new Answers(context, telemetry).writeAnswerTo(question);
   }
 
   @Override

@@ -41,15 +41,10 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
             });
   }
 
-  /** Whether the settings let any worker count. A vendor's jar is for its own products. */
-  static boolean mayCount(Settings settings) {
-    return settings.countsUnknownServers() && settings.brandedFor().isEmpty();
-  }
-
   /** A tool inherits the label of the container that somebody runs it in. */
   static boolean includeThisProcess(Settings settings) throws IOException {
     var command = System.getProperty("sun.java.command", "");
-    return mayCount(settings)
+    return settings.countsWorkers()
         && settings.service().isPresent()
         && !Tools.isTool(command)
         && !ProductTools.include(command, System.getProperty("java.class.path", ""));

@@ -109,7 +109,7 @@ public final class AgentContext {
 
   synchronized ConsentState consent() {
     if (consent == null) {
-      consent = new ConsentState(settings, process, copies, new ProductsInJvm(this));
+      consent = new ConsentState(settings, process, copies, ProductsInJvm.of(this));
     }
     return consent;
   }

@@ -5,7 +5,7 @@ import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.settings.BadSetting;
-import dev.usagetelemetry.settings.SettingsReader;
+import dev.usagetelemetry.settings.SettingValues;
 import dev.usagetelemetry.settings.Statement;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,8 +25,13 @@ final class ProductsInJvm implements Products {
   /** Created for the first product that has a switch or a configuration. */
   private @Nullable Switches switches;
 
-  ProductsInJvm(AgentContext context) {
+  private ProductsInJvm(AgentContext context) {
     this.context = context;
+  }
+
+  /** Returns the interface, so that the JVM can verify the caller without loading either type. */
+  static Products of(AgentContext context) {
+    return new ProductsInJvm(context);
   }
 
   @Override
@@ -67,7 +72,7 @@ final class ProductsInJvm implements Products {
   @Override
   public Optional<List<ProfileHeader>> namedBy(Statement profiles) {
     try {
-      var ofCopy = Profiles.read(SettingsReader.files(profiles));
+      var ofCopy = Profiles.read(SettingValues.files(profiles));
       var headers = new ArrayList<ProfileHeader>();
       for (var id : ofCopy.customIds()) {
         headers.add(ofCopy.header(id));

@@ -6,18 +6,14 @@ import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
-import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
-import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.report.Reporter;
-import dev.usagetelemetry.report.SwitchReader;
 import dev.usagetelemetry.schedule.MessageSender;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,19 +29,8 @@ public final class Reporting implements MessageSender {
   private final Server server;
   private final ProfileHeader header;
 
-  /** Held while the profiles are read, for which the MBean's readers must not wait. */
-  private final Object creatingReporter = new Object();
-
-  private volatile @Nullable Reporter reporter;
-
-  /** Whether a field is marked as deprecated; true until the profiles have been read. */
-  private volatile boolean mayHaveMarks = true;
-
   private volatile @Nullable Consent lastDecision;
-  private volatile @Nullable NamedFields fields;
-  private @Nullable Detail detailOfReporter;
-  private @Nullable Detail detailOfLastReport;
-  private @Nullable SwitchReader keyReader;
+  private volatile @Nullable Reports reports;
   private @Nullable Delivery delivery;
 
   /** For a server and the header of its profile. */
@@ -57,32 +42,12 @@ public final class Reporting implements MessageSender {
 
   /** The reporter, which creates one message at a time. A late restriction replaces it. */
   public Reporter reporter() throws IOException {
-    synchronized (creatingReporter) {
-      var ready = reporter;
-      var detail = detail();
-      if (ready == null || !detail.equals(detailOfReporter)) {
-        var readers = new ServerReaders(context, server);
-        ready = readers.newReporter(detail);
-        mayHaveMarks = readers.haveDeprecatedFields();
-        reporter = ready;
-        detailOfReporter = detail;
-      }
-      return ready;
-    }
-  }
-
-  private Detail detail() {
-    var settings = context.settings();
-    return new Detail(
-        settings.precision(),
-        settings.ids(),
-        settings.rotation().orElse(""),
-        settings.hasReceipt());
+    return reports().reporter();
   }
 
   @Override
   public boolean isLastReportTooDetailed() {
-    return !detail().equals(detailOfLastReport);
+    return reports().isLastTooDetailed();
   }
 
   @Override
@@ -132,26 +97,18 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Optional<String> keyRefusal() throws IOException {
-    if (ids() != Ids.PERIOD) {
-      return Optional.empty();
-    }
-    if (keyReader == null) {
-      keyReader = new SwitchReader(Duration.ofSeconds(2), context.swallowed());
-    }
-    return new ServerReaders(context, server).keyRefusal(keyReader);
+    return ids() == Ids.PERIOD ? reports().keyRefusal() : Optional.empty();
   }
 
   @Override
   public Report report() throws IOException {
-    detailOfLastReport = detail();
-    return reporter()
-        .report(Reporter.Occasion.MESSAGE)
-        .alsoLeavingOut(new HookStates(server).missingCaptures());
+    return reports().next();
   }
 
   @Override
   public boolean mayFindDeprecated() {
-    return mayHaveMarks;
+    var ready = reports;
+    return ready == null || ready.mayFindDeprecated();
   }
 
   @Override
@@ -161,22 +118,13 @@ public final class Reporting implements MessageSender {
 
   /** The deprecated features that were found in use so far. */
   public List<DeprecatedUse> deprecatedInUse() {
-    var ready = reporter;
-    return ready == null ? List.of() : ready.deprecatedInUse();
+    return reports().deprecatedInUse();
   }
 
   /** Name of the set of all fields that may be sent; empty if the jar is gone. */
   String fields() {
-    var known = fields;
-    var detail = detail();
-    if (known == null || !known.detail().equals(detail)) {
-      known = new NamedFields(detail, new ProductFields(context, server.profile()).name());
-      fields = known;
-    }
-    return known.name();
+    return reports().fields();
   }
-
-  private record NamedFields(Detail detail, String name) {}
 
   /** Fresh readings of the server. */
   Readings readings() throws IOException {
@@ -190,7 +138,7 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Outcome send(Consent.Granted consent, Payload payload) {
-    return delivery().send(consent, payload, reporter);
+    return delivery().send(consent, payload, reports().lastReporter());
   }
 
   @Override
@@ -201,6 +149,15 @@ public final class Reporting implements MessageSender {
   /** What is known about the server's version. */
   public NoticeBoard notices() {
     return delivery().notices();
+  }
+
+  private synchronized Reports reports() {
+    var ready = reports;
+    if (ready == null) {
+      ready = new Reports(context, server);
+      reports = ready;
+    }
+    return ready;
   }
 
   private synchronized Delivery delivery() {

@@ -3,25 +3,21 @@ package dev.usagetelemetry.wiring;
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.Counts;
 import dev.usagetelemetry.capture.Deployment;
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.model.PseudonymKeys;
 import dev.usagetelemetry.recognize.CountedPlaces;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Reporter;
 import dev.usagetelemetry.report.Reporter.Embedded;
 import dev.usagetelemetry.report.Reporter.Occasion;
-import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Creates what reads one server and the products inside it. */
@@ -47,23 +43,6 @@ final class ServerReaders {
         Clock.systemUTC(),
         detail,
         context.swallowed());
-  }
-
-  /**
-   * Why the server's {@code pseudonymKey} is refused; empty if it is used, absent or unreadable.
-   */
-  Optional<String> keyRefusal(SwitchReader reader) throws IOException {
-    var profile = context.profiles().get(server.profile());
-    var readings = readings(profile, false);
-    try {
-      var ids =
-          reader.read(
-              "pseudonymKey",
-              () -> PseudonymKeys.lifetimeWith(readings.text(profile.pseudonymKey())));
-      return ids.refusesKey() ? Optional.of(ids.refusal()) : Optional.empty();
-    } catch (ReadingFailed reportedWithTheMessage) {
-      return Optional.empty();
-    }
   }
 
   /** Fresh readings of the server. */

@@ -1,13 +1,9 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.instrument.Modules;
-import dev.usagetelemetry.ledger.Entry;
-import dev.usagetelemetry.ledger.Ledger;
-import dev.usagetelemetry.ledger.LedgerRecorder;
 import dev.usagetelemetry.logging.BriefThreadLog;
 import dev.usagetelemetry.logging.LogRoute;
 import dev.usagetelemetry.logging.Management;
@@ -32,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,39 +209,13 @@ public final class Telemetry implements Runnable {
     var listeners = new ArrayList<CycleListener>();
     var file = context.settings().ledger();
     if (file.isPresent()) {
-      var ledger = new Ledger(file.get().toPath());
-      listeners.add(
-          new LedgerRecorder(
-              ledger, header.id(), new EvidenceNow(context, reporting, header), Clock.systemUTC()));
+      listeners.add(LedgerEvidence.recorder(file.get(), context, reporting, header));
     }
     listeners.add(known);
     if (ModuleLayer.boot().findModule("java.management").isPresent()) {
       known.exposeOverJmx(new Management(new InstrumentedClasses(context.instrumentation())));
     }
     return listeners;
-  }
-
-  /** Looks up the names again for each message: a product that starts later also has an opt-out. */
-  private static final class EvidenceNow implements Function<Consent, Entry.Evidence> {
-
-    private final AgentContext context;
-    private final Reporting reporting;
-    private final ProfileHeader header;
-
-    EvidenceNow(AgentContext context, Reporting reporting, ProfileHeader header) {
-      this.context = context;
-      this.reporting = reporting;
-      this.header = header;
-    }
-
-    @Override
-    public Entry.Evidence apply(Consent consent) {
-      return new Entry.Evidence(
-          consent.describe(),
-          reporting.fields(),
-          consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
-          List.copyOf(context.consent().optOutVariables(header)));
-    }
   }
 
   private static final class Stopping implements Runnable {

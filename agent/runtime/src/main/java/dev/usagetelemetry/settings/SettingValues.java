@@ -1,0 +1,127 @@
+package dev.usagetelemetry.settings;
+
+import dev.usagetelemetry.entry.Typed;
+import dev.usagetelemetry.file.NamedFile;
+import dev.usagetelemetry.model.HeaderField;
+import dev.usagetelemetry.model.HostAndPort;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.profile.ShownText;
+import java.io.File;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Parses the value of a setting. A start in which none of these is set does not load this class.
+ */
+public final class SettingValues {
+
+  /** The names that every shell can set. */
+  static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
+
+  private SettingValues() {}
+
+  /** One line of text, since it is shown to the operator. */
+  static String text(Statement statement) throws BadSetting {
+    String text = statement.value();
+    if (text.indexOf(AsciiLocale.UNDECODED) >= 0) {
+      text = AsciiLocale.readable(text);
+    }
+    String fault = ShownText.fault(text);
+    if (fault != null) {
+      throw statement.bad(fault);
+    }
+    return text;
+  }
+
+  static String webPage(Statement statement) throws BadSetting {
+    if (!HostAndPort.isWebPage(statement.value())) {
+      throw statement.bad("is not an http or https URL");
+    }
+    return text(statement);
+  }
+
+  /** Accepts names that every shell can set, but no opt-in variable. */
+  static String variable(Statement statement) throws BadSetting {
+    if (!statement.value().matches(VARIABLE)) {
+      throw statement.bad("is not the name of an environment variable");
+    } else if (statement.value().contains("TELEMETRY_OPTIN")) {
+      throw statement.bad("is the name of a variable that opts in");
+    }
+    return statement.value();
+  }
+
+  static Duration duration(Statement statement) throws BadSetting {
+    if (statement.key().equals(Key.SPREAD) && statement.value().matches("0|(?i:P0D|PT0[SMH])")) {
+      // Overrides a vendor's spread.
+      return Duration.ZERO;
+    }
+    try {
+      Duration duration = Duration.parse(statement.value());
+      if (duration.compareTo(Duration.ofMillis(100)) >= 0
+          && duration.compareTo(Duration.ofDays(3650)) <= 0) {
+        return duration;
+      }
+    } catch (RuntimeException notADuration) {
+      // Reported below, with what is allowed.
+    }
+    throw statement.isNot("an ISO-8601 duration from PT0.1S to P3650D, such as PT24H");
+  }
+
+  static LocalDate date(Statement statement) throws BadSetting {
+    try {
+      return LocalDate.parse(statement.value());
+    } catch (RuntimeException notADay) {
+      throw statement.isNot("a date such as 2027-06-30");
+    }
+  }
+
+  static String version(Statement statement) throws BadSetting {
+    Optional<String> version = VersionText.find(statement.value());
+    if (version.isEmpty()) {
+      throw statement.isNot("a version such as 2.4.1");
+    }
+    return version.get();
+  }
+
+  /** Header fields hold secret keys, and every user of a machine can read a command line. */
+  static List<HeaderField> headers(Statement statement) throws BadSetting {
+    Origin.Kind kind = statement.origin().kind();
+    if (kind == Origin.Kind.ARGUMENTS || kind == Origin.Kind.PROPERTIES) {
+      throw statement.bad("could be read by others; set it in the environment or in a file");
+    }
+    try {
+      return HeaderField.parse(statement.value());
+    } catch (IllegalArgumentException problem) {
+      throw statement.bad(String.valueOf(problem.getMessage()));
+    }
+  }
+
+  /**
+   * The files that a setting lists. They are separated as in a class path, since paths may contain
+   * blanks. A comma or semicolon separates too if there is no file with this name.
+   */
+  public static List<File> files(Statement statement) throws BadSetting {
+    List<File> files = new ArrayList<>(0);
+    for (String path : statement.value().split(File.pathSeparator, -1)) {
+      boolean isOne = new File(Typed.text(path)).exists();
+      for (String each : path.split(isOne ? "\\z" : "[,;]", -1)) {
+        if (!Typed.text(each).isEmpty()) {
+          files.add(file(statement, Typed.text(each)));
+        }
+      }
+    }
+    return files;
+  }
+
+  static File file(Statement statement, String path) throws BadSetting {
+    if (path.matches("(?s).*[\\x00-\\x1f].*")) {
+      throw statement.bad("has a tab or line end, as \\t and \\n mean in a file; write / or \\\\");
+    } else if (!path.matches("[ -~]*") && !NamedFile.canBeNamed(path)) {
+      throw statement.bad("names a file that ".concat(NamedFile.NO_LOCALE));
+    }
+    return new File(path);
+  }
+}

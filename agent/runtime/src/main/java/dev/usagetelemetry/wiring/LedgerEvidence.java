@@ -1,0 +1,48 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.ledger.Entry;
+import dev.usagetelemetry.ledger.Ledger;
+import dev.usagetelemetry.ledger.LedgerRecorder;
+import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.schedule.CycleListener;
+import java.io.File;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Tells a ledger why a message is sent or not. It looks up the opt-out variables again for each
+ * message, since a product that starts later has one too.
+ */
+final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
+
+  private final AgentContext context;
+  private final Reporting reporting;
+  private final ProfileHeader header;
+
+  private LedgerEvidence(AgentContext context, Reporting reporting, ProfileHeader header) {
+    this.context = context;
+    this.reporting = reporting;
+    this.header = header;
+  }
+
+  /** Creates the listener that records a server's messages in a ledger file. */
+  static CycleListener recorder(
+      File file, AgentContext context, Reporting reporting, ProfileHeader header) {
+    return new LedgerRecorder(
+        new Ledger(file.toPath()),
+        header.id(),
+        new LedgerEvidence(context, reporting, header),
+        Clock.systemUTC());
+  }
+
+  @Override
+  public Entry.Evidence apply(Consent consent) {
+    return new Entry.Evidence(
+        consent.describe(),
+        reporting.fields(),
+        consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
+        List.copyOf(context.consent().optOutVariables(header)));
+  }
+}

@@ -1,0 +1,127 @@
+package dev.usagetelemetry.wiring;
+
+import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.model.PseudonymKeys;
+import dev.usagetelemetry.recognize.HookStates;
+import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.report.DeprecatedUse;
+import dev.usagetelemetry.report.Detail;
+import dev.usagetelemetry.report.Report;
+import dev.usagetelemetry.report.Reporter;
+import dev.usagetelemetry.report.SwitchReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the messages of one server, each with the detail that the settings allow at that time. A
+ * server's start does not load this class.
+ */
+final class Reports {
+
+  private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
+
+  private final AgentContext context;
+  private final Server server;
+  private final SwitchReader keyReader;
+
+  private volatile @Nullable Reporter reporter;
+  private @Nullable Detail detailOfReporter;
+  private @Nullable Detail detailOfLastReport;
+  private volatile @Nullable NamedFields fields;
+
+  /** Whether a field is marked as deprecated; true until the profiles have been read. */
+  private volatile boolean mayHaveMarks = true;
+
+  private record NamedFields(Detail detail, String name) {}
+
+  Reports(AgentContext context, Server server) {
+    this.context = context;
+    this.server = server;
+    this.keyReader = new SwitchReader(KEY_TIMEOUT, context.swallowed());
+  }
+
+  /**
+   * The reporter, which a late restriction replaces. This reads the profiles under a lock, so the
+   * MBean's getters must not call it.
+   */
+  synchronized Reporter reporter() throws IOException {
+    var ready = reporter;
+    var detail = detail();
+    if (ready == null || !detail.equals(detailOfReporter)) {
+      var readers = new ServerReaders(context, server);
+      ready = readers.newReporter(detail);
+      mayHaveMarks = readers.haveDeprecatedFields();
+      reporter = ready;
+      detailOfReporter = detail;
+    }
+    return ready;
+  }
+
+  /** The reporter that was used last; null before the first report. Never waits. */
+  @Nullable Reporter lastReporter() {
+    return reporter;
+  }
+
+  private Detail detail() {
+    var settings = context.settings();
+    return new Detail(
+        settings.precision(),
+        settings.ids(),
+        settings.rotation().orElse(""),
+        settings.hasReceipt());
+  }
+
+  /** Reads the server for a message that is due. */
+  Report next() throws IOException {
+    detailOfLastReport = detail();
+    return reporter()
+        .report(Reporter.Occasion.MESSAGE)
+        .alsoLeavingOut(new HookStates(server).missingCaptures());
+  }
+
+  /** Whether a setting has restricted the messages since {@link #next} was last called. */
+  boolean isLastTooDetailed() {
+    return !detail().equals(detailOfLastReport);
+  }
+
+  /**
+   * Why the server's {@code pseudonymKey} is refused; empty if it is used, absent or unreadable.
+   */
+  Optional<String> keyRefusal() throws IOException {
+    var profile = context.profiles().get(server.profile());
+    var readings = new ServerReaders(context, server).readings(profile, false);
+    try {
+      var ids =
+          keyReader.read(
+              "pseudonymKey",
+              () -> PseudonymKeys.lifetimeWith(readings.text(profile.pseudonymKey())));
+      return ids.refusesKey() ? Optional.of(ids.refusal()) : Optional.empty();
+    } catch (ReadingFailed reportedWithTheMessage) {
+      return Optional.empty();
+    }
+  }
+
+  boolean mayFindDeprecated() {
+    return mayHaveMarks;
+  }
+
+  /** The deprecated features that were found in use so far. */
+  List<DeprecatedUse> deprecatedInUse() {
+    var ready = reporter;
+    return ready == null ? List.of() : ready.deprecatedInUse();
+  }
+
+  /** Name of the set of all fields that may be sent; empty if the jar is gone. */
+  String fields() {
+    var known = fields;
+    var detail = detail();
+    if (known == null || !known.detail().equals(detail)) {
+      known = new NamedFields(detail, new ProductFields(context, server.profile()).name());
+      fields = known;
+    }
+    return known.name();
+  }
+}
