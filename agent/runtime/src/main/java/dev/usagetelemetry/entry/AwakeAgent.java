@@ -14,6 +14,9 @@ public interface AwakeAgent extends ClassFileTransformer {
    */
   void retransformLoadedClasses();
 
+  /** Called for each class that this loader defines, hooked or not, so it must be cheap. */
+  default void noteClassLoader(ClassLoader loader) {}
+
   /** Whether the settings let a process without a port count, so that a timer is needed. */
   boolean countsWorkers();
 

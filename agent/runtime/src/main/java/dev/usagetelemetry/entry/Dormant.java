@@ -299,10 +299,12 @@ final class Dormant implements ClassFileTransformer {
       return null;
     }
     AwakeAgent asked = agent;
+    if (asked != null && loader != null) {
+      asked.noteClassLoader(loader);
+    }
     if (internalName == null
         || (names != null && !names.contains(internalName) && !productListens(internalName))) {
-      // Without a name, the watcher only takes note of the class loader.
-      return asked == null ? null : asked.transform(loader, null, redefined, domain, classFile);
+      return null;
     }
     if (asked == null) {
       asked = wakeUp();

@@ -67,7 +67,7 @@ public interface SignalReceiver {
   default void refused(Hook hook, Placement.Refused why) {}
 
   /** The JVM is loading a class with this loader. Called for every class, so it must be cheap. */
-  default void loading(@Nullable ClassLoader loader) {}
+  default void loading(ClassLoader loader) {}
 
   /** Whether to weave a class with which the JDK listens, now that it is being loaded. */
   default boolean needsListeners() {

@@ -62,7 +62,6 @@ public final class Watcher implements AwakeAgent {
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] classFile) {
-    receiver.loading(loader);
     if (internalName == null) {
       return null;
     }
@@ -74,6 +73,11 @@ public final class Watcher implements AwakeAgent {
     return Privileged.isNeeded()
         ? Privileged.run((PrivilegedAction<byte @Nullable []>) () -> woven(lines, classFile))
         : woven(lines, classFile);
+  }
+
+  @Override
+  public void noteClassLoader(ClassLoader loader) {
+    receiver.loading(loader);
   }
 
   private @Nullable String lines(String internalName) {

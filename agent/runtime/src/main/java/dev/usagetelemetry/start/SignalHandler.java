@@ -43,7 +43,7 @@ final class SignalHandler implements SignalReceiver {
   }
 
   @Override
-  public void loading(@Nullable ClassLoader loader) {
+  public void loading(ClassLoader loader) {
     if (loaders.add(loader)) {
       for (var server : context.servers().values()) {
         server.retention().releaseAllButTheServer();
