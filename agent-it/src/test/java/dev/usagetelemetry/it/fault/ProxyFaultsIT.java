@@ -52,7 +52,7 @@ class ProxyFaultsIT extends Family {
     for (var status : List.of("301 Moved", "400 Bad", "403 No", "407 Who", "502 Bad", "504 Late")) {
       faults.add(
           answering("it answers " + status, "HTTP/1.1 " + status + "\r\n\r\n")
-              .saying("the proxy answered with status \\d+"));
+              .saying("the proxy answered with status \\d+(; .*password.*)?"));
     }
     faults.add(answering("it talks SSH", "SSH-2.0-x\r\n\r\n"));
     faults.add(answering("it answers with NUL", "\0".repeat(5000)));

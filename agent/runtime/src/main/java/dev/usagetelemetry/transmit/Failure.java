@@ -64,6 +64,11 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
   }
 
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int PROXY_AUTHENTICATION_REQUIRED = 407;
+
+  private static final String PASSWORD_SOURCES =
+      "; the agent takes a password from https.proxyUser and https.proxyPassword, or from"
+          + " HTTPS_PROXY if that names the same host and port";
 
   /** A failure without a status. */
   public static Failure of(Kind kind) {
@@ -116,7 +121,9 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
 
   private String what() {
     return switch (kind) {
-      case STATUS, PROXY_STATUS -> kind.words + status;
+      case STATUS -> kind.words + status;
+      case PROXY_STATUS ->
+          kind.words + status + (status == PROXY_AUTHENTICATION_REQUIRED ? PASSWORD_SOURCES : "");
       case REDIRECT -> kind.words + status + ", redirects are not followed";
       case UNKNOWN_PRODUCT, OTHER_PRODUCT -> Kind.STATUS.words + status + ", " + kind.words;
       case CONNECTION_BROKEN -> kind.words + " (" + exception + ")";

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Then come {@code https_proxy} or {@code all_proxy}, and {@code no_proxy}, in lower or upper case.
  * Connections to this machine never use an HTTP proxy.
  *
+ * <p>The setting that names the proxy need not be the one that has its password. The agent takes
+ * the password from any property or variable that is about the same host and port, and never gives
+ * one proxy the password of another.
+ *
  * <p>The agent does not support SOCKS, and it never bypasses a proxy that it cannot use: if {@code
  * socksProxyHost} or a variable sets a SOCKS proxy, the attempt fails. SOCKS is for every
  * connection of a process, so this includes connections to this machine, unless {@code
@@ -29,6 +34,13 @@ import org.jspecify.annotations.Nullable;
 final class ProxySettings {
 
   private static final String OF_THE_JDK = "sun.net.spi.DefaultProxySelector";
+
+  /** The beginnings of {@code https.proxyHost}, {@code http.proxyUser} and so on. */
+  private static final List<String> PROPERTY_PREFIXES =
+      List.of("https.proxy", "proxy", "http.proxy");
+
+  private static final List<String> PROXY_VARIABLES =
+      List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
   private final UnaryOperator<@Nullable String> properties;
   private final UnaryOperator<@Nullable String> environment;
@@ -46,6 +58,13 @@ final class ProxySettings {
   }
 
   Route routeTo(Endpoint endpoint) {
+    Route route = chooseRoute(endpoint);
+    return route instanceof Route.Tunnel proxy && proxy.credentials() == null
+        ? new Route.Tunnel(proxy.host(), proxy.port(), credentialsFor(proxy))
+        : route;
+  }
+
+  private Route chooseRoute(Endpoint endpoint) {
     Route direct = new Route.Direct();
     String prefix = property("https.proxyHost").isEmpty() ? "proxy" : "https.proxy";
     if (!property(prefix + "Host").isEmpty() && !endpoint.isLoopback()) {
@@ -75,6 +94,29 @@ final class ProxySettings {
     return excluded ? direct : byVariable(proxy);
   }
 
+  /** Returns {@code user:password} for a proxy, or null if no setting has a password for it. */
+  private @Nullable String credentialsFor(Route.Tunnel proxy) {
+    for (String prefix : PROPERTY_PREFIXES) {
+      String user = property(prefix + "User");
+      // A password may begin or end with a space, so it is not stripped.
+      String password = properties.apply(prefix + "Password");
+      boolean isForAnotherProxy =
+          !property(prefix + "Host").isEmpty()
+              && !(byProperty(prefix) instanceof Route.Tunnel named && named.hasAddressOf(proxy));
+      if (!user.isEmpty() && password != null && !isForAnotherProxy) {
+        return user + ":" + password;
+      }
+    }
+    for (String name : PROXY_VARIABLES) {
+      if (byVariable(orEmpty(environment.apply(name))) instanceof Route.Tunnel named
+          && named.hasAddressOf(proxy)
+          && named.credentials() != null) {
+        return named.credentials();
+      }
+    }
+    return null;
+  }
+
   /** The proxy that the variables set for an endpoint; empty if there is none. */
   private String proxyInVariables(Endpoint endpoint) {
     String own = variable("https_proxy", "HTTPS_PROXY");
@@ -92,8 +134,10 @@ final class ProxySettings {
 
   private Route byProperty(String prefix) {
     String port = property(prefix + "Port");
+    int defaultPort = prefix.equals("http.proxy") ? 80 : 443;
     try {
-      return tunnel(property(prefix + "Host"), port.isEmpty() ? 443 : Integer.parseInt(port), null);
+      return tunnel(
+          property(prefix + "Host"), port.isEmpty() ? defaultPort : Integer.parseInt(port), null);
     } catch (NumberFormatException notAPort) {
       return new Route.Unusable();
     }

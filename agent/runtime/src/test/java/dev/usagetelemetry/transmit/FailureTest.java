@@ -18,7 +18,8 @@ class FailureTest {
           STATUS            | 500 | false | status 500
           STATUS            | 429 | true  | status 429
           REDIRECT          | 302 | false | status 302, redirects are not followed
-          PROXY_STATUS      | 407 | true  | the proxy answered with status 407
+          PROXY_STATUS      | 407 | true  | the proxy answered with status 407; the agent takes a password from https.proxyUser and https.proxyPassword, or from HTTPS_PROXY if that names the same host and port
+          PROXY_STATUS      | 403 | true  | the proxy answered with status 403
           RESPONSE_CUT_OFF  | 0   | false | the response was cut off
           RESPONSE_NOT_HTTP | 0   | false | the response is not HTTP
           CONNECTION_BROKEN | 0   | false | connection broken (SocketException)

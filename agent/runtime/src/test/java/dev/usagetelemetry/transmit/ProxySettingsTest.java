@@ -56,6 +56,30 @@ class ProxySettingsTest {
           proxyHost=all.example & proxyPort=3128 -> all.example 3128
           proxyHost=all.example & proxyPort=3128 & https.proxyHost=own.example -> own.example 443
 
+          # a variable has the password of the proxy that the properties name
+          https.proxyHost=p.example & https.proxyPort=3128 & HTTPS_PROXY=http://ann:s%40@p.example:3128 -> p.example 3128 ann:s@
+          proxyHost=P.Example & proxyPort=80 & all_proxy=ann:s@p.example -> P.Example 80 ann:s
+          https.proxyHost=2001:db8::1 & https_proxy=ann:s@[2001:db8::1]:443 -> 2001:db8::1 443 ann:s
+          https.proxyHost=p.example & https_proxy=other.example & HTTPS_PROXY=ann:s@p.example:443 -> p.example 443 ann:s
+          https.proxyHost=p.example & https.proxyUser=bob & HTTPS_PROXY=ann:s@p.example:443 -> p.example 443 ann:s
+
+          # the properties have the password
+          https.proxyHost=p.example & https.proxyUser=ann & https.proxyPassword=s%40 -> p.example 443 ann:s%40
+          https.proxyHost=p.example & http.proxyUser=ann & http.proxyPassword=s -> p.example 443 ann:s
+          https.proxyHost=p.example & https.proxyPort=80 & http.proxyHost=p.example & http.proxyUser=ann & http.proxyPassword=s -> p.example 80 ann:s
+          proxyHost=p.example & proxyUser=ann & proxyPassword=s -> p.example 443 ann:s
+          https_proxy=p.example & https.proxyUser=ann & https.proxyPassword=s -> p.example 80 ann:s
+
+          # of two passwords, the one beside the proxy's name counts
+          https.proxyHost=p.example & https.proxyUser=ann & https.proxyPassword=s & https_proxy=bob:t@p.example:443 -> p.example 443 ann:s
+          https_proxy=bob:t@p.example & https.proxyUser=ann & https.proxyPassword=s -> p.example 80 bob:t
+
+          # a proxy never gets the password of another
+          https.proxyHost=p.example & https_proxy=ann:s@other.example:443 -> p.example 443
+          https.proxyHost=p.example & https_proxy=ann:s@p.example:3128 -> p.example 443
+          https.proxyHost=p.example & https_proxy=socks5://ann:s@p.example:443 -> p.example 443
+          https.proxyHost=p.example & http.proxyHost=other.example & http.proxyPort=443 & http.proxyUser=ann & http.proxyPassword=s -> p.example 443
+
           # a proxy that cannot be used is not bypassed
           https_proxy=https://proxy.example -> unusable
           https_proxy=socks5://proxy.example -> unusable
