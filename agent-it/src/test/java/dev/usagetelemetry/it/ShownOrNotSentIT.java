@@ -115,6 +115,37 @@ class ShownOrNotSentIT {
     }
   }
 
+  /** The log's file is the pipe of a container's console, or the file that gets the console. */
+  @ParameterizedTest
+  @ValueSource(strings = {"2>&1 | cat", ">>/dev/stdout 2>&1"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "/proc")
+  void shows_each_text_once_if_the_log_file_is_the_console(String redirection) throws Exception {
+    var server = new EmbeddedServer(directory);
+    // The JDK's handler creates a lock file beside its file, which must not be in /dev.
+    var link = Files.createSymbolicLink(directory.resolve("server.log"), Path.of("/dev/stdout"));
+    var logging =
+        server.logging(
+            "handlers=java.util.logging.FileHandler",
+            ".level=INFO",
+            "java.util.logging.FileHandler.append=true",
+            "java.util.logging.FileHandler.formatter=java.util.logging.SimpleFormatter",
+            "java.util.logging.FileHandler.pattern=" + link);
+    try (var receiver = new Receiver();
+        var process =
+            server.start(
+                server
+                    .command(receiver)
+                    .option(logging)
+                    .under("/bin/sh", "-c", "\"$@\" " + redirection, "sh"))) {
+      receiver.awaitAny();
+
+      assertThat(process.console())
+          .containsOnlyOnce("collects usage data")
+          .contains("INFO: Sending usage telemetry")
+          .doesNotContain("\nSending usage telemetry");
+    }
+  }
+
   @Test
   void shows_the_disclosure_only_once() throws Exception {
     var server = new EmbeddedServer(directory);

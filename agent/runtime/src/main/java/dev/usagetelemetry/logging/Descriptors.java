@@ -40,10 +40,23 @@ final class Descriptors {
     return isNowhere(file) ? Reach.NOBODY : ofReadableFile(file);
   }
 
-  /** A framework hides a write that has failed on a full disk. */
+  /** For a log file, which may be the console under another name, such as {@code /dev/stdout}. */
   static Reach ofReadableFile(File file) {
-    var isFull = file.isFile() && file.getFreeSpace() == 0 && file.getTotalSpace() > 0;
-    return isFull ? Reach.UNKNOWN : Reach.LOG;
+    // A framework hides a write that has failed on a full disk.
+    if (file.isFile() && file.getFreeSpace() == 0 && file.getTotalSpace() > 0) {
+      return Reach.UNKNOWN;
+    }
+    return isTargetOf(1, file) || isTargetOf(2, file) ? Reach.CONSOLE : Reach.LOG;
+  }
+
+  /** Whether a standard stream writes to this file, pipe or terminal. False without Linux. */
+  private static boolean isTargetOf(int standardStream, File file) {
+    try {
+      return Files.isSameFile(OpenFiles.descriptor(standardStream).toPath(), file.toPath())
+          && hasReader(standardStream);
+    } catch (IOException closedOrNotListed) {
+      return false;
+    }
   }
 
   /**

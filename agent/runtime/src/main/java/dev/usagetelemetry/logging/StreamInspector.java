@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.Writer;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,31 +79,39 @@ final class StreamInspector {
 
   /** A stream that wraps no other, such as one that keeps or discards bytes, is not understood. */
   private static Reach ofWrapped(Object holder, int depth) throws ReflectiveOperationException {
-    // A writer beside a stream writes to that stream.
-    var best = ofFields(holder, List.of(OutputStream.class, RandomAccessFile.class), depth);
-    if (best == null) {
-      best = ofFields(holder, List.of(Writer.class), depth);
+    var wrapped = fieldValues(holder, List.of(OutputStream.class, RandomAccessFile.class));
+    // A writer beside a stream writes to that stream. But a stream field may be unused, as in a
+    // PrintWriter around another writer.
+    var hasStream = false;
+    for (var stream : wrapped) {
+      hasStream |= stream != null;
     }
-    return best == null ? Reach.UNKNOWN : best;
+    if (!hasStream) {
+      wrapped.addAll(fieldValues(holder, List.of(Writer.class)));
+    }
+    var best = wrapped.isEmpty() ? Reach.UNKNOWN : Reach.NOBODY;
+    for (var each : wrapped) {
+      best = best.or(of(each, depth - 1));
+    }
+    return best;
   }
 
-  /** Null if the holder has no field of these types. */
-  private static @Nullable Reach ofFields(Object holder, List<Class<?>> kinds, int depth)
+  /** The values of the holder's fields of these types, with a null for each empty field. */
+  private static List<@Nullable Object> fieldValues(Object holder, List<Class<?>> kinds)
       throws ReflectiveOperationException {
-    @Nullable Reach best = null;
+    var values = new ArrayList<@Nullable Object>();
     for (Class<?> type = holder.getClass(); type != null; type = type.getSuperclass()) {
       for (var field : type.getDeclaredFields()) {
         for (var kind : kinds) {
           if (kind.isAssignableFrom(field.getType())
               && !Modifier.isStatic(field.getModifiers())
               && field.trySetAccessible()) {
-            var reach = of(field.get(holder), depth - 1);
-            best = best == null ? reach : best.or(reach);
+            values.add(field.get(holder));
           }
         }
       }
     }
-    return best;
+    return values;
   }
 
   private static Reach ofDescriptor(FileDescriptor descriptor) throws ReflectiveOperationException {

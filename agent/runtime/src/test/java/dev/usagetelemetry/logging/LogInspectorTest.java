@@ -1,11 +1,15 @@
 package dev.usagetelemetry.logging;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.file.OpenFiles;
+import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -199,6 +203,23 @@ class LogInspectorTest {
     try (var device = new FileOutputStream("/dev/null")) {
       assertThat(reach(handledBy(new StreamHandler(device, new SimpleFormatter()))))
           .isEqualTo(Reach.NOBODY);
+    }
+  }
+
+  /** Tomcat's handler has this chain of writers. */
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
+  void a_print_writer_around_the_writer_of_a_file_counts_until_it_is_closed() throws Exception {
+    var file = new BufferedOutputStream(new FileOutputStream(folder.resolve("a.log").toFile()));
+    var writer = new PrintWriter(new OutputStreamWriter(file, UTF_8), false);
+    try (writer) {
+      assertThat(StreamInspector.of(writer)).isEqualTo(Reach.LOG);
+    }
+    assertThat(StreamInspector.of(writer)).isEqualTo(Reach.NOBODY);
+
+    var discarding = new OutputStreamWriter(new FileOutputStream("/dev/null"), UTF_8);
+    try (var toNowhere = new PrintWriter(discarding, false)) {
+      assertThat(StreamInspector.of(toNowhere)).isEqualTo(Reach.NOBODY);
     }
   }
 
