@@ -5,16 +5,22 @@ import dev.usagetelemetry.file.UnusableFile;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.util.Collections;
 import java.util.Properties;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads properties files and manifests in a server's jars. */
+/**
+ * Reads properties files and manifests in a server's jars. The JVM puts each agent's jar on the
+ * class path, where ours names the versions of its own libraries. So this class passes over every
+ * copy of this agent, whatever its file is called.
+ */
 final class ClassPathFacts {
 
   /** In bytes. A longer file is something else, and might fill the host's heap. */
@@ -29,15 +35,15 @@ final class ClassPathFacts {
       Pattern.compile(
           "(?:jar:file|jar:nested|war:file|file):(.+?)(?:!/|/!|\\*/|/)(?:BOOT|WEB)-INF/classes/?(?:!/)?");
 
+  /** The main class of every release of the agent, and of every vendor's copy. */
+  private static final String AGENT_MAIN_CLASS = "dev.usagetelemetry.entry.Main";
+
   private ClassPathFacts() {}
 
   /** An entry of a properties file, as the loader of a class of the server sees it. */
   static @Nullable String resource(Class<?> near, String path, String key) {
     var loader = near.getClassLoader();
-    try (var in =
-        loader == null
-            ? ClassLoader.getSystemResourceAsStream(path)
-            : loader.getResourceAsStream(path)) {
+    try (var in = open(loader == null ? ClassLoader.getSystemClassLoader() : loader, path)) {
       if (in == null) {
         return null;
       }
@@ -51,6 +57,37 @@ final class ClassPathFacts {
     } catch (IOException | IllegalArgumentException unreadable) {
       return null;
     }
+  }
+
+  /** Opens the first resource of this name outside the agent; null if there is none. */
+  private static @Nullable InputStream open(ClassLoader loader, String path) throws IOException {
+    var first = loader.getResource(path);
+    if (first == null || !isInAgent(first)) {
+      // Only the loader knows how to open and to close some of its resources.
+      return loader.getResourceAsStream(path);
+    }
+    for (var resource : Collections.list(loader.getResources(path))) {
+      if (!isInAgent(resource)) {
+        return resource.openStream();
+      }
+    }
+    return null;
+  }
+
+  private static boolean isInAgent(URL resource) {
+    var address = resource.toString();
+    var endOfJar = address.lastIndexOf("!/");
+    try {
+      return endOfJar >= 0
+          && isOfAgent(manifest(new URL(resource, address.substring(0, endOfJar) + "!/")));
+    } catch (IOException | URISyntaxException | IllegalArgumentException noManifest) {
+      return false;
+    }
+  }
+
+  private static boolean isOfAgent(@Nullable Manifest manifest) {
+    return manifest != null
+        && AGENT_MAIN_CLASS.equals(manifest.getMainAttributes().getValue("Main-Class"));
   }
 
   /**
@@ -77,7 +114,9 @@ final class ClassPathFacts {
     }
     try {
       var manifest = manifest(source.getLocation());
-      return manifest == null ? null : manifest.getMainAttributes().getValue(key);
+      return manifest == null || isOfAgent(manifest)
+          ? null
+          : manifest.getMainAttributes().getValue(key);
     } catch (IOException | URISyntaxException | IllegalArgumentException noJar) {
       return null;
     }

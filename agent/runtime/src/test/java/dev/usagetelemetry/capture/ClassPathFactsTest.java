@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.Jars;
 import dev.usagetelemetry.transmit.ScriptedServer;
+import java.io.IOException;
 import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,6 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClassPathFactsTest {
+
+  private static final String AGENT = "Main-Class: dev.usagetelemetry.entry.Main\n";
+  private static final String LIBRARY = "META-INF/maven/org.example/library/pom.properties";
 
   /** A class of a server, which comes from where a test says. */
   static final class Server {}
@@ -71,6 +76,41 @@ class ClassPathFactsTest {
   @Test
   void finds_no_manifest_for_a_jdk_class() {
     assertThat(ClassPathFacts.manifest(String.class, "Build-Tag")).isNull();
+  }
+
+  @Test
+  void passes_over_each_copy_of_the_agent_on_the_class_path(@TempDir Path folder) throws Exception {
+    var agent = jar(folder.resolve("agent.jar"), AGENT, "3.3.1");
+    var vendors = jar(folder.resolve("my vendor's.jar"), AGENT, "3.0.0");
+    var library = jar(folder.resolve("library.jar"), "Premain-Class: org.example.Tool\n", "3.1.4");
+
+    assertThat(libraryVersion(agent, vendors)).isNull();
+    assertThat(libraryVersion(agent, vendors, library)).isEqualTo("3.1.4");
+    assertThat(libraryVersion(library, agent)).isEqualTo("3.1.4");
+  }
+
+  @Test
+  void does_not_read_the_manifest_of_the_agent(@TempDir Path folder) throws Exception {
+    var agent = jar(folder.resolve("agent.jar"), AGENT + "Build-Tag: v1.2\n", "3.3.1");
+
+    assertThat(manifest(agent.toString(), "Build-Tag")).isNull();
+  }
+
+  private static URL jar(Path file, String manifest, String libraryVersion) throws IOException {
+    var entries =
+        Map.of(
+            "META-INF/MANIFEST.MF",
+            manifest.getBytes(UTF_8),
+            LIBRARY,
+            ("version=" + libraryVersion).getBytes(UTF_8));
+    return Jars.write(file, entries).toUri().toURL();
+  }
+
+  private static @Nullable String libraryVersion(URL... classPath) throws IOException {
+    try (var jars = new URLClassLoader(classPath, null)) {
+      var server = new CopyingLoader(jars).copy(Server.class);
+      return ClassPathFacts.resource(server, LIBRARY, "version");
+    }
   }
 
   private static @Nullable String manifest(String location, String key) throws Exception {
