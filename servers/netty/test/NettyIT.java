@@ -1,10 +1,30 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Artifacts;
+import org.junit.jupiter.api.Test;
+
 /** A program that serves with Netty alone, a client, and a tool that listens for a moment. */
 class NettyIT extends ServerTrial<EmbeddedProgram> {
 
   NettyIT() {
     super("netty", "alone", 1, (run, directory) -> new EmbeddedProgram("netty", run, directory));
+  }
+
+  @Test
+  void a_newer_transport_does_not_speak_for_an_older_codec() throws Exception {
+    var jars =
+        Artifacts.folder(
+            "netty-older-codec",
+            "io.netty:netty-transport:4.1.138.Final",
+            "io.netty:netty-transport-native-epoll:4.1.138.Final:linux-x86_64",
+            "io.netty:netty-codec:4.1.138.Final",
+            "io.netty:netty-handler:4.1.138.Final",
+            "io.netty:netty-codec-http:4.1.137.Final");
+    var program = new EmbeddedProgram("netty", newest(), directory, jars, false);
+    try (var node = RunningServer.start(program)) {
+      program.user(0).send("GET", "/PLANTED/second");
+      node.awaitNext("{version: '4.1.137.Final'}");
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
@@ -64,7 +65,11 @@ class SpringBootLibrariesIT {
   @Test
   void the_oldest_spring_boot_has_a_jackson_with_four_numbers() throws IOException {
     var jars =
-        Artifacts.classPath("shop-spring-boot-1.5.22.RELEASE-WEB", STARTER + "-web:1.5.22.RELEASE");
+        Artifacts.classPath(
+            "spring-boot-with-bom-1.5.22.RELEASE",
+            // Without the versions that Spring Boot manages, jackson-core would be 2.8.10.
+            "import:org.springframework.boot:spring-boot-dependencies:1.5.22.RELEASE",
+            STARTER + "-web:1.5.22.RELEASE");
 
     assertLibraries(message(OldJava.jdk(8), jars, ""), "{Jackson:2.8.11.3,Logback:1.1.11}");
   }
@@ -91,6 +96,61 @@ class SpringBootLibrariesIT {
     }
 
     assertLibraries(message(Built.jdk(), jar.toString(), ""), "{Jackson:0.0.0,Log4j:2.14.1}");
+  }
+
+  @Test
+  void the_jackson_inside_the_agent_is_not_the_applications() throws IOException {
+    var jars =
+        Artifacts.folder(
+            "spring-boot-jackson-4.0.7",
+            "org.springframework.boot:spring-boot-autoconfigure:4.0.7",
+            "org.springframework.boot:spring-boot-jackson:4.0.7");
+    var jar = ShadedJar.of(jars, directory.resolve("shop.jar"));
+    try (var files = FileSystems.newFileSystem(jar)) {
+      for (var module : List.of("jackson-core", "jackson-databind")) {
+        Files.delete(files.getPath("META-INF/maven/tools.jackson.core", module, "pom.properties"));
+      }
+    }
+
+    assertLibraries(message(Built.jdk(), jar.toString(), ""), "{Jackson:0.0.0}");
+  }
+
+  /** Spring Boot 3.5.7 brings Jackson 2.19.2, Logback 1.5.20 and Spring 6.2.12. */
+  @Test
+  void a_raised_module_does_not_speak_for_the_older_modules_of_its_library() throws IOException {
+    var jars =
+        Artifacts.folder(
+            "spring-boot-raised-modules-3.5.7",
+            STARTER + "-web:3.5.7",
+            "com.fasterxml.jackson.core:jackson-databind:2.19.4",
+            "com.fasterxml.jackson.core:jackson-core:2.19.4",
+            "ch.qos.logback:logback-core:1.5.21",
+            "org.springframework:spring-beans:6.2.14");
+    assertThat(jars.toFile().list())
+        .contains("jackson-datatype-jsr310-2.19.2.jar", "logback-classic-1.5.20.jar", "spring-webmvc-6.2.12.jar");
+
+    var message = message(Built.jdk(), jars + "/*", "");
+
+    assertLibraries(message, "{Jackson:2.19.2,Logback:1.5.20}");
+    assertThat(message.at("/configuration/springVersion").asString()).isEqualTo("6.2.12");
+  }
+
+  @Test
+  void one_module_that_stayed_behind_gives_its_library_the_older_version() throws IOException {
+    var jars =
+        Artifacts.classPath(
+            "spring-boot-older-modules-3.5.7",
+            STARTER + "-web:3.5.7",
+            STARTER + "-log4j2:3.5.7",
+            "-" + STARTER + "-logging",
+            "com.fasterxml.jackson.core:jackson-core:2.19.1",
+            "org.apache.logging.log4j:log4j-api:2.24.2",
+            "org.springframework:spring-webmvc:6.2.10");
+
+    var message = message(Built.jdk(), jars, "");
+
+    assertLibraries(message, "{Jackson:2.19.1,Log4j:2.24.2}");
+    assertThat(message.at("/configuration/springVersion").asString()).isEqualTo("6.2.10");
   }
 
   @Test

@@ -78,7 +78,7 @@ final class TypedReadings {
 
     @Override
     public Reading version(FieldKind.Version kind) {
-      return new Reading.Version(Comparing.text(value));
+      return new Reading.Version(ModuleVersions.text(value));
     }
 
     @Override
@@ -154,7 +154,7 @@ final class TypedReadings {
       if (name != null) {
         versions.add(
             new Reading.Named(
-                Comparing.text(name), version == null ? "" : Comparing.text(version)));
+                Comparing.text(name), version == null ? "" : ModuleVersions.text(version)));
       }
     }
     if (versions.isEmpty() && !all.isEmpty()) {
@@ -183,7 +183,7 @@ final class TypedReadings {
     Object other = null;
     for (var alternative : alternatives) {
       var value = readings.first(List.of(alternative), null, kind.canRevealText());
-      if (value != null && VersionText.find(Comparing.text(value)).isPresent()) {
+      if (value != null && VersionText.find(ModuleVersions.text(value)).isPresent()) {
         return value;
       } else if (value == null && readings.dependsOnGoneObject(alternative)) {
         break;

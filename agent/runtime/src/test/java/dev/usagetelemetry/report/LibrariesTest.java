@@ -92,6 +92,41 @@ class LibrariesTest {
     assertThat(json(first, new Plugin("Json", null))).contains("plugins:{Json:0.0.0}");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2.19.4, 2.19.4, 2.19.4",
+    "2.19.4, 2.19.2, 2.19.2",
+    "2.19.2, 2.19.4, 2.19.2",
+    "2.10.0, 2.9.10, 2.9.10",
+    "5.2.9.RELEASE, 5.2.10.RELEASE, 5.2.9.RELEASE",
+    "2.19.0, 2.19.0-rc2, 2.19.0-rc2",
+    // A patch of one module alone.
+    "2.13.4.2, 2.13.4, 2.13.4.2",
+    "2.13.4.2, 2.13.3, 2.13.3",
+    "2.18.4, 2.18.4.1, 2.18.4",
+    // The versions cannot be compared.
+    "3.0.0, 2.24.1, 0.0.0",
+    "2.19.4, 0.0.0, 0.0.0",
+    "2.19.4, unknown, 0.0.0",
+  })
+  void a_library_has_the_version_of_its_oldest_module(String main, String other, String sent) {
+    var profile =
+        OneServer.profile(
+            """
+            "let": { "modules": "server[*].version()" },
+            "message": {
+              "configuration": { "jsonVersion": { "version": "modules", "packages": "pkg:maven/a/json" } },
+              "plugins": {
+                "versions": "union('Json')", "token": "it", "version": "modules", "of": ["Json"],
+                "packages": { "Json": ["pkg:maven/a/json-*"] }
+              }
+            }
+            """);
+
+    assertThat(json(reporter(profile, new Plugin("main", main), new Plugin("other", other))))
+        .contains("{jsonVersion:" + sent + "}", "plugins:{Json:" + sent + "}");
+  }
+
   @Test
   void only_a_list_that_was_read_says_that_a_library_does_not_run() {
     var without = reporter(new Plugin("Mail", "1.2.3"));
@@ -125,14 +160,22 @@ class LibrariesTest {
   }
 
   private static String json(Plugin... plugins) {
-    var message = reporter(plugins).report(Occasion.MESSAGE).message();
+    return json(reporter(plugins));
+  }
+
+  private static String json(Reporter reporter) {
+    var message = reporter.report(Occasion.MESSAGE).message();
     return MessageJson.compact(message).replace("\"", "");
   }
 
   private static Reporter reporter(Plugin... plugins) {
+    return reporter(PROFILE, plugins);
+  }
+
+  private static Reporter reporter(Profile profile, Plugin... plugins) {
     return new Reporter(
-        PROFILE,
-        occasion -> OneServer.readings(PROFILE, plugins),
+        profile,
+        occasion -> OneServer.readings(profile, plugins),
         occasion -> List.of(),
         () -> -1,
         Clock.systemUTC(),
