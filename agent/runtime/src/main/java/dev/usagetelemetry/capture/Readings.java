@@ -9,6 +9,7 @@ import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,6 +127,17 @@ public final class Readings {
   public @Nullable String text(List<Expr> alternatives) {
     var value = first(alternatives, null);
     return value == null ? null : Comparing.text(value);
+  }
+
+  /** Like {@link #text}, but returns the text of each element if the value is a container. */
+  public @Nullable List<String> texts(List<Expr> alternatives) {
+    var value = first(alternatives, null);
+    if (value == null) {
+      return null;
+    }
+    // A path iterates over its own names.
+    var each = value instanceof Path ? null : elements.of(value);
+    return (each == null ? List.of(value) : each).stream().map(Comparing::text).toList();
   }
 
   /**

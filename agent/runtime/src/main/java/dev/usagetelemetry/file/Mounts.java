@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The mounts that this process sees, as Linux lists them in {@code /proc/self/mountinfo}. */
-final class Mounts {
+public final class Mounts {
   /**
    * One mount.
    *
@@ -36,7 +36,7 @@ final class Mounts {
   }
 
   /** None on a system without that table, where only permissions count. */
-  static Mounts ofThisProcess() {
+  public static Mounts ofThisProcess() {
     try {
       return new Mounts(SystemFile.text(new File("/proc/self/mountinfo")));
     } catch (IOException | InvalidPathException unknown) {
@@ -58,6 +58,11 @@ final class Mounts {
   /** Whether nobody can write through this path, which has no links. */
   boolean isReadOnly(Path real) {
     return mountOf(real).filter(Mount::isReadOnly).isPresent();
+  }
+
+  /** Identifies the file system of a path that has no links; empty if no mount is above it. */
+  public Optional<String> deviceOf(Path real) {
+    return mountOf(real).map(Mount::device);
   }
 
   /** The other paths that lead to one file, and that are on a mount that can be written. */

@@ -19,7 +19,8 @@ import java.util.function.Predicate;
  * @param lets named intermediate values, each a list of alternative expressions, and each after
  *     those that it uses
  * @param pseudonymKey the cluster's own random id, empty if it has none
- * @param dataDirectory the directory whose volume is measured, empty if there is none
+ * @param dataDirectory the directory or directories whose volumes are measured, empty if there is
+ *     none
  * @param facts what {@code environment} has besides the facts of every message
  * @param leaders how many nodes lead an installation; empty if its nodes are peers
  * @param optOut holds if the product's own switch says no; empty if it has none

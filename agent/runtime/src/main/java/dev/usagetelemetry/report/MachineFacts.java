@@ -33,12 +33,12 @@ final class MachineFacts {
   /**
    * Reads all facts, in the order in which they are sent.
    *
-   * @param dataDirectory where the server keeps its data; if null, the directory in which the
+   * @param dataDirectories where the server keeps its data; if null, the directory in which the
    *     process was started is used
    * @param asked what the profile wants besides the facts of every message
    */
-  static MessagePart.Section near(@Nullable String dataDirectory, List<Fact> asked) {
-    return near(dataDirectory, asked, System.getenv(), Path.of("/"));
+  static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {
+    return near(dataDirectories, asked, System.getenv(), Path.of("/"));
   }
 
   /**
@@ -47,19 +47,18 @@ final class MachineFacts {
    * @param root of the file system
    */
   static MessagePart.Section near(
-      @Nullable String dataDirectory,
+      @Nullable List<String> dataDirectories,
       List<Fact> asked,
       Map<String, String> environment,
       Path root) {
     var groups = new ControlGroups(root);
     var clues = new ContainerClues(environment, root, Oshi::isContainerized);
-    var data = new File(dataDirectory == null ? "" : dataDirectory).getAbsoluteFile();
     var facts = new MachineFacts();
     facts.add("coreCount", () -> count(Limits.processors(groups)));
     facts.add("isContainer", () -> new Value.Flag(clues.isContainer()));
     facts.add("isKubernetes", () -> new Value.Flag(clues.isKubernetes()));
     facts.add("processorArchitecture", () -> architecture(System.getProperty("os.arch")));
-    facts.add("totalDiskSpace", () -> diskSpace(data));
+    facts.add("totalDiskSpace", () -> diskSpace(dataDirectories));
     facts.add("totalMemory", () -> count(Limits.memory(groups)));
     facts.add("javaVersion", () -> count(Runtime.version().feature()));
     facts.add("operatingSystem", () -> operatingSystem(Oshi.platform()));
@@ -124,9 +123,10 @@ final class MachineFacts {
     }
   }
 
-  /** Not from a {@code FileStore}, which needs a mount point: a chroot may have none. */
-  private static @Nullable Value diskSpace(File data) {
-    return data.exists() ? count(data.getTotalSpace()) : null;
+  private static @Nullable Value diskSpace(@Nullable List<String> directories) throws IOException {
+    var paths = directories == null ? List.of("") : directories;
+    return count(
+        Volumes.totalSpace(paths.stream().map(path -> new File(path).getAbsoluteFile()).toList()));
   }
 
   /** Messages tell four apart. */

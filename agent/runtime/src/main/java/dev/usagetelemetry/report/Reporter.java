@@ -347,7 +347,7 @@ public final class Reporter {
     all.put(
         "environment",
         () -> {
-          var facts = MachineFacts.near(readings.text(profile.dataDirectory()), profile.facts());
+          var facts = MachineFacts.near(readings.texts(profile.dataDirectory()), profile.facts());
           return new PartResult(
               Optional.of(facts),
               Map.of(),

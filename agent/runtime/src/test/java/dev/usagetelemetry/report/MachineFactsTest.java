@@ -3,7 +3,11 @@ package dev.usagetelemetry.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +21,7 @@ class MachineFactsTest {
 
   @Test
   void this_machine_has_all_facts_in_the_order_of_the_reference() {
-    var fields = MachineFacts.near(directory.toString(), List.of()).fields();
+    var fields = MachineFacts.near(List.of(directory.toString()), List.of()).fields();
     assertThat(fields.keySet())
         .containsExactly(
             "coreCount",
@@ -50,9 +54,21 @@ class MachineFactsTest {
   @Test
   void omits_the_disk_space_of_a_missing_data_directory() {
     var missing = new File(directory, "missing");
-    assertThat(MachineFacts.near(missing.toString(), List.of()).fields())
-        .doesNotContainKey("totalDiskSpace")
-        .containsKey("totalMemory");
+    assertThat(factsNear(missing)).doesNotContainKey("totalDiskSpace").containsKey("totalMemory");
+    assertThat(factsNear(directory, missing)).doesNotContainKey("totalDiskSpace");
+    assertThat(factsNear()).doesNotContainKey("totalDiskSpace");
+  }
+
+  @Test
+  void counts_a_volume_once_if_it_holds_several_data_directories() throws IOException {
+    var second = Files.createDirectory(directory.toPath().resolve("second")).toFile();
+    assertThat(factsNear(directory, second, directory))
+        .containsEntry("totalDiskSpace", new Value.Count(directory.getTotalSpace()));
+  }
+
+  private static Map<String, Value> factsNear(File... directories) {
+    return MachineFacts.near(Stream.of(directories).map(File::toString).toList(), List.of())
+        .fields();
   }
 
   @ParameterizedTest

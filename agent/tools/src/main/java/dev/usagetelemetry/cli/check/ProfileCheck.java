@@ -94,7 +94,7 @@ public final class ProfileCheck {
               });
       checkText("pseudonymKey", "random id", profile.pseudonymKey(), MeaningfulText::mayBeKey);
       checkText(
-          "dataDirectory", "directory", profile.dataDirectory(), MeaningfulText::mayBeDirectory);
+          "dataDirectory", "directory", profile.dataDirectory(), MeaningfulText::mayBeDirectories);
       checkLoggers();
       if (!profile.optOut().isEmpty()) {
         checkOptOut(profile.optOut());

@@ -28,8 +28,13 @@ public final class MeaningfulText {
     return type.equals(JavaType.NUMBER) || type.name().equals("java.lang.Long") || mayBeId(type);
   }
 
+  /** One directory, or a container of directories. */
+  public boolean mayBeDirectories(JavaType type) {
+    return mayBeDirectory(type) || members.element(type).filter(this::mayBeDirectory).isPresent();
+  }
+
   /** A text, a path, a file, or a class of the server's that reads as one. */
-  public boolean mayBeDirectory(JavaType type) {
+  private boolean mayBeDirectory(JavaType type) {
     return classes.isA(type.name(), "java.nio.file.Path") || mayBeId(type);
   }
 

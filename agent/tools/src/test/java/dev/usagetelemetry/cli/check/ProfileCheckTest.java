@@ -159,6 +159,8 @@ class ProfileCheckTest {
           'pseudonymKey': 'shop.basket'           | ERROR expected random id, but shop.basket is SHOP$Basket in one
           'pseudonymKey': 'shop.getMaxCustomers()' | ERROR expected random id, but shop.getMaxCustomers() is int in one
           'dataDirectory': 'shop.name'            | ""
+          'dataDirectory': 'union(shop.name)'     | ""
+          'dataDirectory': 'union(shop.mood)'     | ERROR expected directory, but union(shop.mood) is several SHOP$Mood in one
           'dataDirectory': 'shop.mood'            | ERROR expected directory, but shop.mood is SHOP$Mood in one
           'log': 'logger shop.till'               | ERROR expected logger with a method info(String), but shop.till is SHOP$Till in one
           'log': 'logger shop.gone'               | ERROR resolves in no version: shop.gone: not in SHOP

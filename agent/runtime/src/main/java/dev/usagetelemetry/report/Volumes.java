@@ -1,0 +1,58 @@
+package dev.usagetelemetry.report;
+
+import dev.usagetelemetry.file.Mounts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+
+/** Measures the volumes that hold some directories. */
+final class Volumes {
+
+  private Volumes() {}
+
+  /**
+   * Adds up the sizes of the directories' volumes, and counts each volume once.
+   *
+   * @return bytes; 0 if the size of any volume is unknown, since the others would pass for all
+   */
+  static long totalSpace(List<File> directories) throws IOException {
+    if (directories.size() == 1) {
+      return totalSpace(directories.get(0));
+    }
+    var mounts = Mounts.ofThisProcess();
+    var counted = new HashSet<Object>();
+    var total = 0L;
+    for (var directory : directories) {
+      var size = totalSpace(directory);
+      if (size <= 0) {
+        return 0;
+      } else if (counted.add(volumeOf(directory.toPath().toRealPath(), mounts))) {
+        total = Math.addExact(total, size);
+      }
+    }
+    return total;
+  }
+
+  /** Not from a {@code FileStore}, which needs a mount point: a chroot may have none. */
+  private static long totalSpace(File directory) {
+    return directory.exists() ? directory.getTotalSpace() : 0;
+  }
+
+  /**
+   * Returns a value that is equal for all directories of a volume, also if the volume is mounted in
+   * several places. Linux's list of mounts comes first, since Btrfs gives the files of each
+   * subvolume their own device number.
+   */
+  private static Object volumeOf(Path directory, Mounts mounts) throws IOException {
+    var device = mounts.deviceOf(directory);
+    if (device.isPresent()) {
+      return device.get();
+    }
+    return directory.getFileSystem().supportedFileAttributeViews().contains("unix")
+        ? Files.getAttribute(directory, "unix:dev")
+        : Files.getFileStore(directory);
+  }
+}
