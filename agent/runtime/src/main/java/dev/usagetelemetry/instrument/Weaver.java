@@ -110,10 +110,13 @@ final class Weaver {
     var sites = new ArrayList<List<Site>>();
     for (var hook : hooks) {
       var placement = source.placementOf(hook);
-      if (placement instanceof Placement.Refused refused) {
-        receiver.refused(hook, refused);
+      // Each instanceof loads a class while the server is starting, so the usual case comes first.
+      if (placement instanceof Placement.At at) {
+        sites.add(at.sites());
+      } else {
+        receiver.refused(hook, (Placement.Refused) placement);
+        sites.add(List.of());
       }
-      sites.add(placement instanceof Placement.At at ? at.sites() : List.of());
     }
     return sites;
   }
