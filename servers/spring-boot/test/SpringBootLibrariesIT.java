@@ -1,6 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -127,7 +127,10 @@ class SpringBootLibrariesIT {
             "ch.qos.logback:logback-core:1.5.21",
             "org.springframework:spring-beans:6.2.14");
     assertThat(jars.toFile().list())
-        .contains("jackson-datatype-jsr310-2.19.2.jar", "logback-classic-1.5.20.jar", "spring-webmvc-6.2.12.jar");
+        .contains(
+            "jackson-datatype-jsr310-2.19.2.jar",
+            "logback-classic-1.5.20.jar",
+            "spring-webmvc-6.2.12.jar");
 
     var message = message(Built.jdk(), jars + "/*", "");
 

@@ -102,7 +102,8 @@ class LastingValuesIT {
     var preview =
         AgentTool.in(directory)
             .command("preview", "--", Built.jdk().resolve("bin/java").toString(), option)
-            .argument("-Xms600m", "-Xmn500m", "-XX:MetaspaceSize=200m", "-cp", ".", "lasting.Dropping")
+            .argument(
+                "-Xms600m", "-Xmn500m", "-XX:MetaspaceSize=200m", "-cp", ".", "lasting.Dropping")
             .variable("USAGE_TELEMETRY_PROFILES", profile.toString())
             .succeed();
 

@@ -6,6 +6,8 @@ import dev.usagetelemetry.model.Field.Alternatives;
 import dev.usagetelemetry.model.Field.Source;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.profile.ExprText;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +124,19 @@ public final class Absence {
   private static List<Expr> evaluatedBefore(Expr expr) {
     var operands = expr.operands();
     return expr instanceof Expr.Quantified ? operands.subList(0, 1) : operands;
+  }
+
+  /** Says when the garbage collector took the object of a capture, and what to do about it. */
+  static String describeGone(String capture, CapturedObject gone) {
+    return ("%s was captured at %s, released since: last seen at %s, gone at %s; the agent holds"
+            + " objects weakly, unless they are single and cannot keep an application's classes"
+            + " loaded, so capture one that the server keeps")
+        .formatted(
+            capture, time(gone.capturedAt()), time(gone.lastSeenAt()), time(gone.foundGoneAt()));
+  }
+
+  private static Instant time(long millis) {
+    return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
   }
 
   private static Expr last(List<Expr> alternatives) {

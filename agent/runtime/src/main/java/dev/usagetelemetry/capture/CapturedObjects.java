@@ -60,7 +60,7 @@ public final class CapturedObjects {
     latest = reference;
     if (hook.meaning() == Meaning.STARTED) {
       if (hook.effect() == Effect.KEEP_FIRST && object != null) {
-        keepFirstThatRuns(hook.slot(), reference, new CapturedObject(object, hook, woven));
+        keepFirstThatRuns(hook.slot(), reference, object);
         return;
       }
       started = reference;
@@ -83,11 +83,11 @@ public final class CapturedObjects {
       } else {
         set.add(object);
         if (hook.meaning() == Meaning.STARTED) {
-          singles.put(hook.slot(), new CapturedObject(object, hook, woven));
+          singles.put(hook.slot(), new CapturedObject(object));
         }
       }
     } else if (effect == Effect.KEEP_LATEST || single(hook.slot()) == null) {
-      singles.put(hook.slot(), new CapturedObject(object, hook, woven));
+      singles.put(hook.slot(), new CapturedObject(object));
       if (effect == Effect.KEEP_LATEST) {
         unknown.remove(hook.slot());
       }
@@ -112,13 +112,13 @@ public final class CapturedObjects {
 
   /** The server that has started stays the server while it runs; a later one waits. */
   private synchronized void keepFirstThatRuns(
-      String slot, WeakReference<Class<?>> woven, CapturedObject server) {
+      String slot, WeakReference<Class<?>> woven, Object server) {
     var running = slot.equals(runningSlot) ? single(slot) : null;
     if (running == null) {
       runningSlot = slot;
       started = woven;
-      singles.put(slot, server);
-    } else if (running != server.object()) {
+      singles.put(slot, new CapturedObject(server));
+    } else if (running != server) {
       var line = succession == null ? new Succession() : succession;
       line.add(server, woven);
       succession = line;
@@ -226,12 +226,8 @@ public final class CapturedObjects {
     return woven == null ? null : woven.getClassLoader();
   }
 
-  /** The single objects by the names of their captures; a live view. */
-  Map<String, CapturedObject> singles() {
-    return singles;
-  }
-
-  private @Nullable Object single(String slot) {
+  /** The object of a capture that keeps one; null while there is none. */
+  @Nullable Object single(String slot) {
     var kept = singles.get(slot);
     return kept == null ? null : kept.object();
   }

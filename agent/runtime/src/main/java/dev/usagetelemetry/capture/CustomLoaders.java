@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * be that of an application which is undeployed later. Only none, one and several are told apart:
  * one is usually the server's own, as in an executable Spring Boot jar.
  */
-public final class CustomLoaders {
+final class CustomLoaders {
 
   private final JvmClasses jvm;
   private final ClassLoader system = ClassLoader.getSystemClassLoader();
@@ -22,7 +22,7 @@ public final class CustomLoaders {
   /**
    * @param jvm lists the classes that were loaded before the agent began to watch
    */
-  public CustomLoaders(JvmClasses jvm) {
+  CustomLoaders(JvmClasses jvm) {
     this.jvm = jvm;
   }
 
@@ -32,7 +32,7 @@ public final class CustomLoaders {
    *
    * @return whether it is the first or the second custom loader
    */
-  public boolean add(@Nullable ClassLoader loader) {
+  boolean add(@Nullable ClassLoader loader) {
     return loader != null && !areSeveral && isCustom(loader) && !isFirst(loader) && addNew(loader);
   }
 

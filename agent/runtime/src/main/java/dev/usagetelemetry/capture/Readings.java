@@ -271,9 +271,7 @@ public final class Readings {
       return capture + " had more than " + WeakIdentitySet.MAX_SIZE + " objects";
     }
     var gone = captured.findGoneObject(capture);
-    return gone == null
-        ? "nothing is captured as " + capture
-        : capture + " was " + gone.describeLifetime();
+    return gone == null ? "nothing is captured as " + capture : Absence.describeGone(capture, gone);
   }
 
   /**

@@ -1,87 +1,165 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.JvmClasses;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the single objects that a profile has captured alive until the server stops. Many programs
  * drop their server's object once its threads run, and its values would vanish with the next
  * garbage collection.
  *
- * <p>The agent itself never refers to such an object strongly. The reference is stored in the
- * object's {@linkplain CapturedObject#owner owning class}, through a {@link ClassValue}, so it
- * lasts only as long as that class's loader. An undeployed application is therefore collected
- * together with its server, even if no hook has seen a stop.
- *
- * <p>An object other than the server itself may refer to one of the server's applications, and
- * nothing tells the agent when that application is undeployed. Such an object is kept only while
+ * <p>No class loader may leak through this. So an object whose class is not on the JVM's class path
+ * is kept by {@link ObjectsOfClasses}, only as long as its loader lives anyway. An object other
+ * than the server itself, called a part here, may refer to one of the server's applications, and
+ * nothing tells the agent when that application is undeployed. Parts are therefore kept only while
  * the JVM has no class loader that could be an application's (docs/decisions/0043).
  */
-public final class Retention extends ClassValue<Map<String, Object>> {
+public final class Retention {
 
-  private final CapturedObjects captured;
+  private final JvmClasses jvm;
 
-  /** The class in which the object of each capture is stored, by the name of the capture. */
-  private final Map<String, WeakReference<Class<?>>> owners = new HashMap<>();
+  /** By the id of their profile. */
+  private final Map<String, CapturedObjects> captured = new HashMap<>();
 
-  private boolean isStopped;
+  /** The ids of the profiles whose server has stopped. */
+  private final Set<String> stopped = new HashSet<>();
 
-  public Retention(CapturedObjects captured) {
-    this.captured = captured;
+  /** The hook that has last fired for each capture, by the names of its profile and its slot. */
+  private final Map<String, Hook> hooks = new HashMap<>();
+
+  /** The class in which that hook has fired. */
+  private final Map<String, WeakReference<Class<?>>> wovenClasses = new HashMap<>();
+
+  private final Map<String, Object> onClassPath = new HashMap<>();
+  private @Nullable ObjectsOfClasses inOtherLoaders;
+  private @Nullable WeakIdentitySet startedByApplications;
+  private volatile @Nullable CustomLoaders loaders;
+
+  public Retention(JvmClasses jvm) {
+    this.jvm = jvm;
   }
 
-  @Override
-  protected Map<String, Object> computeValue(Class<?> owner) {
-    return new HashMap<>();
+  /**
+   * Keeps the current object of a hook's capture, if that is safe, and releases its previous
+   * object. Call this on the thread on which the hook has fired.
+   */
+  public synchronized void keep(CapturedObjects objects, Hook hook, Class<?> woven, Object taken) {
+    if (hook.meaning() == Hook.Meaning.STARTED) {
+      noteStarter(taken, ownerOf(taken, woven));
+    } else if (loaders == null) {
+      loaders = new CustomLoaders(jvm);
+    }
+    var key = hook.profile() + " " + hook.slot();
+    captured.put(hook.profile(), objects);
+    hooks.put(key, hook);
+    wovenClasses.put(key, new WeakReference<>(woven));
+    update(key, hook);
   }
 
-  /** Keeps the current object of a capture, if that is safe, and releases its previous object. */
-  public synchronized void update(String slot, CustomLoaders loaders) {
-    release(slot);
-    var current = isStopped ? null : captured.singles().get(slot);
-    if (current == null) {
+  /**
+   * A web application may start a server from its container's libraries, and the server then refers
+   * to that application. The sign is a context class loader below the server's.
+   */
+  private void noteStarter(Object server, @Nullable Class<?> owner) {
+    if (owner != null && !outlives(Thread.currentThread().getContextClassLoader(), owner)) {
+      if (startedByApplications == null) {
+        startedByApplications = new WeakIdentitySet();
+      }
+      startedByApplications.add(server);
+    }
+  }
+
+  /**
+   * Call this after each start and each stop. A stop releases all objects of the profile, and no
+   * new ones are kept until the next start. If the server still runs, another object may have taken
+   * over.
+   */
+  public synchronized void setRunning(String profile, boolean isRunning) {
+    if (isRunning) {
+      stopped.remove(profile);
+    } else {
+      stopped.add(profile);
+    }
+    updateAll();
+  }
+
+  /** Releases the parts if this is a new loader. Called for each class that the JVM loads. */
+  public void noteClassLoader(ClassLoader loader) {
+    var known = loaders;
+    if (known != null && known.add(loader)) {
+      updateAll();
+    }
+  }
+
+  private synchronized void updateAll() {
+    for (var each : hooks.entrySet()) {
+      update(each.getKey(), each.getValue());
+    }
+  }
+
+  private void update(String key, Hook hook) {
+    // Read first: releasing the object may leave no other reference to it.
+    var object = Objects.requireNonNull(captured.get(hook.profile())).single(hook.slot());
+    onClassPath.remove(key);
+    if (inOtherLoaders != null) {
+      inOtherLoaders.release(key);
+    }
+    var woven = Objects.requireNonNull(wovenClasses.get(key)).get();
+    if (object == null || woven == null || stopped.contains(hook.profile())) {
       return;
     }
-    var owner = current.owner();
-    var object = current.object();
-    if (owner != null && object != null && (current.isServer() || loaders.areOnlyThatOf(owner))) {
-      get(owner).put(slot, object);
-      owners.put(slot, new WeakReference<>(owner));
+    var owner = ownerOf(object, woven);
+    if (owner == null || !isSafeToKeep(hook, object, owner)) {
+      return;
     }
-  }
-
-  /** Called when a class loader has appeared, which the other objects may come to refer to. */
-  public synchronized void releaseAllButTheServer() {
-    for (var slot : owners.keySet().toArray(new String[0])) {
-      var current = captured.singles().get(slot);
-      if (current == null || !current.isServer()) {
-        release(slot);
+    if (isOfTheJvm(owner.getClassLoader())) {
+      onClassPath.put(key, object);
+    } else {
+      if (inOtherLoaders == null) {
+        inOtherLoaders = new ObjectsOfClasses();
       }
+      inOtherLoaders.keep(key, object, owner);
     }
   }
 
-  /** Keeps the objects of a server that has started, or has taken over from one that stopped. */
-  public synchronized void serverRuns(CustomLoaders loaders) {
-    isStopped = false;
-    for (var slot : captured.singles().keySet()) {
-      update(slot, loaders);
-    }
+  private boolean isSafeToKeep(Hook hook, Object object, Class<?> owner) {
+    var known = loaders;
+    return hook.meaning() == Hook.Meaning.STARTED
+        ? startedByApplications == null || !startedByApplications.contains(object)
+        : known != null && known.areOnlyThatOf(owner);
   }
 
-  /** Releases all objects, and keeps no new ones until the next start. */
-  public synchronized void serverStopped() {
-    isStopped = true;
-    for (var slot : owners.keySet().toArray(new String[0])) {
-      release(slot);
-    }
+  /**
+   * The class whose loader an object may live as long as: the hooked class or the object's class,
+   * whichever has the more specific loader. Null if neither loader is an ancestor of the other.
+   */
+  private static @Nullable Class<?> ownerOf(Object object, Class<?> woven) {
+    var owner = outlives(object.getClass().getClassLoader(), woven) ? woven : object.getClass();
+    return outlives(woven.getClassLoader(), owner) ? owner : null;
   }
 
-  private void release(String slot) {
-    var reference = owners.remove(slot);
-    var owner = reference == null ? null : reference.get();
-    if (owner != null) {
-      get(owner).remove(slot);
+  /** Whether a loader is the JVM's own, the loader of a class, or one of its ancestors. */
+  private static boolean outlives(@Nullable ClassLoader loader, Class<?> type) {
+    return isOfTheJvm(loader) || isAtOrAbove(loader, type.getClassLoader());
+  }
+
+  /** Whether a loader is that of the class path, or one of the JDK's above it. */
+  private static boolean isOfTheJvm(@Nullable ClassLoader loader) {
+    return isAtOrAbove(loader, ClassLoader.getSystemClassLoader());
+  }
+
+  private static boolean isAtOrAbove(@Nullable ClassLoader loader, @Nullable ClassLoader child) {
+    var at = child;
+    while (at != null && at != loader) {
+      at = at.getParent();
     }
+    return at == loader;
   }
 }

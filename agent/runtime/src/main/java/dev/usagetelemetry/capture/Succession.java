@@ -20,11 +20,10 @@ final class Succession {
 
   private final List<Waiting> line = new ArrayList<>();
 
-  void add(CapturedObject server, WeakReference<Class<?>> woven) {
+  void add(Object server, WeakReference<Class<?>> woven) {
     line.removeIf(each -> each.server.object() == null);
-    var object = server.object();
-    if (object != null && !contains(object)) {
-      line.add(new Waiting(server, woven));
+    if (!contains(server)) {
+      line.add(new Waiting(new CapturedObject(server), woven));
     }
   }
 

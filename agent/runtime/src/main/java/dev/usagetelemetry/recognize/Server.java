@@ -2,7 +2,6 @@ package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.Counters;
-import dev.usagetelemetry.capture.Retention;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import java.lang.ref.WeakReference;
@@ -25,7 +24,6 @@ public final class Server {
 
   private final String profile;
   private final CapturedObjects captured = new CapturedObjects();
-  private final Retention retention = new Retention(captured);
 
   /** Hooks that are in place, those whose method does not exist, and those that have fired. */
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
@@ -65,10 +63,6 @@ public final class Server {
 
   public CapturedObjects captured() {
     return captured;
-  }
-
-  public Retention retention() {
-    return retention;
   }
 
   /** Created when they are first needed: most starts weave no counter. */

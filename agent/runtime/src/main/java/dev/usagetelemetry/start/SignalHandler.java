@@ -3,8 +3,8 @@ package dev.usagetelemetry.start;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.bytecode.Obstacle;
 import dev.usagetelemetry.bytecode.Placement;
-import dev.usagetelemetry.capture.CustomLoaders;
 import dev.usagetelemetry.capture.HookedFields;
+import dev.usagetelemetry.capture.Retention;
 import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.instrument.SignalReceiver;
@@ -31,23 +31,21 @@ final class SignalHandler implements SignalReceiver {
 
   private final AgentContext context;
   private final List<String> loadedAtRunTime;
-  private final CustomLoaders loaders;
 
+  private volatile @Nullable Retention retention;
   private @Nullable Thread thread;
   private volatile @Nullable Telemetry telemetry;
 
   SignalHandler(AgentContext context, List<String> loadedAtRunTime) {
     this.context = context;
     this.loadedAtRunTime = loadedAtRunTime;
-    this.loaders = new CustomLoaders(new InstrumentedClasses(context.instrumentation()));
   }
 
   @Override
   public void loading(ClassLoader loader) {
-    if (loaders.add(loader)) {
-      for (var server : context.servers().values()) {
-        server.retention().releaseAllButTheServer();
-      }
+    var known = retention;
+    if (known != null) {
+      known.noteClassLoader(loader);
     }
   }
 
@@ -187,13 +185,16 @@ final class SignalHandler implements SignalReceiver {
     var fields = hook.valueToCapture().fields();
     var taken = fields.isEmpty() ? captured : read(hook, captured, fields);
     server.captured().keep(hook, host, taken);
+    if (taken != null && needsKeeping(hook, host)) {
+      retention().keep(server.captured(), hook, host, taken);
+    }
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());
       }
       var isNew = !server.isRunning();
-      server.retention().serverRuns(loaders);
       server.started();
+      updateRetention(server);
       wake();
       if (isNew) {
         askForConsent();
@@ -201,19 +202,41 @@ final class SignalHandler implements SignalReceiver {
     } else if (hook.capturesConfiguration()) {
       askForConsent();
     } else if (hook.meaning() == Hook.Meaning.STOPPING) {
-      stop(server, taken);
-    } else if (hook.effect() != Hook.Effect.KEEP_ALL && hook.effect() != Hook.Effect.DROP) {
-      server.retention().update(hook.slot(), loaders);
+      if (!server.captured().runsAfterStopOf(taken)) {
+        server.stopping();
+      }
+      updateRetention(server);
     }
   }
 
-  private void stop(Server server, @Nullable Object stopping) {
-    if (server.captured().runsAfterStopOf(stopping)) {
-      server.retention().serverRuns(loaders);
-    } else {
-      server.stopping();
-      server.retention().serverStopped();
+  private void updateRetention(Server server) {
+    var known = retention;
+    if (known != null) {
+      known.setRunning(server.profile(), server.isRunning());
     }
+  }
+
+  private synchronized Retention retention() {
+    var known = retention;
+    if (known == null) {
+      known = new Retention(new InstrumentedClasses(context.instrumentation()));
+      retention = known;
+    }
+    return known;
+  }
+
+  /**
+   * Whether the agent should keep what a hook has captured alive. A built-in server that is not on
+   * the class path was started by a launcher or a container, which keeps the server. Such a start
+   * then loads no class for this.
+   */
+  private boolean needsKeeping(Hook hook, Class<?> host) {
+    var settings = context.settings();
+    return (hook.effect() == Hook.Effect.KEEP_FIRST || hook.effect() == Hook.Effect.KEEP_LATEST)
+        && hook.meaning() != Hook.Meaning.STOPPING
+        && (settings.isBranded()
+            || !settings.profiles().isEmpty()
+            || host.getClassLoader() == ClassLoader.getSystemClassLoader());
   }
 
   private static boolean isOfAnyListener(Hook hook) {

@@ -18,15 +18,12 @@ class RetentionTest {
           "capture": {
             "server": { "on": "exit of a.B.start()", "means": "started" },
             "config": { "on": "exit of a.B.configure(..)", "take": "argument 1" },
-            "sessions": { "on": "exit of a.B.open()", "keep": "all" },
-            "nodes": { "on": "exit of a.B.join()", "keep": "all", "means": "started" },
             "oldest": { "on": "exit of a.B.boot()", "keep": "first", "means": "started" }
           }
           """);
 
   private final CapturedObjects captured = new CapturedObjects();
-  private final Retention retention = new Retention(captured);
-  private final CustomLoaders loaders = new CustomLoaders(() -> new Class<?>[0]);
+  private final Retention retention = new Retention(() -> new Class<?>[0]);
 
   /** A class that an application can have a copy of. */
   public static final class Part {}
@@ -38,7 +35,7 @@ class RetentionTest {
     assertThat(survives(server)).isTrue();
     assertThat(survives(config)).isTrue();
 
-    retention.serverStopped();
+    retention.setRunning(PROFILE.id(), false);
 
     assertThat(survives(server)).isFalse();
     assertThat(survives(config)).isFalse();
@@ -47,7 +44,7 @@ class RetentionTest {
   @Test
   void keeps_nothing_between_a_stop_and_the_next_start() {
     capture("server", new Part());
-    retention.serverStopped();
+    retention.setRunning(PROFILE.id(), false);
     assertThat(survives(capture("config", new Part()))).isFalse();
     assertThat(survives(capture("server", new Part()))).isTrue();
   }
@@ -58,12 +55,6 @@ class RetentionTest {
     var second = capture("config", new Part());
     assertThat(survives(first)).isFalse();
     assertThat(survives(second)).isTrue();
-  }
-
-  @Test
-  void keeps_no_object_of_a_capture_that_keeps_all() {
-    assertThat(survives(capture("sessions", new Part()))).isFalse();
-    assertThat(survives(capture("nodes", new Part()))).isFalse();
   }
 
   @Test
@@ -78,7 +69,7 @@ class RetentionTest {
     var next = new Part();
     capture("oldest", next);
     assertThat(captured.runsAfterStopOf(running.get())).isTrue();
-    retention.serverRuns(loaders);
+    retention.setRunning(PROFILE.id(), true);
     return new WeakReference<>(next);
   }
 
@@ -113,7 +104,10 @@ class RetentionTest {
   @Test
   void keeps_only_the_server_once_the_jvm_has_an_application() throws Exception {
     var server = capture("server", new Part());
-    assertThat(loaders.add(applicationClass().getClassLoader())).isTrue();
+    var earlier = capture("config", new Part());
+    assertThat(survives(earlier)).isTrue();
+    retention.noteClassLoader(applicationClass().getClassLoader());
+    assertThat(survives(earlier)).isFalse();
     assertThat(survives(capture("config", new Part()))).isFalse();
     assertThat(survives(server)).isTrue();
   }
@@ -121,8 +115,9 @@ class RetentionTest {
   @Test
   void keeps_the_configuration_of_a_server_whose_launcher_has_its_own_loader() throws Exception {
     var launched = applicationClass();
-    loaders.add(launched.getClassLoader());
-    assertThat(survives(capture("config", launched, new Part()))).isTrue();
+    var config = capture("config", launched, new Part());
+    retention.noteClassLoader(launched.getClassLoader());
+    assertThat(survives(config)).isTrue();
     assertThat(launched.getClassLoader()).isNotNull();
   }
 
@@ -138,10 +133,9 @@ class RetentionTest {
     var hook =
         PROFILE.hooks().stream().filter(it -> it.slot().equals(slot)).findAny().orElseThrow();
     captured.keep(hook, woven, object);
+    retention.keep(captured, hook, woven, object);
     if (hook.meaning() == Hook.Meaning.STARTED) {
-      retention.serverRuns(loaders);
-    } else {
-      retention.update(slot, loaders);
+      retention.setRunning(PROFILE.id(), true);
     }
     return new WeakReference<>(object);
   }

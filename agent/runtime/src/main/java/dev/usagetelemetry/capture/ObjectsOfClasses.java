@@ -1,0 +1,34 @@
+package dev.usagetelemetry.capture;
+
+import java.lang.ref.WeakReference;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Keeps objects alive only as long as a class lives. A {@link ClassValue} stores its values in the
+ * class itself, so the agent has no strong reference to the object, and an undeployed application
+ * is collected together with its objects. Not thread-safe.
+ */
+final class ObjectsOfClasses extends ClassValue<Map<String, Object>> {
+
+  /** The class in which each object is stored, by the object's key. */
+  private final Map<String, WeakReference<Class<?>>> owners = new HashMap<>();
+
+  @Override
+  protected Map<String, Object> computeValue(Class<?> owner) {
+    return new HashMap<>();
+  }
+
+  void keep(String key, Object object, Class<?> owner) {
+    get(owner).put(key, object);
+    owners.put(key, new WeakReference<>(owner));
+  }
+
+  void release(String key) {
+    var reference = owners.remove(key);
+    var owner = reference == null ? null : reference.get();
+    if (owner != null) {
+      get(owner).remove(key);
+    }
+  }
+}
