@@ -46,9 +46,7 @@ public final class Key {
   static final String PROPERTY = "usage.telemetry.";
 
   /** Not a setting, and refused: an operator who names a policy here would get no policy. */
-  static final String POLICY = "policy";
-
-  static final String POLICY_PROPERTY = PROPERTY + POLICY;
+  static final String POLICY_PROPERTY = "usage.telemetry.policy";
 
   /** Stands after the last key. */
   static final String[] ALL = DECLARED.toArray(new String[0]);

@@ -45,7 +45,7 @@ public final class LateSettings {
    */
   public void add(Statement late, boolean isOfAnotherCopy) {
     var inEffect = settings.statements().inEffect(late.key());
-    if (late.key().equals(Key.POLICY)) {
+    if (late.key().equals(Statements.POLICY)) {
       objections.add(objection(late, "works only as the variable " + PolicyFile.VARIABLE));
     } else if (!late.value().isEmpty()
         && !obey(late)

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Statements {
 
+  /** The key of a statement for {@link Key#POLICY_PROPERTY}, which is no setting. */
+  static final String POLICY = "policy";
+
   private final List<Statement> all = new ArrayList<>();
   private final List<LogText> notes = new ArrayList<>(0);
   private final String arguments;
@@ -152,7 +155,7 @@ public final class Statements {
     for (String key : Key.ALL) {
       addCurrentProperty(key, process, statements);
     }
-    addCurrentProperty(Key.POLICY, process, statements);
+    addCurrentProperty(POLICY, process, statements);
     return statements;
   }
 
