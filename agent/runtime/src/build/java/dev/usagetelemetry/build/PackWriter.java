@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Paths;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +20,9 @@ public final class PackWriter {
 
   /** A start on an old JVM needs many of them, and they are small. */
   private static final String BACKPORTS = "dev/usagetelemetry/java8/";
+
+  /** About three percent of the pack for a start. */
+  private static final int MAX_SMALL_PACK_BYTES = 16 * 1024;
 
   private PackWriter() {}
 
@@ -46,10 +50,29 @@ public final class PackWriter {
         collect(child, child.getName(), packs);
       }
     }
+    moveSmallPacks(packs, ofAStart);
     packs.put(Pack.STARTUP, ofAStart);
     packs.put(Pack.LOWERED_STARTUP, lowered);
     for (Map.Entry<String, Map<String, byte[]>> pack : packs.entrySet()) {
       Files.write(new File(layout, Pack.entryOf(pack.getKey())).toPath(), packed(pack.getValue()));
+    }
+  }
+
+  /**
+   * Moves the few classes that are left of a package into the pack for a start, since every JVM of
+   * an image pays for each entry of the jar. Older JVMs find their copies among the lowered
+   * classes.
+   */
+  private static void moveSmallPacks(
+      Map<String, Map<String, byte[]>> packs, Map<String, byte[]> ofAStart) {
+    for (String folder : List.copyOf(packs.keySet())) {
+      Map<String, byte[]> files = packs.getOrDefault(folder, Map.of());
+      if (folder.startsWith("dev/")
+          && files.keySet().stream().allMatch(name -> name.endsWith(".classdata"))
+          && files.values().stream().mapToInt(file -> file.length).sum() <= MAX_SMALL_PACK_BYTES) {
+        files.forEach((name, file) -> ofAStart.put(folder + "/" + name, file));
+        packs.remove(folder);
+      }
     }
   }
 

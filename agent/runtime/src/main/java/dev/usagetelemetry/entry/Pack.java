@@ -26,9 +26,11 @@ public final class Pack {
 
   private static final int LEVELS = 3;
 
-  /** Folders that are needed all at once, or only by old JVMs, so that each is one pack. */
+  /**
+   * Folders that are needed all at once, or only by commands or old JVMs, so that each is one pack.
+   */
   private static final String[] WHOLE = {
-    "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
+    "com/", "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
   };
 
   private final byte[] content;

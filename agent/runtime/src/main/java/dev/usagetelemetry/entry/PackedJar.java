@@ -51,7 +51,7 @@ final class PackedJar {
    * folders.
    */
   byte[] readPacked(String name) throws IOException {
-    // Both packs for a start have the same classes, so no JVM inflates the other one.
+    // Each class in the usual pack has a lowered copy, so no JVM inflates both packs.
     byte[] file = fromPack(isOldJvm ? Pack.LOWERED_STARTUP : Pack.STARTUP, name);
     if (file == null && isOldJvm && name.endsWith(".classdata")) {
       file = fromItsFolder(Pack.LOWERED.concat(name));
