@@ -77,7 +77,7 @@ final class JulInspector {
         all = all.and(verdict(each));
       }
       return all;
-    } else if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+    } else if (!KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
       return Reach.UNKNOWN;
     }
     return filter.isLoggable(record) ? Reach.UNHINDERED : Reach.NOBODY;
@@ -106,25 +106,25 @@ final class JulInspector {
   private boolean accepts(Handler handler) throws ReflectiveOperationException {
     var level = handler.getLevel();
     return (level == null || level.intValue() <= record.getLevel().intValue())
-        && (!Reflected.isA(handler, "org.jboss.logmanager.ExtHandler")
+        && (!KnownCode.isA(handler, "org.jboss.logmanager.ExtHandler")
             || Reflected.isTrue(handler, "isEnabled"));
   }
 
   private Reach ofHandler(Handler handler) throws ReflectiveOperationException {
     if (!KnownCode.writesAsItsFramework(handler)) {
       return formatted(handler, ServerHandlers.of(handler, record.getMessage()));
-    } else if (Reflected.isA(handler, "org.slf4j.bridge.SLF4JBridgeHandler")) {
+    } else if (KnownCode.isA(handler, "org.slf4j.bridge.SLF4JBridgeHandler")) {
       return bridges.behind(handler, LogRoute.through("SLF4J", ""));
-    } else if (Reflected.isA(handler, "org.apache.logging.log4j.jul.Log4jBridgeHandler")) {
+    } else if (KnownCode.isA(handler, "org.apache.logging.log4j.jul.Log4jBridgeHandler")) {
       return bridges.behind(handler, LogRoute.through("LOG4J2", ""));
-    } else if (Reflected.isOneOf(handler, FORWARDING)) {
+    } else if (KnownCode.isOneOf(handler, FORWARDING)) {
       return best((Handler[]) Reflected.call(handler, "getHandlers"));
-    } else if (Reflected.isA(handler, "java.util.logging.MemoryHandler")) {
+    } else if (KnownCode.isA(handler, "java.util.logging.MemoryHandler")) {
       return Reach.NOBODY;
     }
     var stream = handler.getFormatter() == null ? Reach.UNKNOWN : StreamInspector.of(handler);
     // Tomcat's opens its file for the first record.
-    var isLazy = Reflected.isA(handler, "org.apache.juli.FileHandler");
+    var isLazy = KnownCode.isA(handler, "org.apache.juli.FileHandler");
     return formatted(handler, isLazy ? stream.or(Reach.UNKNOWN) : stream);
   }
 

@@ -55,6 +55,29 @@ final class KnownCode {
   private KnownCode() {}
 
   /**
+   * Whether an object is of a type. The type's name omits any prefix that a server has added:
+   * RocketMQ has {@code org.apache.rocketmq.logging.ch.qos.logback...}.
+   */
+  static boolean isA(Object object, String type) {
+    for (Class<?> at = object.getClass(); at != null; at = at.getSuperclass()) {
+      if (at.getName().endsWith(type)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether an object is of exactly one of these classes: a subclass may do anything. */
+  static boolean isOneOf(Object object, List<String> classes) {
+    for (var name : classes) {
+      if (object.getClass().getName().endsWith(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
    * Whether only a framework's code handles the texts that an object gets. A server's subclass that
    * just configures an appender does; one that overrides how it writes may drop anything.
    */

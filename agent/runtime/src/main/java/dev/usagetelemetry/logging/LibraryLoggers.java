@@ -20,16 +20,16 @@ final class LibraryLoggers {
   }
 
   Reach of(Object logger) throws ReflectiveOperationException {
-    if (Reflected.isA(logger, "ch.qos.logback.classic.Logger")) {
+    if (KnownCode.isA(logger, "ch.qos.logback.classic.Logger")) {
       return new LogbackInspector(logger, text).reach();
-    } else if (Reflected.isA(logger, "log4j.core.Logger")) {
+    } else if (KnownCode.isA(logger, "log4j.core.Logger")) {
       return new Log4j2Inspector(logger, text, !isNamedByProfile).reach();
-    } else if (Reflected.isA(logger, "org.apache.log4j.Category")) {
+    } else if (KnownCode.isA(logger, "org.apache.log4j.Category")) {
       return new Log4j1Inspector(logger, text).reach();
-    } else if (Reflected.isA(logger, "org.slf4j.simple.SimpleLogger")
-        || Reflected.isA(logger, "org.slf4j.impl.SimpleLogger")) {
+    } else if (KnownCode.isA(logger, "org.slf4j.simple.SimpleLogger")
+        || KnownCode.isA(logger, "org.slf4j.impl.SimpleLogger")) {
       return Reflected.isTrue(logger, "isInfoEnabled") ? ofSimple(logger) : Reach.NOBODY;
-    } else if (Reflected.isA(logger, "org.eclipse.jetty.logging.JettyLogger")) {
+    } else if (KnownCode.isA(logger, "org.eclipse.jetty.logging.JettyLogger")) {
       return Reflected.isTrue(logger, "isInfoEnabled") ? ofJetty(logger) : Reach.NOBODY;
     }
     return ofWrapped(logger);
@@ -51,7 +51,7 @@ final class LibraryLoggers {
   private static Reach ofJetty(Object logger) throws ReflectiveOperationException {
     var appender = Reflected.call(logger, "getAppender");
     if (appender == null
-        || !Reflected.isA(appender, "org.eclipse.jetty.logging.StdErrAppender")
+        || !KnownCode.isA(appender, "org.eclipse.jetty.logging.StdErrAppender")
         || !KnownCode.writesAsItsFramework(appender)) {
       return Reach.UNKNOWN;
     }

@@ -45,7 +45,7 @@ final class Log4j1Inspector extends AppenderInspector {
     for (@Nullable Object filter = Reflected.call(appender, "getFilter");
         filter != null;
         filter = Reflected.call(filter, "getNext")) {
-      if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+      if (!KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
         return Reach.UNKNOWN;
       } else if (Reflected.call(filter, "decide", event) instanceof Integer decision
           && decision != 0) {
@@ -57,9 +57,9 @@ final class Log4j1Inspector extends AppenderInspector {
 
   @Override
   Reach ofOutput(Object appender) throws ReflectiveOperationException {
-    if (Reflected.isA(appender, "org.apache.log4j.AsyncAppender")) {
+    if (KnownCode.isA(appender, "org.apache.log4j.AsyncAppender")) {
       return ofAttached(appender);
-    } else if (!Reflected.isA(appender, "org.apache.log4j.WriterAppender")) {
+    } else if (!KnownCode.isA(appender, "org.apache.log4j.WriterAppender")) {
       return Reach.UNKNOWN;
     }
     // Under the appender's lock, as when it appends: its layouts share one buffer.

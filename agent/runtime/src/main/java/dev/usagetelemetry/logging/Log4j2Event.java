@@ -83,7 +83,7 @@ final class Log4j2Event {
   /** What the logger's level and the filters of the whole context say. These get no event. */
   Reach ofLogger() throws ReflectiveOperationException {
     for (var filter : filtersOf(configuration)) {
-      if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+      if (!KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
         return Reach.UNKNOWN;
       }
     }
@@ -97,7 +97,7 @@ final class Log4j2Event {
   /** What the filters of a logger's configuration, of an appender or of its use say. */
   Reach ofFilter(Object filterable) throws ReflectiveOperationException {
     for (var filter : filtersOf(filterable)) {
-      if (Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+      if (KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
         var decision = filter.getClass().getMethod("filter", contract).invoke(filter, event);
         if (!decision.toString().equals("NEUTRAL")) {
           return decision.toString().equals("DENY") ? Reach.NOBODY : Reach.UNHINDERED;
@@ -114,7 +114,7 @@ final class Log4j2Event {
     if (filter == null) {
       return List.of();
     }
-    return Reflected.isA(filter, "log4j.core.filter.CompositeFilter")
+    return KnownCode.isA(filter, "log4j.core.filter.CompositeFilter")
         ? List.of((Object[]) Reflected.get(filter, "getFiltersArray"))
         : List.of(filter);
   }

@@ -78,29 +78,29 @@ final class Log4j2Inspector {
   }
 
   private Reach ofOutput(Object appender) throws ReflectiveOperationException {
-    if (Reflected.isA(appender, "log4j.core.appender.AbstractOutputStreamAppender")) {
+    if (KnownCode.isA(appender, "log4j.core.appender.AbstractOutputStreamAppender")) {
       var manager = Reflected.get(appender, "getManager");
       var stream = StreamInspector.of(manager);
       if (Boolean.TRUE.equals(Reflected.fieldOrNull(manager, "createOnDemand"))) {
         stream = stream.or(Reach.UNKNOWN);
       }
       return stream.and(event.ofLayout(Reflected.get(appender, "getLayout")));
-    } else if (Reflected.isA(appender, "log4j.core.appender.AsyncAppender")) {
+    } else if (KnownCode.isA(appender, "log4j.core.appender.AsyncAppender")) {
       return (int) Reflected.get(appender, "getQueueRemainingCapacity") == 0
           ? Reach.UNKNOWN
           : best(List.of((Object[]) Reflected.field(appender, "appenderRefs")));
-    } else if (Reflected.isA(appender, "log4j.core.appender.FailoverAppender")) {
+    } else if (KnownCode.isA(appender, "log4j.core.appender.FailoverAppender")) {
       // The others get an event only if this one throws.
       return ofUse(Reflected.field(appender, "primary"));
-    } else if (Reflected.isA(appender, "log4j.core.appender.rewrite.RewriteAppender")) {
+    } else if (KnownCode.isA(appender, "log4j.core.appender.rewrite.RewriteAppender")) {
       var policy = Reflected.fieldOrNull(appender, "rewritePolicy");
-      return policy == null || Reflected.isOneOf(policy, KNOWN_POLICIES)
+      return policy == null || KnownCode.isOneOf(policy, KNOWN_POLICIES)
           ? best(((Map<?, ?>) Reflected.field(appender, "appenders")).values())
           : Reach.UNKNOWN;
-    } else if (Reflected.isA(appender, "log4j.core.appender.routing.RoutingAppender")) {
+    } else if (KnownCode.isA(appender, "log4j.core.appender.routing.RoutingAppender")) {
       return ofRouting(appender);
     }
-    return Reflected.isA(appender, "log4j.core.appender.NullAppender")
+    return KnownCode.isA(appender, "log4j.core.appender.NullAppender")
         ? Reach.NOBODY
         : Reach.UNKNOWN;
   }

@@ -44,7 +44,7 @@ final class LogInspector {
       if (depth > DEEPEST || !(isNamedByProfile || KnownCode.writesAsItsFramework(logger))) {
         return Reach.UNKNOWN;
       }
-      return Reflected.isA(logger, "java.util.logging.Logger")
+      return KnownCode.isA(logger, "java.util.logging.Logger")
           ? JulInspector.of(logger, text, this)
           : new LibraryLoggers(this, text, isNamedByProfile).of(logger);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {

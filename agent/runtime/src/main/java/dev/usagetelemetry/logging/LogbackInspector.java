@@ -44,7 +44,7 @@ final class LogbackInspector extends AppenderInspector {
   Reach ofLogger(Object logger) throws ReflectiveOperationException {
     for (var filter :
         (List<?>) Reflected.get(Reflected.get(logger, "getLoggerContext"), "getTurboFilterList")) {
-      if (!Reflected.isOneOf(filter, KNOWN_TURBO_FILTERS)) {
+      if (!KnownCode.isOneOf(filter, KNOWN_TURBO_FILTERS)) {
         return Reach.UNKNOWN;
       }
     }
@@ -57,7 +57,7 @@ final class LogbackInspector extends AppenderInspector {
       return Reach.NOBODY;
     }
     for (var filter : (List<?>) Reflected.get(appender, "getCopyOfAttachedFiltersList")) {
-      if (!Reflected.isOneOf(filter, KNOWN_FILTERS)) {
+      if (!KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
         return Reach.UNKNOWN;
       }
       var decision = String.valueOf(Reflected.call(filter, "decide", event));
@@ -70,11 +70,11 @@ final class LogbackInspector extends AppenderInspector {
 
   @Override
   Reach ofOutput(Object appender) throws ReflectiveOperationException {
-    if (Reflected.isA(appender, "ch.qos.logback.core.AsyncAppenderBase")) {
+    if (KnownCode.isA(appender, "ch.qos.logback.core.AsyncAppenderBase")) {
       return hasRoom(appender) ? ofAttached(appender) : Reach.NOBODY;
-    } else if (Reflected.isA(appender, "ch.qos.logback.core.sift.SiftingAppenderBase")) {
+    } else if (KnownCode.isA(appender, "ch.qos.logback.core.sift.SiftingAppenderBase")) {
       return ofSifting(appender);
-    } else if (Reflected.isA(appender, "ch.qos.logback.core.OutputStreamAppender")) {
+    } else if (KnownCode.isA(appender, "ch.qos.logback.core.OutputStreamAppender")) {
       var bytes = encoded(Reflected.get(appender, "getEncoder"));
       return StreamInspector.of(appender).and(FormattedText.holds(bytes, text));
     }

@@ -1,36 +1,12 @@
 package dev.usagetelemetry.logging;
 
 import java.lang.reflect.Method;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Calls methods of a logging framework by their names, whichever copy of it a server has. */
 final class Reflected {
 
   private Reflected() {}
-
-  /**
-   * Whether an object is of a type. The type's name omits any prefix that a server has added:
-   * RocketMQ has {@code org.apache.rocketmq.logging.ch.qos.logback...}.
-   */
-  static boolean isA(Object object, String type) {
-    for (Class<?> at = object.getClass(); at != null; at = at.getSuperclass()) {
-      if (at.getName().endsWith(type)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Whether an object is of exactly one of these classes: a subclass may do anything. */
-  static boolean isOneOf(Object object, List<String> classes) {
-    for (var name : classes) {
-      if (object.getClass().getName().endsWith(name)) {
-        return true;
-      }
-    }
-    return false;
-  }
 
   /** Calls a getter that must have a result. */
   static Object get(Object target, String name) throws ReflectiveOperationException {

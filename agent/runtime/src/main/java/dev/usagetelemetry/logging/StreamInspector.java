@@ -51,9 +51,9 @@ final class StreamInspector {
       return Reach.UNKNOWN;
     } else if (hasFailed(holder)) {
       return Reach.NOBODY;
-    } else if (Reflected.isOneOf(holder, SYSTEM_OUT)) {
+    } else if (KnownCode.isOneOf(holder, SYSTEM_OUT)) {
       return of(System.out, depth - 1);
-    } else if (Reflected.isOneOf(holder, SYSTEM_ERR)) {
+    } else if (KnownCode.isOneOf(holder, SYSTEM_ERR)) {
       return of(System.err, depth - 1);
     } else if (holder instanceof OutputStreamWriter) {
       // Its encoder is closed to us, but it takes its stream as its lock.

@@ -43,7 +43,7 @@ public final class Brand {
 
   /** Whether a value of {@code consent} requires an opt-in; it does if it is unclear. */
   public static boolean requiresOptIn(String consent) {
-    return !Typed.word(consent).isEmpty() && !Key.isLike(consent, "opt-out");
+    return !Typed.word(consent).isEmpty() && !TypedKeys.isLike(consent, "opt-out");
   }
 
   /** Whether the jar itself requires an opt-in. Its schemas say so too. */

@@ -1,10 +1,8 @@
 package dev.usagetelemetry.settings;
 
-import dev.usagetelemetry.profile.NearestKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the settings, and the only list of them: the build writes premain's from it. They
@@ -63,42 +61,9 @@ public final class Key {
     return List.of(ALL);
   }
 
-  /** The key that somebody means, such as {@code first-report} for {@code First_Report}. */
-  public static @Nullable String named(String typed, String... keys) {
-    for (String key : keys) {
-      if (isLike(typed, key) || isLike(typed, propertyOf(key))) {
-        return key;
-      }
-    }
-    return null;
-  }
-
   /**
-   * Whether two names have the same letters and digits, in any case. Creates no strings: each start
-   * compares some hundred names, interpreted.
-   */
-  public static boolean isLike(String given, String name) {
-    int i = 0;
-    int j = 0;
-    while (true) {
-      while (i < given.length() && !Character.isLetterOrDigit(given.charAt(i))) {
-        i++;
-      }
-      while (j < name.length() && !Character.isLetterOrDigit(name.charAt(j))) {
-        j++;
-      }
-      if (i == given.length() || j == name.length()) {
-        return i == given.length() && j == name.length();
-      }
-      if (withoutCase(given.charAt(i++)) != withoutCase(name.charAt(j++))) {
-        return false;
-      }
-    }
-  }
-
-  /**
-   * The letters and digits of a name, in one case: equal for names that are {@linkplain #isLike
-   * alike}.
+   * The letters and digits of a name, in one case: equal for names that are {@linkplain
+   * TypedKeys#isLike alike}.
    */
   public static String spelling(String name) {
     char[] letters = name.toCharArray();
@@ -112,13 +77,8 @@ public final class Key {
   }
 
   /** In ASCII, one bit tells lower case from upper case. */
-  private static int withoutCase(char letter) {
+  static int withoutCase(char letter) {
     return (letter < 128 ? letter : Character.toUpperCase(letter)) | 0x20;
-  }
-
-  /** Whether a doubt about this setting has to count as a "no". */
-  static boolean isAboutConsent(String key) {
-    return key.equals(OPTOUT) || key.equals(OPTIN) || key.equals(CONSENT) || key.equals(PRIVACY);
   }
 
   /** The system property for a key, such as {@code usage.telemetry.first-report}. */
@@ -129,18 +89,5 @@ public final class Key {
   /** The environment variable for a key, such as {@code USAGE_TELEMETRY_FIRST_REPORT}. */
   static String variableOf(String key) {
     return "USAGE_TELEMETRY_".concat(key.toUpperCase(Locale.ROOT).replace('-', '_'));
-  }
-
-  /** The problem with an unknown key, with the key that was probably meant. */
-  static String unknown(String typed, String[] keys) {
-    return "is not known" + NearestKey.hint(typed, List.of(keys));
-  }
-
-  /**
-   * A key that is safe to show. Text that does not look like a key is not repeated: it may be a
-   * path, or a password with a comma. Lower case, since start scripts look for words in upper case.
-   */
-  static String shown(String typed) {
-    return typed.matches("[A-Za-z_-]{1,30}") ? typed.toLowerCase(Locale.ROOT) : "(not a name)";
   }
 }

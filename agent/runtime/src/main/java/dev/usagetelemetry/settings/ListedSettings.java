@@ -20,17 +20,17 @@ final class ListedSettings {
     for (String piece : text.split(",", -1)) {
       int equals = piece.indexOf('=');
       String typed = piece.substring(0, Math.max(equals, 0)).strip();
-      String key = Key.named(typed, Key.ALL);
+      String key = TypedKeys.named(typed, Key.ALL);
       if (equals < 0 && !piece.isBlank()) {
         throw new BadSetting(
-            Key.shown(piece.strip()),
+            TypedKeys.shown(piece.strip()),
             origin,
             "has no value; write key=value,key=value (a value with a comma can be set as a system"
                 + " property, in the environment or in the configuration file)");
       } else if (key != null) {
         statement.add(new Statement(key, piece.substring(equals + 1), origin, authority));
       } else if (!piece.isBlank()) {
-        throw new BadSetting(Key.shown(typed), origin, Key.unknown(typed, Key.ALL));
+        throw new BadSetting(TypedKeys.shown(typed), origin, TypedKeys.unknown(typed, Key.ALL));
       }
     }
     return statement;

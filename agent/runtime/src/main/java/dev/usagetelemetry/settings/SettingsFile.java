@@ -89,9 +89,9 @@ final class SettingsFile {
 
   private Statement setting(String line, int number) throws BadSetting {
     String typed = line.substring(0, endOfKey(line));
-    String key = Key.named(typed, keys);
+    String key = TypedKeys.named(typed, keys);
     if (key == null) {
-      throw new BadSetting(Key.shown(typed), origin(number), Key.unknown(typed, keys));
+      throw new BadSetting(TypedKeys.shown(typed), origin(number), TypedKeys.unknown(typed, keys));
     }
     try {
       return new Statement(
@@ -109,7 +109,7 @@ final class SettingsFile {
     boolean keepsComment =
         value.indexOf('#') < 0
             || kind == Origin.Kind.VENDORS_JAR
-            || Key.isAboutConsent(key)
+            || TypedKeys.isAboutConsent(key)
             || key.equals(Key.HEADERS)
             || key.equals(Key.ROTATION);
     return keepsComment ? value : value.replaceFirst("\\s+#+(\\s.*)?$", "");
@@ -127,15 +127,16 @@ final class SettingsFile {
   private void requireOneSetting(String line, String next, int number, int hidden)
       throws BadSetting {
     int end = endOfKey(next);
-    String key = Key.named(next.substring(0, end), keys);
+    String key = TypedKeys.named(next.substring(0, end), keys);
     boolean isSetting =
         key != null
-            && (Key.isAboutConsent(key) || next.substring(end).stripLeading().matches("[=:].*"));
+            && (TypedKeys.isAboutConsent(key)
+                || next.substring(end).stripLeading().matches("[=:].*"));
     // In any other form, such as "export optout=1", a doubt counts as well.
     boolean mayOptOut = next.replaceAll("[^A-Za-z]", "").matches("(?i).*(optout|donottrack).*");
     if (isSetting || mayOptOut || (!next.isEmpty() && isWindowsPath(valueIn(line)))) {
       throw new BadSetting(
-          Key.shown(line.substring(0, endOfKey(line))),
+          TypedKeys.shown(line.substring(0, endOfKey(line))),
           origin(number),
           "ends with a backslash, which hides line " + hidden + "; write D:/logs for D:\\logs\\");
     }

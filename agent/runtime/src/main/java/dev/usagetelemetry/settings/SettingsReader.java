@@ -57,7 +57,8 @@ public final class SettingsReader {
 
   void requireClearConsent() throws BadSetting {
     for (Statement statement : all.all(Key.CONSENT)) {
-      if (Brand.requiresOptIn(statement.value()) && !Key.isLike(statement.value(), "opt-in")) {
+      if (Brand.requiresOptIn(statement.value())
+          && !TypedKeys.isLike(statement.value(), "opt-in")) {
         throw statement.isNot("opt-out or opt-in");
       }
     }
@@ -107,7 +108,7 @@ public final class SettingsReader {
   /** If {@code privacy} is set, it can only be strict, and no other setting weakens it. */
   private boolean isStrict() throws BadSetting {
     Statement statement = all.inEffect(Key.PRIVACY);
-    if (statement != null && !Key.isLike(statement.value(), "strict")) {
+    if (statement != null && !TypedKeys.isLike(statement.value(), "strict")) {
       throw statement.bad("can only be strict");
     }
     return statement != null;

@@ -114,7 +114,7 @@ public final class Statements {
     }
     StringBuilder words = new StringBuilder();
     for (int i = 0; i < allowed.size(); i++) {
-      if (Key.isLike(statement.value(), allowed.get(i).name())) {
+      if (TypedKeys.isLike(statement.value(), allowed.get(i).name())) {
         return allowed.get(i);
       }
       words.append(i == 0 ? "" : i == allowed.size() - 1 ? " or " : ", ");
@@ -179,7 +179,7 @@ public final class Statements {
         if (earlier.key().equals(statement.key())
             && earlier.authority() != Authority.OPT_OUT_ONLY) {
           all.set(i, earlier.by(Authority.OPT_OUT_ONLY));
-          if (!statement.agreesWith(earlier) && Key.isAboutConsent(statement.key())) {
+          if (!statement.agreesWith(earlier) && TypedKeys.isAboutConsent(statement.key())) {
             throw statement.bad("is given twice, with different values");
           } else if (!statement.agreesWith(earlier)) {
             notes.add(statement.repeated());

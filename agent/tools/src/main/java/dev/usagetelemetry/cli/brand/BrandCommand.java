@@ -17,6 +17,7 @@ import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Settings;
+import dev.usagetelemetry.settings.TypedKeys;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -142,7 +143,7 @@ public final class BrandCommand extends Command {
     var normalized = new LinkedHashMap<String, String>();
     typed.forEach(
         (name, value) -> {
-          var key = Key.named(name, Key.all().toArray(String[]::new));
+          var key = TypedKeys.named(name, Key.all().toArray(String[]::new));
           normalized.put(key == null ? name : key, Typed.text(value));
         });
     return normalized;

@@ -1,0 +1,66 @@
+package dev.usagetelemetry.settings;
+
+import dev.usagetelemetry.profile.NearestKey;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches the keys that people type into arguments and files with the known ones, and names those
+ * that match none. A start without such settings never loads this class.
+ */
+public final class TypedKeys {
+
+  private TypedKeys() {}
+
+  /** The key that somebody means, such as {@code first-report} for {@code First_Report}. */
+  public static @Nullable String named(String typed, String... keys) {
+    for (String key : keys) {
+      if (isLike(typed, key) || isLike(typed, Key.propertyOf(key))) {
+        return key;
+      }
+    }
+    return null;
+  }
+
+  /** Whether two names have the same letters and digits, in any case. */
+  public static boolean isLike(String given, String name) {
+    int i = 0;
+    int j = 0;
+    while (true) {
+      while (i < given.length() && !Character.isLetterOrDigit(given.charAt(i))) {
+        i++;
+      }
+      while (j < name.length() && !Character.isLetterOrDigit(name.charAt(j))) {
+        j++;
+      }
+      if (i == given.length() || j == name.length()) {
+        return i == given.length() && j == name.length();
+      }
+      if (Key.withoutCase(given.charAt(i++)) != Key.withoutCase(name.charAt(j++))) {
+        return false;
+      }
+    }
+  }
+
+  /** Whether a doubt about this setting has to count as a "no". */
+  static boolean isAboutConsent(String key) {
+    return key.equals(Key.OPTOUT)
+        || key.equals(Key.OPTIN)
+        || key.equals(Key.CONSENT)
+        || key.equals(Key.PRIVACY);
+  }
+
+  /** The problem with an unknown key, with the key that was probably meant. */
+  static String unknown(String typed, String[] keys) {
+    return "is not known" + NearestKey.hint(typed, List.of(keys));
+  }
+
+  /**
+   * A key that is safe to show. Text that does not look like a key is not repeated: it may be a
+   * path, or a password with a comma. Lower case, since start scripts look for words in upper case.
+   */
+  static String shown(String typed) {
+    return typed.matches("[A-Za-z_-]{1,30}") ? typed.toLowerCase(Locale.ROOT) : "(not a name)";
+  }
+}
