@@ -12,12 +12,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -205,25 +205,26 @@ public final class Profiles {
   /** The ids of all profiles. */
   public Set<String> ids() throws IOException {
     var ids = new TreeSet<>(operators.keySet());
-    text(HEADERS).lines().forEach(line -> ids.add(line.split("\t", 2)[0]));
+    for (var header : known()) {
+      ids.add(header.id());
+    }
     return ids;
   }
 
   /** The profiles that may add sections to another product's message. */
   public List<Profile> components() throws IOException {
-    var components = new ArrayList<Profile>();
+    var byId = new TreeMap<String, Profile>();
     for (var id : ProfileHeaderLine.components(text(HEADERS))) {
       if (!operators.containsKey(id)) {
-        components.add(get(id));
+        byId.put(id, get(id));
       }
     }
     for (var profile : operators.values()) {
       if (profile.rank() == Profile.Rank.COMPONENT) {
-        components.add(profile);
+        byId.put(profile.id(), profile);
       }
     }
-    components.sort(Comparator.comparing(Profile::id));
-    return components;
+    return new ArrayList<>(byId.values());
   }
 
   /** The sets of fields that earlier versions of this jar could send, a line each. */

@@ -4,7 +4,6 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.logging.Management;
 import dev.usagetelemetry.logging.TelemetryMXBean;
-import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.notice.Exposure;
 import dev.usagetelemetry.notice.Support;
 import dev.usagetelemetry.recognize.Server;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -130,12 +130,10 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   @Override
   public String getNextReport() {
     var running = loop;
-    return running == null
+    var wait = running == null ? null : running.untilNext().orElse(null);
+    return wait == null
         ? ""
-        : running
-            .untilNext()
-            .map(wait -> clock.instant().plus(wait).truncatedTo(ChronoUnit.SECONDS).toString())
-            .orElse("");
+        : clock.instant().plus(wait).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   @Override
@@ -158,7 +156,11 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getNotices() {
-    return String.join("\n", reporting.notices().lines().stream().map(LogText::body).toList());
+    var text = new StringJoiner("\n");
+    for (var line : reporting.notices().lines()) {
+      text.add(line.body());
+    }
+    return text.toString();
   }
 
   @Override
