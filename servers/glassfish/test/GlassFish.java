@@ -78,6 +78,25 @@ final class GlassFish extends LoggedServer {
 
   @Override
   public JavaCommand command() throws IOException {
+    return starting("--verbose ");
+  }
+
+  /** Starts the server in the background, as asadmin does by default, and ends. */
+  JavaCommand daemon() throws IOException {
+    return starting("");
+  }
+
+  void stopDaemon() throws IOException {
+    tool(new JavaCommand(directory()), "stop-domain --kill --domaindir " + directory() + " " + DOMAIN)
+        .option("-Duser.home=" + directory())
+        .run();
+  }
+
+  String logFile() {
+    return read(DOMAIN + "/logs/server.log");
+  }
+
+  private JavaCommand starting(String asadminOptions) throws IOException {
     var stock = home().resolve("domains/domain1");
     try (var files = Files.walk(stock)) {
       for (var file : files.toList()) {
@@ -92,7 +111,7 @@ final class GlassFish extends LoggedServer {
             .replace("</java-config>", String.join("", options) + "</java-config>"));
     return tool(
         new JavaCommand(directory()),
-        "start-domain --verbose --domaindir " + directory() + " " + DOMAIN);
+        "start-domain " + asadminOptions + "--domaindir " + directory() + " " + DOMAIN);
   }
 
   /** The administration tool, which also starts the server and asks whether domains run. */
@@ -146,7 +165,7 @@ final class GlassFish extends LoggedServer {
    */
   @Override
   public String log(JavaProcess process) {
-    var file = read(DOMAIN + "/logs/server.log");
+    var file = logFile();
     return file.contains(UP) ? file : process.console();
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.process.ClientSources;
@@ -62,6 +63,17 @@ final class PayaraMicro extends LoggedServer {
   PayaraMicro withTls() {
     arguments.addAll(List.of("--sslport", Ports.free(1).get(0).toString()));
     return set(LISTENER + "https-listener.address=127.0.0.1");
+  }
+
+  PayaraMicro loggingToFile() {
+    arguments.addAll(List.of("--logtofile", directory().resolve("server.log").toString()));
+    return this;
+  }
+
+  /** The JDK's handler adds a generation number to the name of the file. */
+  @Override
+  public String log(JavaProcess process) {
+    return arguments.contains("--logtofile") ? read("server.log.0") : super.log(process);
   }
 
   PayaraMicro withoutDataGrid() {

@@ -19,9 +19,11 @@ final class ServerHandlers {
   static Reach of(Handler handler, String text) throws ReflectiveOperationException {
     var name = handler.getClass().getName();
     return switch (name) {
-      case "org.glassfish.main.jul.handler.GlassFishLogHandler" ->
-          Reflected.isTrue(handler, "isEnabled")
-              ? StreamInspector.of(Reflected.field(handler, "logFileManager"))
+      case "org.glassfish.main.jul.handler.GlassFishLogHandler" -> ofGlassFish(handler);
+      // Payara's handler. Its stream only counts the bytes that it passes on.
+      case "com.sun.enterprise.server.logging.GFFileHandler" ->
+          Boolean.TRUE.equals(Reflected.field(handler, "logToFile"))
+              ? StreamInspector.of(Reflected.field(Reflected.field(handler, "meter"), "out"))
               : Reach.NOBODY;
       case "io.airlift.log.OutputStreamHandler" ->
           StreamInspector.of(Reflected.field(handler, "writer"));
@@ -34,6 +36,17 @@ final class ServerHandlers {
               ? ofLiberty(Reflected.field(handler, "this$0"), text)
               : Reach.UNKNOWN;
     };
+  }
+
+  /**
+   * A thread of the handler writes the file. That thread runs only while the handler is enabled,
+   * and after some starts it ends at once, which leaves the file without any of the server's
+   * records.
+   */
+  private static Reach ofGlassFish(Handler handler) throws ReflectiveOperationException {
+    return Reflected.fieldOrNull(handler, "pump") instanceof Thread pump && pump.isAlive()
+        ? StreamInspector.of(Reflected.field(handler, "logFileManager"))
+        : Reach.NOBODY;
   }
 
   /** For a file that is written through a channel, which does not show its descriptor. */
