@@ -87,6 +87,7 @@ class DraftsIT {
           .contains("executed successfully");
       var before = sentBy(server).size();
       Wait.until(() -> sentBy(server).size() >= before + 2);
+      collector.awaitMessages(before + 2);
 
       var first = sentBy(server).get(0);
       assertThat(first.at("/version").asString()).isEqualTo("1.2.1");
@@ -96,15 +97,16 @@ class DraftsIT {
       assertThat(server.console().split("\"maxLogins\": 37", -1)).hasSizeGreaterThan(before + 2);
       assertThat(server.console()).containsOnlyOnce("Example collects usage data about");
       assertThat(collector.figures().at("/products/0/charts").toString())
-          .contains("1.2.1", "configuration.maxLogins", "37");
+          .contains("[[\"1.2.1\",")
+          .containsPattern("configuration.maxLogins[^}]*\\[\\[\"20 to 49\",");
     }
   }
 
-  /** The messages that the collector has taken, without their uptimes. */
+  /** The messages in the ledger, without their uptimes. */
   private static List<JsonNode> sentBy(JavaProcess server) throws IOException {
     return Files.readAllLines(server.ledger()).stream()
         .map(Receiver::parse)
-        .filter(entry -> entry.at("/outcome").asString("").equals("sent"))
+        .filter(entry -> entry.has("message"))
         .<JsonNode>map(entry -> ((ObjectNode) entry.get("message")).without("uptime"))
         .toList();
   }
