@@ -228,7 +228,7 @@ class UnknownServersIT {
   @ParameterizedTest
   @CsvSource({"true, 1", "false, 0", "'', 0"})
   void
-      in_its_first_minute_a_jvm_that_never_listens_loads_three_classes_and_starts_at_most_one_daemon(
+      in_its_first_minute_a_jvm_that_never_listens_loads_three_classes_and_at_most_one_timer(
           String setting, int threads) throws IOException {
     var log = directory.resolve("classes-" + setting + ".log");
     var command = listener("no").variable(SETTING, setting).option("-Xlog:class+load:" + log);
@@ -243,6 +243,7 @@ class UnknownServersIT {
 
     assertThat(Files.readAllLines(log))
         .filteredOn(line -> line.contains(" dev.usagetelemetry."))
+        .filteredOn(line -> threads == 0 || !line.contains(".entry.WorkerTimer "))
         .hasSize(3);
   }
 }
