@@ -42,6 +42,13 @@ public sealed interface Consent {
     return notSent().body();
   }
 
+  /**
+   * This state if messages may be sent, else null. Unlike {@code instanceof}, it loads no class.
+   */
+  default @Nullable Granted asGranted() {
+    return null;
+  }
+
   /** The state in words, for an operator and for a ledger. */
   String describe();
 
@@ -88,6 +95,11 @@ public sealed interface Consent {
       this.endpoint = endpoint;
       this.policy = policy;
       this.yes = yes;
+    }
+
+    @Override
+    public Granted asGranted() {
+      return this;
     }
 
     /** Whether the endpoint comes from the organization's policy. */

@@ -43,7 +43,8 @@ public final class Disclosure {
   /** The text for a state. Lines are separated by {@code \n}, without a final line end. */
   public static String text(Identity identity, Ids ids, Consent consent) {
     // Each instanceof loads a class while the server is starting, so the usual cases come first.
-    if (consent instanceof Consent.Granted granted) {
+    var granted = consent.asGranted();
+    if (granted != null) {
       return granted.explicitOptIn().isPresent()
           ? AskingFirst.optedIn(identity, ids, granted.explicitOptIn().get())
           : block(identity, will(identity, ids), choice(identity, granted));
