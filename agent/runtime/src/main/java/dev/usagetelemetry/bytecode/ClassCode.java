@@ -117,7 +117,7 @@ public final class ClassCode extends ClassVisitor {
       String descriptor,
       @Nullable String signature,
       String @Nullable [] exceptions) {
-    var code = new MethodCode(new MethodName(name, method, descriptor), access, new StateMachine());
+    var code = new MethodCode(new MethodName(name, method, descriptor), access);
     methods.add(code);
     return code;
   }

@@ -30,7 +30,6 @@ public final class MethodCode extends MethodVisitor {
   private final List<MethodName> superCalls = new ArrayList<>();
   private final Set<String> typesOfLambdas = new HashSet<>();
   private final Set<Label> passed = new HashSet<>();
-  private final StateMachine stateMachine;
   private final BitSet read = new BitSet();
   private final BitSet assigned = new BitSet();
 
@@ -44,11 +43,13 @@ public final class MethodCode extends MethodVisitor {
   private boolean catchesGroovyTailCall;
   private boolean hasJustAssignedParameter;
 
-  MethodCode(MethodName name, int access, StateMachine stateMachine) {
-    super(Opcodes.ASM9, stateMachine);
-    this.stateMachine = stateMachine;
+  MethodCode(MethodName name, int access) {
+    super(Opcodes.ASM9);
     this.name = name;
     this.access = access;
+    if (isSuspend()) {
+      mv = StateMachine.visitor();
+    }
     var withThis = Type.getArgumentsAndReturnSizes(name.descriptor()) >> 2;
     this.parameterSlots = is(Opcodes.ACC_STATIC) ? withThis - 1 : withThis;
   }
@@ -107,7 +108,7 @@ public final class MethodCode extends MethodVisitor {
 
   /** Null unless it is a {@code suspend} function that is entered again after a suspension. */
   public @Nullable StateMachine stateMachine() {
-    return isSuspend() && stateMachine.isFound() ? stateMachine : null;
+    return mv instanceof StateMachine machine && machine.isFound() ? machine : null;
   }
 
   boolean hasLines() {

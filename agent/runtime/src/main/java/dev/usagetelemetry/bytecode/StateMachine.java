@@ -32,8 +32,13 @@ public final class StateMachine extends MethodVisitor {
   private int returns;
   private boolean hasJustLoadedMarker;
 
-  StateMachine() {
+  private StateMachine() {
     super(Opcodes.ASM9);
+  }
+
+  /** Returns the supertype, so that a server without coroutines never loads this class. */
+  static MethodVisitor visitor() {
+    return new StateMachine();
   }
 
   boolean isFound() {

@@ -79,8 +79,13 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     return label.isEmpty() ? counter.unlisted() : counter.ofPlace(label);
   }
 
-  private static FieldPath path(Hook.Taken taken, Consumer<Class<?>> opener) {
-    return new FieldPath(taken.fields(), opener);
+  /** Null if the hook takes the value itself, so that a start loads no class for reading fields. */
+  private static @Nullable FieldPath path(Hook.Taken taken, Consumer<Class<?>> opener) {
+    return taken.fields().isEmpty() ? null : new FieldPath(taken.fields(), opener);
+  }
+
+  private static @Nullable Object follow(@Nullable FieldPath path, @Nullable Object from) {
+    return path == null ? from : path.read(from);
   }
 
   /**
@@ -123,10 +128,10 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
 
   private boolean holds(@Nullable Object tested) {
     var condition = hook.condition();
-    if (condition == null || toTested == null) {
+    if (condition == null) {
       return true;
     }
-    var value = toTested.read(tested);
+    var value = follow(toTested, tested);
     return condition.kind() == Condition.Kind.TEXT
         ? condition.operand().equals(HostText.of(value))
         : captured.holds(condition.operand(), value);
@@ -134,7 +139,7 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
 
   private void count(@Nullable Object taken) {
     if (uses != null && ofPlace != null) {
-      var value = toTaken == null ? null : toTaken.read(taken);
+      var value = hook.takesValue() ? follow(toTaken, taken) : null;
       if (hook.effect() == Effect.ADD) {
         ofPlace.add(amount(value));
       } else if (value == null) {

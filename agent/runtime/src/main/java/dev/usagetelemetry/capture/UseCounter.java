@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How often something has happened, in all and by the texts that a profile lists. It keeps no other
@@ -30,7 +31,8 @@ final class UseCounter {
 
   private final LongAdder[] ofConstants;
 
-  private Counted reported = new Counted(Map.of(), 0);
+  /** The sums when the last period ended; null in the first period. */
+  private @Nullable Counted reported;
 
   UseCounter(List<String> texts) {
     for (var text : texts) {
@@ -75,7 +77,7 @@ final class UseCounter {
     var sums = new HashMap<String, Long>();
     listed.forEach((text, adder) -> sums.put(text, adder.sum()));
     var now = new Counted(sums, unlisted.sum());
-    var since = now.minus(reported);
+    var since = now.minus(reported == null ? new Counted(Map.of(), 0) : reported);
     reported = endsPeriod ? now : reported;
     return since;
   }
