@@ -87,7 +87,9 @@ final class GlassFish extends LoggedServer {
   }
 
   void stopDaemon() throws IOException {
-    tool(new JavaCommand(directory()), "stop-domain --kill --domaindir " + directory() + " " + DOMAIN)
+    tool(
+            new JavaCommand(directory()),
+            "stop-domain --kill --domaindir " + directory() + " " + DOMAIN)
         .option("-Duser.home=" + directory())
         .run();
   }

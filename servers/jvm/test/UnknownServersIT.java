@@ -227,9 +227,8 @@ class UnknownServersIT {
 
   @ParameterizedTest
   @CsvSource({"true, 1", "false, 0", "'', 0"})
-  void
-      in_its_first_minute_a_jvm_that_never_listens_loads_three_classes_and_at_most_one_timer(
-          String setting, int threads) throws IOException {
+  void in_its_first_minute_a_jvm_that_never_listens_loads_three_classes_and_at_most_one_timer(
+      String setting, int threads) throws IOException {
     var log = directory.resolve("classes-" + setting + ".log");
     var command = listener("no").variable(SETTING, setting).option("-Xlog:class+load:" + log);
     try (var process = command.agent("").start()) {

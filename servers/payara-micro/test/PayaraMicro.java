@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;

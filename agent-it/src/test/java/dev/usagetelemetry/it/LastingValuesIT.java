@@ -11,7 +11,6 @@ import dev.usagetelemetry.it.process.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,20 +54,21 @@ class LastingValuesIT {
 
   @TempDir Path directory;
 
-  @Test
-  void values_last_but_an_undeployed_application_is_collected_and_the_log_names_what_is_lost()
-      throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void values_last_but_an_undeployed_application_is_collected_and_the_log_names_what_is_lost(
+      boolean followsPlainJar) throws Exception {
     var classes = directory.resolve("classes").toString();
     ClientSources.compile(Built.jdk(), classes, "lasting/Container.java", Path.of(classes));
     var profile = Files.writeString(directory.resolve("container.json"), CONTAINER);
     var jar = directory.resolve("telemetry.jar");
     AgentTool.in(directory).succeed("brand %s --profile %s", jar, profile);
+    var command = new JavaCommand(directory).main(classes, "lasting.Container");
+    if (followsPlainJar) {
+      command.agent("");
+    }
     try (var receiver = new Receiver();
-        var server =
-            new JavaCommand(directory)
-                .main(classes, "lasting.Container")
-                .agent(jar, QuickSettings.reportingTo(receiver))
-                .start()) {
+        var server = command.agent(jar, QuickSettings.reportingTo(receiver)).start()) {
       var first = receiver.awaitAny();
       assertThat(first.at("/queues/count").asInt()).isEqualTo(2);
       assertThat(first.at("/configuration/workers").asInt()).isEqualTo(8);

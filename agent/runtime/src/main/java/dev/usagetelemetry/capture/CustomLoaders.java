@@ -1,5 +1,6 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.model.JvmClasses;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class CustomLoaders {
   private final JvmClasses jvm;
   private final ClassLoader system = ClassLoader.getSystemClassLoader();
   private final @Nullable ClassLoader platform = system.getParent();
+
+  /** A branded jar that follows a plain one is not loaded from the class path. */
+  private final @Nullable ClassLoader ofTheAgent = AwakeAgent.class.getClassLoader();
 
   private volatile @Nullable WeakReference<ClassLoader> first;
   private volatile boolean areSeveral;
@@ -63,7 +67,7 @@ final class CustomLoaders {
 
   /** The JDK makes loaders of its own for reflection, and each copy of the agent has one. */
   private boolean isCustom(ClassLoader loader) {
-    if (loader == system || loader == platform) {
+    if (loader == system || loader == platform || loader == ofTheAgent) {
       return false;
     }
     var name = loader.getClass().getName();
