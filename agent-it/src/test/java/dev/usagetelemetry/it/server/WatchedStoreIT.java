@@ -55,6 +55,10 @@ class WatchedStoreIT {
         var files = start("store", "--own-fleet", "--from", topic, "--data=messages");
         var documents = start("store", "--from", topic, noOpenSearch);
         var prometheus = startPrometheus(intake, files, documents)) {
+      Wait.until(() -> files.log().contains("the topic telemetry does not exist"));
+      assertThat(files.isHealthy()).as("without its topic").isFalse();
+      // This would fail if a store had created the topic.
+      clients.createTopic("telemetry");
       Wait.until("three targets", () -> ask("up == 1").size() == 3);
       Wait.until("health", files::isHealthy);
       assertThat(firing()).isEmpty();

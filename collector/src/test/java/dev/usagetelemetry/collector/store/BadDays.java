@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -61,7 +62,9 @@ final class BadDays implements AutoCloseable {
     DELETE_DAY,
     BACKUP,
     RESTORE,
-    NEW_FOLDER
+    NEW_FOLDER,
+    KAFKA_COMES_BACK_SHORTER,
+    KAFKA_COMES_BACK_UNNOTICED
   }
 
   private record Sent(
@@ -103,6 +106,7 @@ final class BadDays implements AutoCloseable {
   private final List<Sent> acknowledged = new ArrayList<>();
   private final Set<Sent> deleted = new HashSet<>();
   private final Set<Sent> expected = new HashSet<>();
+  private final List<Predicate<Sent>> deletions = new ArrayList<>();
   private final List<TopicRecord> topic = new ArrayList<>();
 
   private Duration running = Duration.ZERO;
@@ -210,7 +214,48 @@ final class BadDays implements AutoCloseable {
           restore(new Backup(newFolder(), Set.of(), 0));
         }
       }
+      case KAFKA_COMES_BACK_SHORTER -> restoreKafka(0);
+      case KAFKA_COMES_BACK_UNNOTICED -> restoreKafka(4);
     }
+  }
+
+  /**
+   * Kafka is restored from a snapshot, which has the consumer group's offsets of that time.
+   *
+   * @param unnoticed how many messages arrive before the store is back; they may fill the gap
+   */
+  private void restoreKafka(int unnoticed) throws Exception {
+    if (way == Way.DIRECTLY) {
+      return;
+    }
+    catchUp();
+    close();
+    var lost = Math.min(topic.size(), 1 + random.nextInt(unnoticed == 0 ? 20 : 2));
+    topic.subList(topic.size() - lost, topic.size()).clear();
+    var group = endOfTopic();
+    for (var count = 0; count < unnoticed && sent < MOST_MESSAGES; count++) {
+      var message = next();
+      // Until the store is back, a deleted message and a new one at its offset look the same.
+      if (deletions.stream().noneMatch(selects -> selects.test(message))) {
+        acknowledge(message);
+      }
+    }
+    start(data.root());
+    var unused = store.rewind(new TopicOffsets(TopicPosition.NONE, endOfTopic(), group));
+    // The manual asks for a new backup, since the older ones have offsets of the lost topic.
+    backup = Optional.empty();
+    // Expired messages are read again too.
+    settle();
+  }
+
+  private TopicPosition endOfTopic() {
+    var end = new TreeMap<>(Map.of(partition(0), 0L, partition(1), 0L));
+    topic.forEach(each -> end.put(each.partition(), each.offset() + 1));
+    return new TopicPosition(end);
+  }
+
+  private static String partition(int node) {
+    return TopicPosition.partition("topic", node % 2);
   }
 
   private Optional<Sent> pick(Predicate<Sent> isFit) {
@@ -246,7 +291,7 @@ final class BadDays implements AutoCloseable {
 
   private boolean deliver(Sent message) {
     if (way == Way.THROUGH_A_TOPIC) {
-      var partition = TopicPosition.partition("topic", message.node() % 2);
+      var partition = partition(message.node());
       var offset = topic.stream().filter(each -> each.partition().equals(partition)).count();
       return topic.add(new TopicRecord(partition, offset, message.day(), message.message()));
     }
@@ -318,22 +363,24 @@ final class BadDays implements AutoCloseable {
     close();
     Deletion.erase(data, selection);
     acknowledged.stream().filter(isSelected).forEach(deleted::add);
+    deletions.add(isSelected);
     expected.removeIf(isSelected);
     start(data.root());
   }
 
   /** A topic still has the messages since the backup, and the consumer group has the deletions. */
   private void restore(Backup from) throws Exception {
-    var deletions = way == Way.THROUGH_A_TOPIC ? store.deletions() : List.<String>of();
+    var noteOfGroup = way == Way.THROUGH_A_TOPIC ? store.deletions() : List.<String>of();
     close();
     start(copy(from.folder()));
     expected.clear();
     expected.addAll(from.had());
     if (way == Way.THROUGH_A_TOPIC) {
-      store.inherit(deletions);
+      store.inherit(noteOfGroup);
       acknowledged.stream()
           .skip(from.acknowledged())
           .filter(each -> !deleted.contains(each))
+          .filter(each -> topic.stream().map(TopicRecord::message).anyMatch(each.message()::equals))
           .forEach(expected::add);
     }
   }

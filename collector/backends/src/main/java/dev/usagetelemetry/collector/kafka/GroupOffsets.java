@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.kafka;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.store.NotStored;
+import dev.usagetelemetry.collector.store.TopicOffsets;
 import dev.usagetelemetry.collector.store.TopicPosition;
 import dev.usagetelemetry.collector.store.TopicStore;
 import java.io.IOException;
@@ -24,8 +25,8 @@ import org.slf4j.event.Level;
 
 /**
  * Where a reader begins, and what it tells its consumer group. A folder's own position counts
- * before the group's offsets. With those offsets, Kafka keeps a note of the folder's deletions,
- * which so outlive the folder's disk (docs/decisions/0040).
+ * before the group's offsets, unless the group is behind it. With those offsets, Kafka keeps a note
+ * of the folder's deletions, which so outlive the folder's disk (docs/decisions/0040).
  */
 final class GroupOffsets {
 
@@ -41,6 +42,10 @@ final class GroupOffsets {
   private final TopicStore store;
   private final Duration patience;
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
+
+  /** The group's offsets as of the last seek or commit that succeeded. */
+  private final Map<TopicPartition, Long> expected = new HashMap<>();
+
   private final Set<String> told = new HashSet<>();
   private int longestNote = LONGEST_NOTE;
 
@@ -57,6 +62,11 @@ final class GroupOffsets {
     committed.values().removeIf(Objects::isNull);
     var first = consumer.beginningOffsets(partitions, patience);
     var end = consumer.endOffsets(partitions, patience);
+    var shortened =
+        store.rewind(
+            new TopicOffsets(
+                position(topicId, first), position(topicId, end), position(topicId, unexpected())));
+    expectCommitted();
     var own = ownPosition(topicId);
     var skipped = new TreeMap<String, Long>();
     var lost = 0L;
@@ -68,7 +78,7 @@ final class GroupOffsets {
       long wanted = own.map(position -> position.next().getOrDefault(name, 0L)).orElse(group);
       long oldest = requireNonNull(first.get(partition));
       var start = Math.max(wanted, oldest);
-      if (wanted > requireNonNull(end.get(partition))) {
+      if (shortened.contains(name) || wanted > requireNonNull(end.get(partition))) {
         tell(
             Level.WARN,
             "Partition %s has lost messages that were read from it, so it is read from its beginning"
@@ -96,6 +106,29 @@ final class GroupOffsets {
           "The topic no longer has %d messages that this store lacks, so the figures of their days are too low"
               .formatted(lost));
     }
+  }
+
+  /**
+   * Returns the group's offsets, without those that are still where this reader has left them. A
+   * folder is always a moment ahead of those, and must not go back for each failed attempt.
+   */
+  private Map<TopicPartition, Long> unexpected() {
+    var offsets = new HashMap<TopicPartition, Long>();
+    committed.forEach((partition, group) -> offsets.put(partition, group.offset()));
+    offsets.entrySet().removeAll(expected.entrySet());
+    return offsets;
+  }
+
+  private void expectCommitted() {
+    committed.forEach((partition, group) -> expected.put(partition, group.offset()));
+  }
+
+  private static TopicPosition position(String topicId, Map<TopicPartition, Long> offsets) {
+    var next = new TreeMap<String, Long>();
+    offsets.forEach(
+        (partition, offset) ->
+            next.put(TopicPosition.partition(topicId, partition.partition()), offset));
+    return new TopicPosition(next);
   }
 
   /** Empty if the group's offsets count. */
@@ -137,6 +170,7 @@ final class GroupOffsets {
       try {
         consumer.commitSync(offsets, patience);
         committed = offsets;
+        expectCommitted();
       } catch (OffsetMetadataTooLarge lowerLimit) {
         longestNote /= 2;
       }

@@ -85,8 +85,12 @@ final class Subscription implements AutoCloseable {
             Map.of(
                 ConsumerConfig.GROUP_ID_CONFIG,
                 store.hasOwnPosition() ? "usage-telemetry-store" : "usage-telemetry-opensearch"),
-            // Kafka's own reset would skip messages without a word.
             Map.of(
+                // A mistyped topic would be created, and the store would look healthy and stay
+                // empty.
+                ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
+                false,
+                // Kafka's own reset would skip messages without a word.
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "none",
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,

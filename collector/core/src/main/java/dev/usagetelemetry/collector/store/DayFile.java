@@ -119,6 +119,11 @@ public final class DayFile {
     return IN_USE.matcher(String.valueOf(failure.getMessage())).find();
   }
 
+  /** Whether a file could not be opened because it is beyond repair. */
+  static boolean isDamaged(SQLException failure) {
+    return DAMAGED_FILE.matcher(String.valueOf(failure.getMessage())).find();
+  }
+
   private static boolean isRepaired(Path file, SQLException failure, Level level) {
     if (STALE_LOG.matcher(String.valueOf(failure.getMessage())).find()) {
       return isLogSetAside(file, failure, level);
@@ -167,8 +172,9 @@ public final class DayFile {
     }
   }
 
-  private static boolean isSetAside(Path file, SQLException failure) {
-    if (!DAMAGED_FILE.matcher(String.valueOf(failure.getMessage())).find()) {
+  /** Renames a file that the failure shows to be damaged, and returns whether it has done so. */
+  static boolean isSetAside(Path file, SQLException failure) {
+    if (!isDamaged(failure)) {
       return false;
     }
     try {

@@ -117,6 +117,27 @@ final class DeletedMessages {
     }
   }
 
+  /**
+   * Keeps each deletion from reaching past the end of the topic. A topic that has become shorter
+   * gives the offsets of deleted messages to new messages, which were never deleted.
+   */
+  static void limitTo(TopicPosition end, DataFolder data) throws IOException {
+    if (of(DataFolder.lines(data.deletedMessages()), data).entries.stream()
+        .noneMatch(entry -> entry.beforePosition().exceeds(end))) {
+      return;
+    }
+    // A deletion in another process may be adding a line.
+    var lock = data.filesLock().share();
+    try (lock) {
+      var lines = new LinkedHashSet<>(List.of(HEAD));
+      for (var line : DataFolder.lines(data.deletedMessages())) {
+        var position = of(List.of(line), data).entries.get(0).beforePosition().atMost(end);
+        lines.add(line.replaceFirst("\\S+$", "") + part(position.entries().stream()));
+      }
+      data.replace(data.deletedMessages(), lines);
+    }
+  }
+
   boolean cover(TopicRecord record) {
     var candidates = entries.stream().filter(entry -> entry.mayCover(record)).toList();
     if (candidates.isEmpty()) {

@@ -127,6 +127,18 @@ final class OpenDay implements AutoCloseable {
     requireDurable();
   }
 
+  /** Moves the day's position in the topic back to a limit. Close the day if it fails. */
+  void limitPosition(TopicPosition limit) throws SQLException {
+    var position = TopicPosition.of(connection);
+    if (position.exceeds(limit)) {
+      execute("BEGIN");
+      execute("DELETE FROM topic_position");
+      position.atMost(limit).appendTo(connection);
+      execute("COMMIT");
+      requireDurable();
+    }
+  }
+
   /** Writes the number of the format anew, which also shows that the file can be written. */
   void writeFormat() throws SQLException {
     execute("UPDATE format SET number = 2");

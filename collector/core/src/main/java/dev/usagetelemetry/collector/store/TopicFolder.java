@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -88,26 +89,26 @@ public final class TopicFolder implements TopicStore {
   /** Empty for a folder that has days but no position, as a store up to 1.1.0 has left it. */
   @Override
   public Optional<TopicPosition> position() throws NotStored, IOException {
-    requireNoDeletion();
-    var position = TopicPosition.NONE;
-    var hasDays = !data.packedDays().isEmpty();
-    var lock = data.writingLock().share();
-    try (lock) {
-      // The open days first: one that is packed meanwhile is then in the folder's file.
-      for (var day : data.openDays()) {
-        try (var connection = writer.connect(day, LocalDate.now(clock))) {
-          position = position.with(TopicPosition.of(connection));
-          hasDays |= Rows.Range.of(connection, "messages").to() > 0;
-        } catch (SQLException failure) {
-          // The messages of a damaged day are read again.
-          if (DayFile.isInUse(failure) || Disk.explains(failure, data)) {
-            throw later(failure);
-          }
-        }
-      }
+    return readPosition().get();
+  }
+
+  @Override
+  public Set<String> rewind(TopicOffsets topic) throws NotStored, IOException {
+    var position = readPosition();
+    try {
+      return position.rewind(topic);
+    } catch (SQLException | IOException failure) {
+      throw later(failure);
     }
-    position = position.with(TopicPosition.ofPackedDays(data));
-    return hasDays && position.next().isEmpty() ? Optional.empty() : Optional.of(position);
+  }
+
+  private FolderPosition readPosition() throws NotStored, IOException {
+    requireNoDeletion();
+    try {
+      return new FolderPosition(data, writer, LocalDate.now(clock));
+    } catch (SQLException failure) {
+      throw later(failure);
+    }
   }
 
   @Override

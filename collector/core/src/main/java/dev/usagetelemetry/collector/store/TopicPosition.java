@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
@@ -52,6 +53,19 @@ public record TopicPosition(Map<String, Long> next) {
     return new TopicPosition(all);
   }
 
+  /** Lowers each offset that is past the limit's. Partitions that the limit lacks stay. */
+  TopicPosition atMost(TopicPosition limit) {
+    var lowered = new TreeMap<>(next);
+    lowered.replaceAll(
+        (partition, offset) -> Math.min(offset, limit.next.getOrDefault(partition, offset)));
+    return new TopicPosition(lowered);
+  }
+
+  /** Whether any offset is past the limit's offset for the same partition. */
+  boolean exceeds(TopicPosition limit) {
+    return !atMost(limit).equals(this);
+  }
+
   List<String> entries() {
     return next.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
   }
@@ -78,11 +92,21 @@ public record TopicPosition(Map<String, Long> next) {
     return of(DataFolder.lines(data.topicPosition()), data.topicPosition());
   }
 
-  /** Adds it to that of the packed days. */
+  /** Merges this position into that of the packed days, so that it outlives its open day. */
   void keepIn(DataFolder data) throws IOException {
+    changeOfPackedDays(data, before -> before.with(this));
+  }
+
+  /** Moves the position of the packed days back to this one, where it is further. */
+  void limitPackedDays(DataFolder data) throws IOException {
+    changeOfPackedDays(data, before -> before.atMost(this));
+  }
+
+  private static void changeOfPackedDays(DataFolder data, UnaryOperator<TopicPosition> change)
+      throws IOException {
     synchronized (TopicPosition.class) {
       var before = ofPackedDays(data);
-      var after = before.with(this);
+      var after = change.apply(before);
       if (!after.equals(before)) {
         data.replace(
             data.topicPosition(),

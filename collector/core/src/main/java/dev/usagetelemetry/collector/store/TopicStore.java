@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Where the messages of a topic go. A message that is stored twice counts once. */
 public interface TopicStore extends AutoCloseable {
@@ -27,6 +28,16 @@ public interface TopicStore extends AutoCloseable {
   /** How far it has read; empty if only the consumer group knows. */
   default Optional<TopicPosition> position() throws NotStored, IOException {
     return Optional.empty();
+  }
+
+  /**
+   * Moves the store's own position back wherever the topic may have messages before that position
+   * which the store lacks, as after Kafka was restored from a snapshot.
+   *
+   * @return the partitions that end before the former position, and so have lost messages
+   */
+  default Set<String> rewind(TopicOffsets topic) throws NotStored, IOException {
+    return Set.of();
   }
 
   /** Notes that it will never get the messages before a position. */
