@@ -27,27 +27,47 @@ groups:
       - alert: CollectorStoreIsBehind
         expr: telemetry_store_behind_seconds > 60
         for: 5m
-  # These rules read /figures.txt, which Prometheus scrapes as another job.
+  # These rules read /figures.txt, which Prometheus scrapes as another job. Three things make them
+  # work in Kubernetes:
+  # - label_replace takes the service's name back from exported_service. Prometheus moves it there
+  #   if the target has a label "service" of its own, as with a ServiceMonitor.
+  # - max by drops the labels of the collector's pod, so that a new address makes no new alert.
+  #   Add any label of the target by which you route alerts.
+  # - last_over_time keeps an alert firing for the 15 minutes that a new pod may take to start.
   - name: usage-telemetry-fleet
     rules:
       # It fires for a day for each service and advisory, and at first for all that are known.
       - alert: ServiceHasANewAdvisory
         expr: >-
-          usage_telemetry_service_advisory{severity=~"critical|high"}
-          unless last_over_time(usage_telemetry_service_advisory[7d] offset 1d)
+          max by (job, namespace, service, advisory, severity) (label_replace(
+            last_over_time(usage_telemetry_service_advisory{severity=~"critical|high"}[15m]),
+            "service", "$1", "exported_service", "(.+)"))
+          unless on (service, advisory, severity) label_replace(
+            last_over_time(usage_telemetry_service_advisory[7d] offset 1d),
+            "service", "$1", "exported_service", "(.+)")
         annotations:
           summary: "{{ $labels.service }} is affected by {{ $labels.advisory }} ({{ $labels.severity }})"
       # A service is forgotten after a week, which ends this alert.
       - alert: ServiceIsSilent
-        expr: time() - usage_telemetry_service_last_report_timestamp_seconds > 2 * 86400
+        expr: >-
+          time() - max by (job, namespace, service) (label_replace(
+            last_over_time(usage_telemetry_service_last_report_timestamp_seconds[15m]),
+            "service", "$1", "exported_service", "(.+)")) > 2 * 86400
         annotations:
           summary: "{{ $labels.service }} has not reported for {{ $value | humanizeDuration }}"
       - alert: ServiceLosesSupport
-        expr: usage_telemetry_service_support_end_timestamp_seconds - time() < 90 * 86400
+        expr: >-
+          max by (job, namespace, service) (label_replace(
+            last_over_time(usage_telemetry_service_support_end_timestamp_seconds[15m]),
+            "service", "$1", "exported_service", "(.+)")) - time() < 90 * 86400
         annotations:
           summary: "A part of {{ $labels.service }} loses its support in {{ $value | humanizeDuration }}"
       # The page allows a download 7 whole days after its own.
       - alert: AdvisoriesAreStale
-        expr: time() - usage_telemetry_advisories_timestamp_seconds{source="download"} > 8 * 86400
+        expr: >-
+          time() - max by (job, namespace, source) (
+            last_over_time(usage_telemetry_advisories_timestamp_seconds{source="download"}[15m])) > 8 * 86400
       - alert: EndsOfSupportAreStale
-        expr: time() - usage_telemetry_support_timestamp_seconds{source="download"} > 8 * 86400
+        expr: >-
+          time() - max by (job, namespace, source) (
+            last_over_time(usage_telemetry_support_timestamp_seconds{source="download"}[15m])) > 8 * 86400

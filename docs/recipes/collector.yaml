@@ -94,8 +94,12 @@ apiVersion: v1
 kind: Service
 metadata:
   name: usage-telemetry-collector
+  # A ServiceMonitor finds the Service by this label, and its port by name.
+  labels:
+    app: usage-telemetry-collector
 spec:
   selector:
     app: usage-telemetry-collector
   ports:
-    - port: 8321
+    - name: http
+      port: 8321

@@ -145,11 +145,8 @@ class PrometheusIT {
   /** A running Prometheus would take two days to show this. */
   @Test
   void an_advisory_is_new_for_a_day() throws Exception {
-    Files.copy(Path.of("../docs/recipes/alerts.yml"), temporary.resolve("alerts.yml"));
-    var test =
-        Files.writeString(
-            temporary.resolve("test.yml"),
-            """
+    assertRulesPass(
+        """
             rule_files: [alerts.yml]
             evaluation_interval: 5m
             tests:
@@ -168,6 +165,56 @@ class PrometheusIT {
                       - exp_labels: {service: shop, advisory: new, severity: high}
                         exp_annotations: {summary: shop is affected by new (high)}
             """);
+  }
+
+  /**
+   * The collector's pod is replaced after 72 hours, and its successor needs ten minutes. A
+   * ServiceMonitor without honorLabels has moved each service's name to exported_service.
+   */
+  @Test
+  void alerts_name_the_service_and_go_on_when_the_collector_gets_a_new_address() throws Exception {
+    var series =
+        """
+              - series: usage_telemetry_service_advisory{TARGET,exported_service="shop",advisory="known",severity="high"}
+                values: %1$s
+              - series: usage_telemetry_service_advisory{TARGET,exported_service="shop",advisory="new",severity="high"}
+                values: %2$s
+              - series: usage_telemetry_service_last_report_timestamp_seconds{TARGET,exported_service="silent"}
+                values: %1$s
+              - series: usage_telemetry_service_support_end_timestamp_seconds{TARGET,exported_service="old"}
+                values: %1$s
+        """
+            .replace(
+                "TARGET", "job=\"usage\",service=\"collector\",instance=\"%3$s\",pod=\"%3$s\"");
+    var expectation =
+        """
+              - eval_time: %s
+                expr: ALERTS{alertstate="firing"}
+                exp_samples:
+                  - {value: 1, labels: 'ALERTS{FIRING,alertname="ServiceHasANewAdvisory",service="shop",advisory="new",severity="high"}'}
+                  - {value: 1, labels: 'ALERTS{FIRING,alertname="ServiceIsSilent",service="silent"}'}
+                  - {value: 1, labels: 'ALERTS{FIRING,alertname="ServiceLosesSupport",service="old"}'}
+        """
+            .replace("FIRING", "alertstate=\"firing\",job=\"usage\"");
+    assertRulesPass(
+        """
+        rule_files: [alerts.yml]
+        evaluation_interval: 5m
+        tests:
+          - interval: 5m
+            input_series:
+        """
+            + series.formatted("1x864 stale", "_x850 1x14 stale", "first")
+            + series.formatted("_x866 1x40", "_x866 1x40", "second")
+            + "    promql_expr_test:\n"
+            + Stream.of("71h", "72h5m", "72h10m", "74h")
+                .map(expectation::formatted)
+                .collect(Collectors.joining()));
+  }
+
+  private void assertRulesPass(String tests) throws IOException {
+    Files.copy(Path.of("../docs/recipes/alerts.yml"), temporary.resolve("alerts.yml"));
+    var test = Files.writeString(temporary.resolve("test.yml"), tests);
     var promtool =
         new ProcessBuilder("promtool", "test", "rules", test.toString())
             .redirectErrorStream(true)
