@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fixed how many advisories of the running version it fixes
  * @param added how many others it has
+ * @param mayBePublic false if only paying customers seem to get the version
  * @param nearer null unless a nearer version is as good, apart from its support
  */
-public record Advice(PlacedVersion version, int fixed, int added, @Nullable Nearer nearer) {
+public record Advice(
+    PlacedVersion version, int fixed, int added, boolean mayBePublic, @Nullable Nearer nearer) {
 
   /** A smaller step, for a team that cannot change its release line at once. */
   record Nearer(PlacedVersion version, Support support) {}
@@ -31,7 +33,8 @@ public record Advice(PlacedVersion version, int fixed, int added, @Nullable Near
 
   /**
    * The nearest later version without a known advisory, in a line whose support lasts if there is
-   * one. If each has some, those with the least severe ones count.
+   * one. If each has some, those with the least severe ones count. Any release that the public can
+   * get comes before one that it cannot.
    *
    * @param own the advisories of the running version
    * @return null if no version is known to fix any of them
@@ -46,11 +49,9 @@ public record Advice(PlacedVersion version, int fixed, int added, @Nullable Near
         continue;
       }
       var all = notices.known().stream().filter(advisory -> advisory.affects(version)).toList();
-      var next =
-          new Candidate(
-              new Advice(version, own.size() - left, all.size() - left, null),
-              flaws(notices, version, all),
-              notices.supportOf(version));
+      var mayBePublic = notices.mayBePublic(version, today);
+      var advice = new Advice(version, own.size() - left, all.size() - left, mayBePublic, null);
+      var next = new Candidate(advice, flaws(notices, advice, all), notices.supportOf(version));
       if (best == null || isLower(next.flaws(), best.flaws())) {
         nearest = next;
         best = next;
@@ -64,9 +65,10 @@ public record Advice(PlacedVersion version, int fixed, int added, @Nullable Near
 
   private Advice orNearer(Candidate nearest) {
     var other = nearest.advice();
-    return other.version.equals(version) || other.fixed != fixed
+    return other.version.equals(version) || !mayBePublic || other.fixed != fixed
         ? this
-        : new Advice(version, fixed, added, new Nearer(other.version, nearest.support()));
+        : new Advice(
+            version, fixed, added, mayBePublic, new Nearer(other.version, nearest.support()));
   }
 
   /**
@@ -81,6 +83,7 @@ public record Advice(PlacedVersion version, int fixed, int added, @Nullable Near
         + " fixes "
         + (fixed == advisories ? all : fixed + " of them")
         + (added == 0 ? "" : ", but has " + added + " of its own")
+        + (mayBePublic ? "" : ". It may not be a public release")
         + (nearer == null
             ? ""
             : ". So does "
@@ -108,9 +111,10 @@ public record Advice(PlacedVersion version, int fixed, int added, @Nullable Near
         .toList();
   }
 
-  private static List<Integer> flaws(
-      Notices notices, PlacedVersion version, List<Advisory> advisories) {
+  private static List<Integer> flaws(Notices notices, Advice advice, List<Advisory> advisories) {
+    var version = advice.version();
     var flaws = new ArrayList<Integer>();
+    flaws.add(advice.mayBePublic() ? 0 : 1);
     for (var severity : Severity.values()) {
       flaws.add((int) advisories.stream().filter(each -> each.severity() == severity).count());
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param isComplete false if there are more advisories or affected versions than these
  * @param unclear the versions for which alone that is so
  * @param components by the ids of their profiles and the keys of libraries, which are only looked
- *     up and never shown
+ *     up and never shown. In the notices of a component, they are its libraries, which no message
+ *     reports
  */
 public record Notices(
     List<Line> lines,
@@ -34,9 +36,7 @@ public record Notices(
   /** What they mean for one version on a day. */
   public Standing about(PlacedVersion version, LocalDate today) {
     var newer =
-        linesOf(version).stream()
-            .flatMap(line -> Stream.ofNullable(line.latest()))
-            .findFirst()
+        latestInLineOf(version)
             .filter(latest -> version.isBefore(latest) && !version.mayStandFor(latest));
     return new Standing(exposureOf(version, today), supportOf(version), newer.orElse(null));
   }
@@ -75,6 +75,26 @@ public record Notices(
     var isTooOld =
         endedBefore != null && version.isBefore(endedBefore) && !version.mayStandFor(endedBefore);
     return isTooOld ? Support.Undated.ENDED : Support.Undated.NOT_CHECKED;
+  }
+
+  /** Returns whether the answer says anything about the support of any version. */
+  boolean hasDates() {
+    return endedBefore != null
+        || lines.stream().anyMatch(line -> line.support() != Support.Undated.NOT_CHECKED);
+  }
+
+  /**
+   * Returns false for a version that is newer than the last release of a line without support. An
+   * advisory names such a fix if only paying customers get it. In a line that has support, the
+   * answer may simply not know the newest release yet.
+   */
+  boolean mayBePublic(PlacedVersion version, LocalDate today) {
+    return !supportOf(version).hasEnded(today)
+        || latestInLineOf(version).filter(latest -> latest.isBefore(version)).isEmpty();
+  }
+
+  private Optional<PlacedVersion> latestInLineOf(PlacedVersion version) {
+    return linesOf(version).stream().flatMap(line -> Stream.ofNullable(line.latest())).findFirst();
   }
 
   /** The narrowest first. */

@@ -57,6 +57,36 @@ class AdviceTest {
     return "{\"line\": \"" + numbers + "\", " + value + "}";
   }
 
+  /** The advisory's fix in the line 3.8 is 3.8.4. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3.8.3 | false | true  | 3.9.2 fixes it
+          3.8.3 | false | false | 3.9.2 fixes it
+          3.8.4 | false | true  | 3.9.2 fixes it. So does 3.8.4, whose support has ended
+          3.8.3 | true  | true  | 3.8.4 fixes it
+          """)
+  void it_passes_over_a_fix_after_the_last_public_release_of_an_ended_line(
+      String latest, boolean isSupported, String later, String advice) {
+    var own =
+        "{\"line\": \"3.8\", \"latest\": \"%s\", \"supported\": %s}".formatted(latest, isSupported);
+
+    assertThat(advice("3.8.3", own + ", " + line("3.9", later), ADVISORIES))
+        .isEqualTo("Version " + advice);
+  }
+
+  @Test
+  void if_the_only_fix_may_not_be_public_it_says_so() {
+    assertThat(
+            advice(
+                "3.9.0",
+                "{\"line\": \"3.9\", \"latest\": \"3.9.1\", \"supported\": false}",
+                ADVISORIES))
+        .isEqualTo("Version 3.9.2 fixes it. It may not be a public release");
+  }
+
   @Test
   void it_prefers_a_release_to_its_candidate() {
     var advisories = ADVISORIES.replace("3.9.2", "3.9.2-rc1");

@@ -24,6 +24,7 @@ class NoticeReaderTest {
                   + " \\((critical|high|medium|low|not rated)\\)\\."
                   + "( It is filed under org\\.apache\\.kafka:kafka_(\\*|2\\.\\d+)\\.)?"
                   + " (No fix is known|Version V fixes (it|them|\\d+ of them)(, but has \\d+ of its own)?"
+                  + "(\\. It may not be a public release)?"
                   + "(\\. So does V, whose support (has ended|is not known|ends on [-\\d]{10}))?)"
                   + "\\. A distributor's build may have fixes that its number does not show"
                   + "|support for this version of (Kafka|Jetty|Netty) end(s|ed) on (\\d{4}-\\d\\d-\\d\\d|an unknown day)"
