@@ -37,8 +37,23 @@ public final class NoticeBoard {
 
   private volatile Known known;
 
-  /** A version that runs, with what is known about it. */
-  private record Verdict(RunningVersion running, Standing standing) {}
+  /**
+   * A version that runs, with what is known about it.
+   *
+   * @param needsDates false for a part whose makers publish no ends of support, unless the answer
+   *     has some. The log then says nothing about its support
+   * @param hasUncheckedLibraries true for a component whose libraries no message reports
+   */
+  private record Verdict(
+      RunningVersion running,
+      Standing standing,
+      boolean needsDates,
+      boolean hasUncheckedLibraries) {
+
+    static Verdict ofServer(RunningVersion running, Standing standing) {
+      return new Verdict(running, standing, true, false);
+    }
+  }
 
   /**
    * What the last answer has said.
@@ -64,7 +79,8 @@ public final class NoticeBoard {
     this.supportEnds = supportEnds;
     this.clock = clock;
     var server = new RunningVersion("", product, "", List.of());
-    this.known = new Known(Answer.NONE_YET, new Verdict(server, Standing.NOT_CHECKED), List.of());
+    this.known =
+        new Known(Answer.NONE_YET, Verdict.ofServer(server, Standing.NOT_CHECKED), List.of());
   }
 
   /**
@@ -76,23 +92,30 @@ public final class NoticeBoard {
       Optional<Notices> notices, RunningVersion server, List<RunningVersion> inside) {
     var parts =
         inside.stream()
-            .map(each -> verdict(notices.map(all -> all.components().get(each.id())), each))
+            .map(each -> ofPart(notices.map(all -> all.components().get(each.id())), each))
             .sorted(Comparator.comparing(NoticeBoard::worst))
             .toList();
     var named = new RunningVersion(server.id(), product, server.version(), server.packages());
     known =
         new Known(
             notices.isPresent() ? Answer.WITH_NOTICES : Answer.WITHOUT_NOTICES,
-            verdict(notices, named),
+            Verdict.ofServer(named, standingOf(notices, named)),
             parts);
   }
 
-  private Verdict verdict(Optional<Notices> notices, RunningVersion running) {
+  private Verdict ofPart(Optional<Notices> notices, RunningVersion part) {
+    var isUndated = UndatedParts.contains(part.id()) || UndatedParts.contains(part.name());
     return new Verdict(
-        running,
-        PlacedVersion.ofServer(running.version())
-            .flatMap(placed -> notices.map(own -> own.about(placed, today())))
-            .orElse(Standing.NOT_CHECKED));
+        part,
+        standingOf(notices, part),
+        !isUndated || notices.filter(Notices::hasDates).isPresent(),
+        notices.filter(own -> !own.components().isEmpty()).isPresent());
+  }
+
+  private Standing standingOf(Optional<Notices> notices, RunningVersion running) {
+    return PlacedVersion.ofServer(running.version())
+        .flatMap(placed -> notices.map(own -> own.about(placed, today())))
+        .orElse(Standing.NOT_CHECKED);
   }
 
   private static Severity worst(Verdict verdict) {
@@ -111,7 +134,7 @@ public final class NoticeBoard {
 
   private Verdict server(Known now) {
     var answered = now.server();
-    return new Verdict(
+    return Verdict.ofServer(
         answered.running(), answered.standing().orSupportedUntil(supportEnds, today()));
   }
 
@@ -121,19 +144,21 @@ public final class NoticeBoard {
 
   /** That of the server with all its parts, each id once. It is clear only if each of them is. */
   public Exposure exposure() {
-    var each = all(known).stream().map(verdict -> verdict.standing().exposure()).toList();
+    var all = all(known);
+    var each = all.stream().map(verdict -> verdict.standing().exposure()).toList();
     var advisories = new ArrayList<Advisory>();
     each.forEach(exposure -> advisories.addAll(exposure.advisories()));
     advisories.sort(Advisory.WORST_FIRST);
     var ids = new HashSet<String>();
     advisories.removeIf(advisory -> !advisory.id().isEmpty() && !ids.add(advisory.id()));
     var isComplete =
-        each.stream()
-            .allMatch(
-                exposure ->
-                    exposure instanceof Exposure.Affected affected
-                        ? affected.isComplete()
-                        : exposure == Exposure.NoFinding.CLEAR);
+        all.stream().noneMatch(Verdict::hasUncheckedLibraries)
+            && each.stream()
+                .allMatch(
+                    exposure ->
+                        exposure instanceof Exposure.Affected affected
+                            ? affected.isComplete()
+                            : exposure == Exposure.NoFinding.CLEAR);
     if (advisories.isEmpty()) {
       return isComplete ? Exposure.NoFinding.CLEAR : Exposure.NoFinding.NOT_CHECKED;
     }
@@ -176,25 +201,30 @@ public final class NoticeBoard {
             clause(
                 "no known advisory affects ",
                 all,
-                each -> each.exposure() == Exposure.NoFinding.CLEAR),
-            clause("support goes on for ", all, each -> each.support().lasts(today())));
+                each -> each.standing().exposure() == Exposure.NoFinding.CLEAR),
+            clause("support goes on for ", all, each -> each.standing().support().lasts(today())));
     var notChecked =
         Stream.of(
             clause(
                 "the advisories of ",
                 all,
-                each -> each.exposure() == Exposure.NoFinding.NOT_CHECKED),
-            clause("the support of ", all, each -> each.support() == Support.Undated.NOT_CHECKED));
+                each -> each.standing().exposure() == Exposure.NoFinding.NOT_CHECKED),
+            clause("the libraries of ", all, Verdict::hasUncheckedLibraries),
+            clause(
+                "the support of ",
+                all,
+                each ->
+                    each.needsDates() && each.standing().support() == Support.Undated.NOT_CHECKED));
     return Stream.of(line(LogLine.CHECKED, clear), line(LogLine.NOT_CHECKED, notChecked))
         .flatMap(Optional::stream)
         .toList();
   }
 
   private static Optional<String> clause(
-      String beginning, List<Verdict> all, Predicate<Standing> holds) {
+      String beginning, List<Verdict> all, Predicate<Verdict> holds) {
     var names =
         all.stream()
-            .filter(each -> holds.test(each.standing()))
+            .filter(holds)
             .map(each -> each.running().describe())
             .collect(Collectors.joining(", "));
     return names.isEmpty() ? Optional.empty() : Optional.of(beginning + names);

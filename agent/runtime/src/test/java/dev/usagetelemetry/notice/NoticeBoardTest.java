@@ -170,8 +170,8 @@ class NoticeBoardTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Netty, 0.0.0, Netty (version unknown)",
-    "Netty, 4.1.43+build, Netty 4.1.43+build",
+    "Jetty, 0.0.0, Jetty (version unknown)",
+    "Jetty, 12.0.1+build, Jetty 12.0.1+build",
     "Tomcat, 9.0.1, Tomcat 9.0.1"
   })
   void a_part_without_a_placed_version_or_without_advisories_is_not_checked(
@@ -191,17 +191,42 @@ class NoticeBoardTest {
   }
 
   @Test
-  void a_part_without_dates_is_clear_of_advisories_but_not_supported() {
+  void the_log_does_not_miss_the_dates_of_a_part_whose_makers_publish_none() {
     board.answered(
         Answer.read(Answer.WITH_COMPONENTS),
+        Answer.running("Kafka", "4.1.9"),
+        List.of(
+            Answer.running("Netty", "4.1.44"),
+            new RunningVersion("libraries.Jackson", "Jackson", "2.17.2", List.of())));
+
+    assertThat(everyChange(board))
+        .containsExactly(
+            "checked: no known advisory affects Kafka 4.1.9, Netty 4.1.44; support goes on for Kafka 4.1.9",
+            "not checked: the advisories of Jackson 2.17.2");
+  }
+
+  @Test
+  void such_a_part_is_not_checked_if_the_answer_has_dates_only_for_its_other_lines() {
+    var dated = "\"netty\", \"lines\": [{\"line\": \"4.2\", \"supported\": true}]";
+    board.answered(
+        Answer.read(Answer.WITH_COMPONENTS.replace("\"netty\"", dated)),
         Answer.running("Kafka", "4.1.9"),
         List.of(Answer.running("Netty", "4.1.44")));
 
     assertThat(board.exposure()).isEqualTo(CLEAR);
-    assertThat(everyChange(board))
-        .containsExactly(
-            "checked: no known advisory affects Kafka 4.1.9, Netty 4.1.44; support goes on for Kafka 4.1.9",
-            "not checked: the support of Netty 4.1.44");
+    assertThat(everyChange(board)).last().isEqualTo("not checked: the support of Netty 4.1.44");
+  }
+
+  @Test
+  void a_component_with_libraries_that_no_message_reports_is_no_all_clear() {
+    var withLibrary = "\"jetty\", \"components\": [{\"product\": \"libraries.Log4j\"}]";
+    board.answered(
+        Answer.read(Answer.WITH_COMPONENTS.replace("\"jetty\"", withLibrary)),
+        Answer.running("Kafka", "4.1.9"),
+        List.of(Answer.running("Jetty", "12.0.9")));
+
+    assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
+    assertThat(everyChange(board)).last().isEqualTo("not checked: the libraries of Jetty 12.0.9");
   }
 
   @ParameterizedTest

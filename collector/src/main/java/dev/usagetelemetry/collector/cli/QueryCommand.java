@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.losses.DayNotes;
 import dev.usagetelemetry.collector.query.Query;
 import dev.usagetelemetry.collector.query.ReadyQuery;
 import dev.usagetelemetry.collector.query.ResultTable;
@@ -107,8 +108,13 @@ final class QueryCommand implements Callable<Integer> {
       throws IOException, SQLException, InterruptedException {
     var today = LocalDate.now(Clock.systemUTC());
 
+    // A result has no place for the page's notes.
+    DayNotes.future(messages, today)
+        .ifPresent(note -> spec.commandLine().getErr().println("query: " + note.words()));
     var policy = figureOptions.policy(products);
-    var maker = new FiguresMaker(messages, products, policy);
+    // The days of other products are not read, and must not look like damaged ones.
+    var chosen = product == null ? products : products.only(List.of(product));
+    var maker = new FiguresMaker(messages, chosen, policy);
     var answering =
         new Query(
             messages.scratch(), products, files -> maker.make(files, today), policy.threshold());

@@ -113,30 +113,31 @@ class CatalogTest {
   @CsvSource({
     "10.1.40, springBoot, 2.7.14, AFFECTED, 1, ENDED",
     "10.1.20, springBoot, 2.7.14, AFFECTED, 1, ENDED",
-    "10.1.40, springBoot, 3.5.0, UNAFFECTED, 0, SUPPORTED",
-    "10.1.40, springBoot, 3.5.0+build, UNKNOWN, 0, SUPPORTED",
+    "10.1.40, springBoot, 3.5.0, UNKNOWN, 0, UNKNOWN",
+    "10.1.40, tomcatCopy2, 10.1.41, UNAFFECTED, 0, SUPPORTED",
+    "10.1.40, tomcatCopy2, 10.1.41+build, UNKNOWN, 0, SUPPORTED",
     "10.1.40, springBootCopy2, 2.7.14, AFFECTED, 1, ENDED",
     "10.1.40, springBoot, 0.0.0, UNKNOWN, 0, UNKNOWN",
-    "10.1.40, hikaricp, 5.0.1, UNKNOWN, 0, UNKNOWN",
+    "10.1.40, hikaricp, 5.0.1, UNKNOWN, 0, SUPPORTED",
     ", springBoot, 3.5.0, UNKNOWN, 0, UNKNOWN"
   })
   void a_node_has_the_risks_of_its_components_and_each_advisory_once(
       String version, String key, String inside, Verdict verdict, int advisories, Support support)
       throws IOException {
-    var risk =
-        catalog(IN_TOMCAT_AND_BOOT)
-            .riskOf(new Components(key, inside).inside("tomcat", version), DAY);
+    var catalog = catalog(IN_TOMCAT_AND_BOOT);
+    var parts = new Components(key, inside).inside("tomcat", version, BUILT_IN);
+    var risk = catalog.riskOf(parts, DAY);
 
     assertThat(risk.verdict()).isEqualTo(verdict);
     assertThat(risk.advisories()).hasSize(advisories);
-    assertThat(risk.support()).isEqualTo(support);
+    assertThat(catalog.supportOf(parts, DAY)).isEqualTo(support);
   }
 
   @ParameterizedTest
   @CsvSource({"10.1.20, tomcat spring-boot", "10.1.40, spring-boot"})
   void a_finding_names_the_package_of_each_affected_part_and_of_no_other(
       String tomcat, String artifacts) throws IOException {
-    var parts = new Components("springBoot", "2.7.14").inside("tomcat", tomcat);
+    var parts = new Components("springBoot", "2.7.14").inside("tomcat", tomcat, BUILT_IN);
 
     assertThat(catalog(IN_TOMCAT_AND_BOOT).riskOf(parts, DAY).advisories())
         .map(each -> String.join(" ", each.artifacts()))

@@ -133,7 +133,8 @@ class InventoryTest {
             "insecure 6 3 5",
             "unsupported 4 null 10",
             // Spring Boot's messages here do not tell their libraries.
-            "unsupported_component 1 null 2",
+            // Two Tomcats lack the section "environment", so their components may be withheld.
+            "unsupported_component 1 null 4",
             "unsupported_java 8 3 3");
   }
 

@@ -119,13 +119,13 @@ class OwnFleetIT {
           .startsWith(
               "service,product,components,Java,support,advisories,last day\r\n"
                   + PLANTED
-                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,ended: Java,\"high: CVE-2026-1 (2 in all) not checked: ")
+                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,\"ended: Java no dates for Spring Boot, Apache Tomcat; not checked: Log4j, Spring; checked: Java\",\"high: CVE-2026-1 (2 in all) not checked: ")
           .contains("CVE-2026-777, low", "checked: Spring Boot, Apache Tomcat");
       tab.evaluate("document.querySelector('#services input').select()");
       tab.press("C", "V", "E", "-", "9");
       tab.expect(
           "document.querySelector('#services [role=status]').textContent",
-          "Nothing found. The search knows ids, not nicknames. Checked for advisories: Apache Tomcat, Spring Boot, except where a row says \"not checked\". Java and other libraries are not checked.");
+          "Nothing found. The search knows ids, not nicknames. Services may be affected all the same: each is checked only for the parts that its row names as checked.");
       tab.evaluate("document.querySelector('#services input').select()");
       tab.press("CVE-2026-777".split("", 12));
       tab.expect(

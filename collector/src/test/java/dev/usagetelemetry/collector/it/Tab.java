@@ -84,7 +84,13 @@ final class Tab implements AutoCloseable {
   double mainThreadSecondsToLoad(String address) throws Exception {
     call("Performance.enable", Map.of("timeDomain", "threadTicks"));
     load(address);
+    return mainThreadSeconds();
+  }
+
+  /** Waits for the next frame, and returns the processor time of the main thread since the load. */
+  double mainThreadSeconds() throws Exception {
     evaluate("new Promise(done => requestAnimationFrame(() => setTimeout(done)))");
+
     return call("Performance.getMetrics", Map.of())
         .path("metrics")
         .valueStream()

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** Finds out whose each record is (docs/decisions/0032). */
 final class Attribution {
 
+  /**
+   * A source with records of so many Maven packages is an export of the whole ecosystem. OSV's
+   * export of February 2025 names 2,426, and no vendor's own records come near this number.
+   */
+  private static final int MIN_PACKAGES_OF_EXPORT = 1_000;
+
   private final Products products;
   private final Packages packages;
   private final Consumer<String> warnings;
@@ -35,7 +41,7 @@ final class Attribution {
    * What some sources have.
    *
    * @param byProduct the records by the id of their product, component or library. An id is missing
-   *     if no record is about it and no empty list names it: the sources may not cover it
+   *     if no record is about it, no empty list names it, and no whole export covers it
    * @param empty the sources without any record
    */
   record Result(Map<String, ProductRecords> byProduct, List<AsOf> ages, Set<Path> empty) {}
@@ -85,6 +91,9 @@ final class Attribution {
       all.add(contents);
       if (id == null) {
         addByPackage(contents);
+        if (isMavenExport(contents)) {
+          packages.coveredByMavenExport().forEach(this::recordsOf);
+        }
       } else {
         given.computeIfAbsent(id, none -> new ArrayList<>()).addAll(contents.records());
       }
@@ -122,6 +131,16 @@ final class Attribution {
               .formatted(Few.of(lacking)));
     }
     return all;
+  }
+
+  /** Answers of OSV's API are only about the packages that were asked for, however many. */
+  private static boolean isMavenExport(OsvFiles.Contents contents) {
+    var named =
+        contents.records().stream()
+            .flatMap(each -> each.packages().stream())
+            .filter(OsvPackage::isOfMaven)
+            .map(OsvPackage::name);
+    return contents.pages().isEmpty() && named.distinct().count() >= MIN_PACKAGES_OF_EXPORT;
   }
 
   private @Nullable String idOf(Advisories.Source source) {

@@ -3,7 +3,10 @@ package dev.usagetelemetry.collector.advisory;
 import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.notice.UndatedParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -43,6 +46,27 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
     return versions == null ? Release.unlisted(version) : versions.about(product, version);
   }
 
+  /**
+   * Returns whether a part without dates makes the support of its node unknown. That is false only
+   * if the part's makers publish no ends of support, and the user has listed none either.
+   */
+  public boolean needsDates(String part) {
+    return !UndatedParts.contains(Library.shortId(part))
+        || (versions != null && versions.hasDatesOf(part));
+  }
+
+  /**
+   * Returns the support of some parts together on a day. It is ended if any part's has ended, and
+   * unknown if a part that {@link #needsDates needs dates} lacks them, or if no part has any.
+   */
+  public Support supportOf(List<RunningVersion> parts, LocalDate day) {
+    return parts.stream()
+        .filter(part -> needsDates(part.id()))
+        .map(part -> release(part.id(), part.version()).supportOn(day))
+        .reduce(Support::and)
+        .orElse(Support.UNKNOWN);
+  }
+
   /** How new the ends of support are; empty if there are none. */
   public Optional<AsOf> supportAsOf() {
     return Optional.ofNullable(versions).flatMap(ReleasedVersions::asOf);
@@ -65,7 +89,8 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
     return new NodeRisk(parts.stream().map(part -> riskOf(part, day)).toList());
   }
 
-  private NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
+  /** What holds for one part on a day. */
+  public NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
     var findings = new Findings(advisories, part.id(), List.of(part.version()));
     var release = release(part.id(), part.version());
     return new NodeRisk.Part(

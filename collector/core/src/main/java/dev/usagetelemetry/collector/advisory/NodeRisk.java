@@ -4,12 +4,11 @@ import dev.usagetelemetry.collector.release.Support;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The advisories and the support of one node. A part that could not be checked never lets the node
- * count as unaffected, or as supported.
+ * What is known of each part of one node. A part that could not be checked never lets the node
+ * count as unaffected.
  *
  * @param parts its product, and then its components and libraries
  */
@@ -39,14 +38,5 @@ public record NodeRisk(List<Part> parts) {
         .sorted(Advisory.MOST_SEVERE_FIRST)
         .forEachOrdered(each -> byId.merge(each.id(), each, Advisory::withNamesOf));
     return List.copyOf(byId.values());
-  }
-
-  /** Empty if no advisory is known to affect it. */
-  public Optional<Severity> worst() {
-    return advisories().stream().findFirst().map(Advisory::severity);
-  }
-
-  public Support support() {
-    return parts.stream().map(Part::support).reduce(Support::and).orElseThrow();
   }
 }

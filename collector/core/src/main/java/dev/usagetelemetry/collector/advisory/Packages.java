@@ -22,14 +22,15 @@ final class Packages {
   private final Map<OsvPackage, Set<String>> found = new HashMap<>();
   private final Set<String> named = new HashSet<>();
   private final List<String> lacking = new ArrayList<>();
+  private final List<String> coveredByMavenExport = new ArrayList<>();
 
   Packages(Products products) {
     var builtIn = products.profiles();
     for (var id : products.components().keySet()) {
-      add(id, requireNonNull(builtIn.get(id)).packages());
+      addPart(id, requireNonNull(builtIn.get(id)).packages());
       named.add(id);
     }
-    products.libraries().forEach(library -> add(library.id(), library.packages()));
+    products.libraries().forEach(library -> addPart(library.id(), library.packages()));
     for (var product : products.all()) {
       var stock = builtIn.get(product.profile().orElse(product.id()));
       if (!product.packages().isEmpty()) {
@@ -41,6 +42,13 @@ final class Packages {
       } else {
         lacking.add(product.id());
       }
+    }
+  }
+
+  private void addPart(String id, List<String> urls) {
+    add(id, urls);
+    if (urls.stream().anyMatch(url -> url.toLowerCase(Locale.ROOT).startsWith("pkg:maven/"))) {
+      coveredByMavenExport.add(id);
     }
   }
 
@@ -60,6 +68,15 @@ final class Packages {
   /** The products that the user has added, and that have no package. */
   List<String> lacking() {
     return lacking;
+  }
+
+  /**
+   * Returns the components and libraries that are Maven packages. If a whole export has no record
+   * of one, it has no known advisory. That does not hold for a server, even inside another server,
+   * since its flaws may be filed under its distribution or its image.
+   */
+  List<String> coveredByMavenExport() {
+    return coveredByMavenExport;
   }
 
   /** The ids of those that name a package. */

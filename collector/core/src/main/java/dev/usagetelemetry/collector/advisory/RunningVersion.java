@@ -13,6 +13,12 @@ public record RunningVersion(String id, String version) {
   public static final RunningVersion LOST =
       new RunningVersion("parts whose versions were dropped", "");
 
+  /** Stands for the components of a node whose message has lost that section to a policy. */
+  public static final RunningVersion WITHHELD = new RunningVersion("withheld components", "");
+
+  /** Stands for whatever a node or a service may have reported on a day that cannot be read. */
+  public static final RunningVersion UNREADABLE = new RunningVersion("unreadable messages", "");
+
   /** Whether the message says that the server has this part. */
   public boolean isReported() {
     return !version.isEmpty();

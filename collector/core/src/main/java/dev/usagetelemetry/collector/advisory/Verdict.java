@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.advisory;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.usagetelemetry.collector.suppression.Ternary;
 import java.util.Locale;
 
 /** Whether a version has a known vulnerability. */
@@ -14,6 +15,15 @@ public enum Verdict {
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the answer to "is it affected?". */
+  public Ternary isAffected() {
+    return switch (this) {
+      case AFFECTED -> Ternary.YES;
+      case UNAFFECTED -> Ternary.NO;
+      case UNKNOWN -> Ternary.UNKNOWN;
+    };
   }
 
   /** That of a node with both versions: one that is affected decides, and a no needs both. */

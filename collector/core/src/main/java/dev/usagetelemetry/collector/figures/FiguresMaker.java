@@ -1,6 +1,9 @@
 package dev.usagetelemetry.collector.figures;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.days.ArchivedDays;
+import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.InventoryMaker;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -46,21 +50,32 @@ public final class FiguresMaker {
     var made = new ArrayList<ProductMaker.Made>();
     var knowledge = Knowledge.of(policy.catalog());
     var notes = new ArrayList<>(knowledge.notes(today));
+    DayNotes.future(data, today).ifPresent(notes::add);
+    var gaps = new HashMap<String, Gaps>();
     for (var product : products.all()) {
-      DayNotes.damaged(product, data, files.getOrDefault(product.id(), List.of()))
-          .ifPresent(notes::add);
+      var own = Gaps.of(data, product, files.getOrDefault(product.id(), List.of()), today);
+      gaps.put(product.id(), own);
+      DayNotes.damaged(product, own).ifPresent(notes::add);
     }
-    var services = new ServicesMaker(products, policy, today);
+    // A product without a readable day has no figures, but its nodes belong to the fleet.
+    var gapsOfFleet = Gaps.union(gaps.values());
+    var services = new ServicesMaker(products, policy, today, gapsOfFleet);
     try (var database = DuckDb.inMemory(data.scratch())) {
-
-      for (var entry : files.entrySet()) {
+      for (var entry : PackedMessages.withoutFuture(files, today).entrySet()) {
         var product = products.find(entry.getKey());
         var all = PackedMessages.byDay(entry.getValue());
         var days = policy.threshold().hidesNothing() ? all : all.headMap(today, false);
+
         if (product.isPresent() && !days.isEmpty()) {
           // A product's temporary tables end with its connection.
           try (var connection = database.duplicate();
-              var archived = new ArchivedDays(connection, data, product.get(), days)) {
+              var archived =
+                  new ArchivedDays(
+                      connection,
+                      data,
+                      product.get(),
+                      days,
+                      requireNonNull(gaps.get(entry.getKey())))) {
             DuckDb.expectColumns(connection, product.get().fields().size());
             var stored = archived.until(today);
             var shown = ProductMaker.make(product.get(), stored, policy, products);
@@ -76,7 +91,8 @@ public final class FiguresMaker {
     var fleet = made.stream().flatMap(each -> each.row().stream()).toList();
     var inventory =
         new InventoryMaker(products, policy)
-            .make(made.stream().flatMap(each -> each.census().stream()).toList(), today);
+            .make(
+                made.stream().flatMap(each -> each.census().stream()).toList(), today, gapsOfFleet);
     return new Figures(
         today,
         policy.threshold(),

@@ -10,7 +10,6 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeatures;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.exposure.ExposureMaker;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
-import dev.usagetelemetry.collector.figures.exposure.Risk;
 import dev.usagetelemetry.collector.figures.exposure.Stacks;
 import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
 import dev.usagetelemetry.collector.figures.fields.Changes;
@@ -40,6 +39,7 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
+import dev.usagetelemetry.collector.suppression.Survey;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -78,7 +78,7 @@ final class ProductMaker {
   private final List<Statement> statements = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
-  private final Map<Inventory.Question, Risk> risks = new EnumMap<>(Inventory.Question.class);
+  private final Map<Inventory.Question, Survey> risks = new EnumMap<>(Inventory.Question.class);
 
   private ProductMaker(Reporters reporters, Products products) throws SQLException {
     this.reporters = reporters;
@@ -133,8 +133,7 @@ final class ProductMaker {
         .ifPresent(charts::add);
     var uses = new UseCharts(reporters, fields.all(), headings);
     var tallies = new VersionTallies(active, fields.all(), headings, threshold);
-    var tokens =
-        new TallyCharts(active, fields.all(), product.history(), headings, uses, totals, threshold);
+    var tokens = new TallyCharts(reporters, fields.all(), headings, uses, totals);
     Stream.of(
             installations.charts(), uses.charts(), bars.charts(), tallies.charts(), tokens.charts())
         .forEach(charts::addAll);
@@ -188,7 +187,7 @@ final class ProductMaker {
   }
 
   private @Nullable Exposure addRisks() throws SQLException {
-    var stacks = new Stacks(product, active, threshold);
+    var stacks = new Stacks(reporters, products);
     var groups = versions.division().groups();
     var installations = bars.installationsByVersion();
     for (var at = 0; at < groups.size(); at++) {
@@ -213,9 +212,7 @@ final class ProductMaker {
     maker.ifPresent(each -> risks.put(Inventory.Question.EXPOSED, each.nodes()));
     maker.flatMap(ExposureMaker::headline).ifPresent(headlines::add);
     maker.map(ExposureMaker::statements).ifPresent(statements::addAll);
-    if (reporters.lacksSome()) {
-      statements.replaceAll(Statement::withoutNobody);
-    }
+
     return maker.map(ExposureMaker::exposure).orElse(null);
   }
 
@@ -228,10 +225,10 @@ final class ProductMaker {
     if (!threshold.hidesNothing()) {
       return new Made(
           figures,
-          Optional.of(Census.ofCharts(product, day, bars.divisions(), risks)),
+          Optional.of(Census.ofCharts(reporters, day, bars.divisions(), risks)),
           Optional.empty());
     }
-    var census = Census.ofMessages(product, day, active.nodes(), policy, risks);
+    var census = Census.ofMessages(reporters, day, products, risks);
     var row = FleetRow.of(census, active.nodes(), messages, new Answers(policy), threshold);
     return new Made(figures, Optional.of(census), Optional.of(row));
   }

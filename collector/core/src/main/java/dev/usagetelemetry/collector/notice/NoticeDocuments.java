@@ -41,6 +41,9 @@ public final class NoticeDocuments {
   private final Map<String, List<String>> libraries = new HashMap<>();
   private final Map<String, String> files = new TreeMap<>();
 
+  /** For each product, the keys of the libraries that it does not report, by their component. */
+  private final Map<String, Map<String, List<String>>> unreported = new HashMap<>();
+
   private NoticeDocuments() {}
 
   /**
@@ -57,6 +60,7 @@ public final class NoticeDocuments {
     }
     for (var product : products.withUnchosen().all()) {
       documents.libraries.put(product.id(), product.libraries().stream().map(Library::id).toList());
+      documents.unreported.put(product.id(), unreportedLibraries(product.id(), products));
       documents.add(product.id(), product.profile().orElse(product.id()), catalog, today, warnings);
     }
     if (!documents.byId.isEmpty()) {
@@ -78,6 +82,17 @@ public final class NoticeDocuments {
     if (document.size() > 1) {
       byId.put(id, document.toString());
     }
+  }
+
+  private static Map<String, List<String>> unreportedLibraries(String product, Products products) {
+    var keys = new HashMap<String, List<String>>();
+    for (var component : products.withUnchosen().all()) {
+      var libraries = products.unreportedLibraries(component.id(), product);
+      if (!libraries.isEmpty()) {
+        keys.put(component.id(), libraries.stream().map(Library::key).toList());
+      }
+    }
+    return keys;
   }
 
   /** Any framework or container may be in another one, or in a vendor's product. */
@@ -114,17 +129,38 @@ public final class NoticeDocuments {
     if (known.isEmpty()) {
       return Optional.ofNullable(byId.get(product)).map(text -> text + "\n");
     }
-    var own = byId.getOrDefault(product, named(profiles.getOrDefault(product, product)).toString());
     var answer =
-        new StringJoiner(",", own.substring(0, own.length() - 1) + ",\"components\":[", "]}\n");
+        withComponents(
+            byId.getOrDefault(product, named(profiles.getOrDefault(product, product)).toString()));
     for (var id : known) {
-      var text = requireNonNull(byId.get(id));
+      var text = ofComponent(id, product);
       answer.add(
           answer.length() + text.length() <= ROOM
               ? text
               : named(profiles.getOrDefault(id, id)).put("incomplete", true).toString());
     }
-    return Optional.of(answer.toString());
+    return Optional.of(answer + "\n");
+  }
+
+  /**
+   * Returns the document of a component. It names each library of the component that the product
+   * does not report, without advisories, so that the agent can say that they are not checked.
+   */
+  private String ofComponent(String id, String product) {
+    var text = requireNonNull(byId.get(id));
+    var keys = unreported.getOrDefault(product, Map.of()).get(id);
+    if (keys == null) {
+      return text;
+    }
+    var nested = withComponents(text);
+    keys.forEach(key -> nested.add(named(key).toString()));
+    return nested.toString();
+  }
+
+  /** Reopens a document, so that further documents can be added as its components. */
+  private static StringJoiner withComponents(String document) {
+    return new StringJoiner(
+        ",", document.substring(0, document.length() - 1) + ",\"components\":[", "]}");
   }
 
   private static ObjectNode named(String profile) {

@@ -62,7 +62,7 @@ record Attention(
 
   private void add(Kind kind, Tone tone, String detail, String figure, List<Item> to) {
     statement(kind)
-        .filter(each -> !each.share().isNobody() && !each.share().isUnknown())
+        .filter(each -> each.share().isSomebody())
         .map(each -> new Item(kind.name(), tone, amount(each), each.predicate(), detail, figure))
         .ifPresent(to::add);
   }
@@ -125,17 +125,17 @@ record Attention(
   /** What was looked for, and is true of nobody. */
   List<String> allClear() {
     var clear = new ArrayList<String>();
-    if (isNobody(Kind.EXPOSED) && isNobody(Kind.NOT_CHECKED)) {
+    if (isAllClear(Kind.EXPOSED)) {
       clear.add("No installation has a known vulnerability");
     }
-    if (isNobody(Kind.LOSING_SUPPORT) && isNobody(Kind.SUPPORT_UNKNOWN)) {
+    if (isAllClear(Kind.LOSING_SUPPORT)) {
       clear.add("All installations have support for the product and its components");
     }
     return clear;
   }
 
-  private boolean isNobody(Kind kind) {
-    return statement(kind).filter(each -> each.share().isNobody()).isPresent();
+  private boolean isAllClear(Kind kind) {
+    return statement(kind).filter(each -> each.survey().isAllClear()).isPresent();
   }
 
   /** What nobody has looked at, so that an empty list is no all-clear. Null if there is nothing. */

@@ -5,7 +5,6 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Proportion;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,14 +80,20 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     Verdict verdict() {
-      var users = lately().users();
-      if (lately().fewerThan() != null || (users != null && !users.isZero())) {
+      var survey = lately().survey();
+      if (survey != null && survey.yes().isSomebody()) {
         return Verdict.IN_USE;
       } else if (feature.lastUse() != null) {
-        return users == null ? Verdict.UNKNOWN : Verdict.USED_EARLIER;
+        return isUnused(lately()) ? Verdict.USED_EARLIER : Verdict.UNKNOWN;
       }
-      var isChecked = feature.periods().stream().allMatch(period -> period.use().users() != null);
-      return isChecked ? Verdict.NO_USE_SEEN : Verdict.UNKNOWN;
+      return feature.periods().stream().map(Window::use).allMatch(Entry::isUnused)
+          ? Verdict.NO_USE_SEEN
+          : Verdict.UNKNOWN;
+    }
+
+    private static boolean isUnused(Week days) {
+      var survey = days.survey();
+      return survey != null && survey.isAllClear();
     }
 
     /** It names its total if that is not the page's. */
@@ -103,13 +108,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     private Amount amount(Week week) {
-      var reporting = week.reporting();
-      return reporting == null
-          ? new Amount("unknown", "")
-          : format.of(
-              new Proportion(
-                  week.users(), week.percent(), week.percentAtMost(), week.fewerThan(), reporting),
-              feature.among());
+      var survey = week.survey();
+      return survey == null ? new Amount("unknown", "") : format.of(survey.yes(), feature.among());
     }
 
     /** The number beside the verdict, or why there is none. */

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
+import com.samskivert.mustache.DefaultCollector;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import java.io.IOException;
@@ -8,10 +9,13 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills in the Mustache templates in the folder {@code page} of the resources. They escape every
@@ -27,6 +31,18 @@ final class Html {
       Escapers.simple(
           new String[][] {{"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}});
 
+  /**
+   * Lets a section skip an empty text. JMustache's own option {@code emptyStringIsFalse} calls
+   * {@code toString()} on the value of every section, which prints all figures behind a view.
+   */
+  private static final class EmptyTextIsFalse extends DefaultCollector {
+
+    @Override
+    public @Nullable Iterator<?> toIterator(Object value) {
+      return "".equals(value) ? Collections.emptyIterator() : super.toIterator(value);
+    }
+  }
+
   private Html() {}
 
   /** A whole page. A name that the view lacks is an error, also in a section: it is mistyped. */
@@ -37,7 +53,7 @@ final class Html {
         .withEscaper(ESCAPER)
         .withLoader(name -> new StringReader(resource(name)))
         .strictSections(true)
-        .emptyStringIsFalse(true)
+        .withCollector(new EmptyTextIsFalse())
         .compile(resource(template))
         .execute(view, Map.of("style", style), html);
     return html.toString();

@@ -25,6 +25,7 @@ public final class Page {
       String title,
       Figures figures,
       Threshold threshold,
+      @Nullable ServicesView services,
       @Nullable AllProducts allProducts,
       List<Section> sections,
       String data,
@@ -35,11 +36,6 @@ public final class Page {
 
     List<String> stale() {
       return PageNotes.stale(figures);
-    }
-
-    @Nullable ServicesView services() {
-      var all = figures.services();
-      return all == null ? null : new ServicesView(all, figures);
     }
 
     boolean hasTabs() {
@@ -62,6 +58,19 @@ public final class Page {
     return JsonMapper.shared().writeValueAsString(figures) + "\n";
   }
 
+  /** The scripts read the services from their table, and a second copy would double the page. */
+  private static Figures withoutServices(Figures all) {
+    return new Figures(
+        all.made(),
+        all.threshold(),
+        all.fleet(),
+        all.products(),
+        all.inventory(),
+        all.notes(),
+        null,
+        all.knowledge());
+  }
+
   /** The figures as a page. */
   public static String html(Figures all) {
     var figures = PageCharts.of(all);
@@ -76,9 +85,10 @@ public final class Page {
             "Usage telemetry",
             figures,
             figures.threshold(),
+            ServicesView.of(figures),
             AllProducts.of(figures),
             sections,
-            json(figures).strip().replace("<", "\\u003c"),
+            json(withoutServices(figures)).strip().replace("<", "\\u003c"),
             SCRIPTS.stream().map(Html::resource).toList()));
   }
 }

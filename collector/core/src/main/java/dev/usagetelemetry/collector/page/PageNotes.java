@@ -17,7 +17,10 @@ record PageNotes(List<Note> notes) {
 
   /** For the top of the page, since a product whose only day is damaged has no section. */
   static List<String> gaps(Figures figures) {
-    return new PageNotes(figures.notes()).words(note -> note.cause() == Note.Cause.DAMAGED_DAYS);
+    return new PageNotes(figures.notes())
+        .words(
+            note ->
+                note.cause() == Note.Cause.DAMAGED_DAYS || note.cause() == Note.Cause.FUTURE_DAYS);
   }
 
   static List<String> stale(Figures figures) {

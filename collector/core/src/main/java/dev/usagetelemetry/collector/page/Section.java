@@ -106,7 +106,7 @@ record Section(
   boolean isUrgent() {
     return Stream.of(Statement.Kind.EXPOSED, Statement.Kind.UNSUPPORTED)
         .flatMap(kind -> statement(kind).stream())
-        .anyMatch(each -> !each.share().isNobody());
+        .anyMatch(each -> each.share().isSomebody());
   }
 
   @Nullable CanWeRemoveIt removals() {

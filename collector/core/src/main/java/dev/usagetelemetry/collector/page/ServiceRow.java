@@ -2,7 +2,6 @@ package dev.usagetelemetry.collector.page;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.services.Services;
@@ -19,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * A row of the table of services. Each of its two verdicts is bad, clear or not checked, and names
  * the parts that it is about.
  *
+ * @param findings the numbers of its advisories in the {@link AdvisoryList}
  * @param staleSince the day of the advisories if they are stale
  */
 record ServiceRow(
     @Nullable String service,
     Services.Stack stack,
+    String findings,
     LocalDate today,
     @Nullable LocalDate staleSince) {
 
@@ -57,21 +58,32 @@ record ServiceRow(
     return names.isEmpty() ? "" : label + names;
   }
 
+  private static String joined(String... clauses) {
+    return Stream.of(clauses).filter(clause -> !clause.isEmpty()).collect(joining("; "));
+  }
+
   Cell support() {
-    var ended = withSupport(part -> part.support() == Support.ENDED);
-    var undated = withSupport(part -> part.support() == Support.UNKNOWN);
     var next = stack.risk().nextEnd();
     var isEnding = next != null && !next.isAfter(today.plusDays(SOON));
     var ending = withSupport(part -> isEnding && Objects.equals(next, part.supportEnds()));
-    if (!ended.isEmpty()) {
-      return new Cell(Tone.BAD, "ended: " + ended, labeled("ends on " + next + ": ", ending));
-    } else if (isEnding) {
+    var unreported = stack.unreported();
+    var scope =
+        joined(
+            labeled(
+                "no dates for ",
+                names(stack.undated().stream(), part -> !unreported.contains(part))),
+            labeled("not checked: ", names(stack.undated().stream(), unreported::contains)),
+            labeled("checked: ", withSupport(part -> part.support() != Support.UNKNOWN)));
+    var support = stack.risk().support();
+    if (support == Support.ENDED) {
+      var ended = withSupport(part -> part.support() == Support.ENDED);
       return new Cell(
-          Tone.WARNING, "ends on " + next, ending + labeled("; no dates for ", undated));
-    } else if (!undated.isEmpty()) {
-      return new Cell(Tone.UNKNOWN, "unknown", "no dates for " + undated);
+          Tone.BAD, "ended: " + ended, joined(labeled("ends on " + next + ": ", ending), scope));
+    } else if (isEnding) {
+      return new Cell(Tone.WARNING, "ends on " + next, joined(ending, scope));
     }
-    return new Cell(Tone.CLEAR, "supported", "");
+    return new Cell(
+        support == Support.SUPPORTED ? Tone.CLEAR : Tone.UNKNOWN, support.word(), scope);
   }
 
   Cell advisories() {
@@ -85,8 +97,7 @@ record ServiceRow(
       var tone = severity == Severity.MEDIUM || severity == Severity.LOW ? Tone.WARNING : Tone.BAD;
       var where =
           labeled("in ", stack.findings().get(0).artifacts().stream().limit(1).collect(joining()));
-      var detail =
-          Stream.of(where, unchecked).filter(each -> !each.isEmpty()).collect(joining("; "));
+      var detail = joined(where, unchecked);
       return new Cell(tone, WhoIsExposed.word(severity) + ": " + risk.worst() + more, detail);
     } else if (count == null) {
       return new Cell(Tone.UNKNOWN, unchecked, checked());
@@ -96,30 +107,9 @@ record ServiceRow(
         : new Cell(Tone.WARNING, "none known on " + staleSince, checked());
   }
 
+  /** Names the parts that were held against advisories; empty if there is none. */
   String checked() {
-    return labeled("checked: ", checkedParts().collect(joining(", ")));
-  }
-
-  /** The names of the parts that were held against advisories. */
-  Stream<String> checkedParts() {
-    return software().filter(part -> part.verdict() != Verdict.UNKNOWN).map(Part::name).distinct();
-  }
-
-  boolean isAllChecked() {
-    return software().noneMatch(part -> part.verdict() == Verdict.UNKNOWN);
-  }
-
-  /** A line for each advisory with all its ids, so that a search for any of them finds the row. */
-  String findings() {
-    return stack.findings().stream().map(ServiceRow::line).collect(joining("\n"));
-  }
-
-  private static String line(Advisory advisory) {
-    return Stream.concat(Stream.of(advisory.id()), advisory.aliases().stream())
-            .collect(joining(" "))
-        + ", "
-        + WhoIsExposed.word(advisory.severity())
-        + labeled(", in ", String.join(" ", advisory.artifacts()));
+    return labeled("checked: ", names(software(), part -> part.verdict() != Verdict.UNKNOWN));
   }
 
   boolean isSilent() {

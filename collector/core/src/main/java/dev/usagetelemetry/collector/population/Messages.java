@@ -120,13 +120,13 @@ public final class Messages {
   }
 
   /**
-   * Whether stored messages of some days cannot be read. Days that begin or end with the readable
-   * ones may have been cut short by such a gap.
+   * Returns the latest day of a span whose messages cannot be read. A span that begins or ends with
+   * the readable days may have been cut short by such a gap, so it counts as reaching further.
    */
-  public boolean hasGap(DaySpan days) {
+  public Optional<LocalDate> lastGap(DaySpan days) {
     var from = days.from().isAfter(span.from()) ? days.from() : days.to().minusDays(RECENT);
-    var to = days.to().isBefore(span.to()) || days.to().isAfter(present()) ? days.to() : present();
-    return source.gaps().stream().anyMatch(new DaySpan(from, to)::contains);
+    var to = days.to().isBefore(span.to()) ? days.to() : LocalDate.MAX;
+    return source.gaps().stream().filter(new DaySpan(from, to)::contains).max(LocalDate::compareTo);
   }
 
   /** So many days up to the {@link #end}, as far as they are stored, and today if it is shown. */

@@ -48,6 +48,21 @@ public final class PackedMessages implements Days {
   }
 
   /**
+   * Leaves out the days after today, which a wrong clock has stored, and the products that have no
+   * other day. A message of such a day would stay its node's latest until that day arrives.
+   *
+   * @param files Parquet files by the id of their product
+   */
+  public static Map<String, List<Path>> withoutFuture(
+      Map<String, List<Path>> files, LocalDate today) {
+    var kept = new TreeMap<String, List<Path>>();
+    files.forEach(
+        (id, days) -> kept.put(id, List.copyOf(byDay(days).headMap(today, true).values())));
+    kept.values().removeIf(List::isEmpty);
+    return kept;
+  }
+
+  /**
    * The view of these days, of which those before today are over.
    *
    * @param source these days, or a cache around them

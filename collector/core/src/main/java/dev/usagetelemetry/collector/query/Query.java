@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.query;
 import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Table;
+import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -69,8 +70,9 @@ public final class Query {
         FigureTables.create(connection, figures.of(files));
       }
       if (hidesNothing) {
-        NodeTables.create(connection, products, files, today, READS_NODES.matcher(sql).find());
-        var all = files.values().stream().flatMap(List::stream).map(DuckDb::quoteLiteral);
+        var past = PackedMessages.withoutFuture(files, today);
+        NodeTables.create(connection, products, past, today, READS_NODES.matcher(sql).find());
+        var all = past.values().stream().flatMap(List::stream).map(DuckDb::quoteLiteral);
         statement.execute(
             "SET allowed_paths = [%s]".formatted(all.collect(Collectors.joining(", "))));
       }

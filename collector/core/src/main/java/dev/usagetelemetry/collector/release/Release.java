@@ -41,6 +41,10 @@ public record Release(
     return supportEnds.isAfter(day) ? Support.SUPPORTED : Support.ENDED;
   }
 
+  boolean statesSupport() {
+    return supportEnds != null || undated != Support.UNKNOWN;
+  }
+
   Release withLatest(@Nullable String newest) {
     return new Release(version, date, supportEnds, undated, newest, endedBy);
   }

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +63,7 @@ public final class ReleasedVersions {
   /** By product, from the files that have every line after it. A list may leave out any. */
   private final Map<String, PlacedVersion> oldestLines = new HashMap<>();
 
+  private final Set<String> withDates = new HashSet<>();
   private final Set<Path> emptyLists = new TreeSet<>();
   private final List<AsOf> sources = new ArrayList<>();
 
@@ -101,6 +104,13 @@ public final class ReleasedVersions {
       }
     }
     entries.forEach(entry -> released.add(entry.subject().id(), entry.release()));
+    released.products.forEach(
+        (id, listed) -> {
+          if (Stream.concat(listed.versions().values().stream(), listed.lines().values().stream())
+              .anyMatch(Release::statesSupport)) {
+            released.withDates.add(id);
+          }
+        });
     return released;
   }
 
@@ -169,8 +179,7 @@ public final class ReleasedVersions {
     var lines = listed.lines();
     for (var numbers : VersionNumbers.lines(name).stream().limit(1).toList()) {
       var line = new Release(numbers + ANY_PATCH, null, release.supportEnds(), release.undated());
-      var isSilent = line.supportEnds() == null && line.undated() == Support.UNKNOWN;
-      lines.merge(numbers, line, (earlier, later) -> isSilent ? earlier : later);
+      lines.merge(numbers, line, (earlier, later) -> later.statesSupport() ? later : earlier);
       Optional.ofNullable(release.latest())
           .ifPresent(latest -> listed.latest().put(numbers, latest));
     }
@@ -229,6 +238,11 @@ public final class ReleasedVersions {
     return VersionNumbers.lines(version).stream()
         .flatMap(numbers -> Optional.ofNullable(lines.get(numbers)).stream())
         .findFirst();
+  }
+
+  /** Returns whether the lists say anything about the support of any version of a product. */
+  public boolean hasDatesOf(String product) {
+    return withDates.contains(listedAs(product));
   }
 
   /** Whether a version of a product is in the list itself, and not only its line. */

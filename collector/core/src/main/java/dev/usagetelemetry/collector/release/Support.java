@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.release;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.usagetelemetry.collector.suppression.Ternary;
 import java.util.Locale;
 
 /** Whether a version still gets fixes. */
@@ -14,6 +15,15 @@ public enum Support {
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the answer to "has its support ended?". */
+  public Ternary hasEnded() {
+    return switch (this) {
+      case ENDED -> Ternary.YES;
+      case SUPPORTED -> Ternary.NO;
+      case UNKNOWN -> Ternary.UNKNOWN;
+    };
   }
 
   /** That of two parts together: one end decides, and support needs both. */

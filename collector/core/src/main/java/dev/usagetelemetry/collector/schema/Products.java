@@ -157,6 +157,23 @@ public final class Products {
     return known.values().stream().flatMap(product -> product.libraries().stream()).toList();
   }
 
+  /**
+   * Returns the libraries that a component would report as a server of its own, but does not report
+   * inside {@code product}, such as the Log4j of a Spring Boot war in Tomcat. A library that the
+   * outer product reports under the same name is not among them.
+   */
+  public List<Library> unreportedLibraries(String component, String product) {
+    var reported = component.equals(product) ? List.<Library>of() : librariesOf(product);
+    return librariesOf(component).stream()
+        .filter(library -> reported.stream().noneMatch(own -> own.name().equals(library.name())))
+        .toList();
+  }
+
+  private List<Library> librariesOf(String id) {
+    var product = known.get(id);
+    return product == null ? List.of() : product.libraries();
+  }
+
   /** Whether only a schema of the user has this product. */
   public boolean isAdded(String id) {
     return known.containsKey(id) && !builtIns.schemas().containsKey(id);

@@ -179,6 +179,13 @@ public final class DataFolder {
     return List.copyOf(gaps);
   }
 
+  /** Returns the stored days of all products, open or packed, that lie after {@code today}. */
+  public List<LocalDate> daysAfter(LocalDate today) throws IOException {
+    var days = packedDays();
+    days.addAll(openDays());
+    return List.copyOf(days.tailSet(today, false));
+  }
+
   /** What was computed from a packed day. It can be computed again. */
   Path summary(String product, LocalDate day) {
     return root.resolve(SUMMARIES).resolve(product).resolve(day + ".json");

@@ -8,9 +8,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Rounded counts of groups that have each node or installation once, with percentages that add up.
- * A hidden group has the rest. The percentages are computed from what is shown, so they tell
- * nothing more.
+ * Rounded counts of the answers to a question, with percentages that add up. There is one group for
+ * each {@link Ternary}, in that order, and each node or installation is in one group. A hidden
+ * group has the rest. The percentages are computed from what is shown, so they tell nothing more.
  */
 public final class Partition {
 
@@ -26,6 +26,9 @@ public final class Partition {
       return members.count() == bars.stream().mapToLong(bar -> bar.number().longValue()).sum();
     }
   }
+
+  private static final List<Ternary> ANSWERS = List.of(Ternary.values());
+  private static final int YES = ANSWERS.indexOf(Ternary.YES);
 
   private final Rounder rounder;
   private final List<Group> groups;
@@ -101,29 +104,41 @@ public final class Partition {
     return given;
   }
 
-  /** The group at a place. */
-  public Proportion get(int group) {
+  /** Returns the three groups as a survey, which is the only way to read their counts. */
+  public Survey survey(Completeness completeness) {
+    return new Survey(group(Ternary.YES), group(Ternary.UNKNOWN), group(Ternary.NO), completeness);
+  }
+
+  private Survey.Group group(Ternary answer) {
+    var at = ANSWERS.indexOf(answer);
+    return new Survey.Group(get(at), new Figure(rounder.limit(groups.get(at).members, all)));
+  }
+
+  Proportion get(int group) {
     return shown(groups.get(group).members, rounded.get(group), percents[group]);
   }
 
-  /** A number that the group at a place stays below if it is hidden, in the unit of the counts. */
-  public Figure limit(int group) {
-    return new Figure(rounder.limit(groups.get(group).members, all));
+  /**
+   * Divides the yeses into parts whose percentages add up to that of the yeses.
+   *
+   * @param completeness whether each yes is known to be in the right part
+   */
+  public List<Proportion> divideYes(List<Group> parts, Completeness completeness) {
+    var inside = parts.stream().map(part -> inside(YES, part)).toList();
+    var divided = new Partition(rounder, parts, all, inside, percents[YES]);
+    return IntStream.range(0, parts.size())
+        .mapToObj(divided::get)
+        .map(survey(completeness)::subsetOfYes)
+        .toList();
   }
 
-  /** Divides a group further. The percentages of the parts add up to the group's. */
-  public Partition divide(int group, List<Group> parts) {
-    var inside = parts.stream().map(part -> inside(group, part)).toList();
-    return new Partition(rounder, parts, all, inside, percents[group]);
-  }
-
-  /** Some of a group, on the scale of its percentage. */
-  public Proportion within(int group, Group part) {
-    var inside = inside(group, part);
+  /** Returns the share of some of the yeses, at least one, on the scale of their percentage. */
+  public Proportion withinYes(Group part) {
+    var inside = inside(YES, part);
     return shown(
         part.members,
         inside,
-        Figure.parts(inside.shown(), rounded.get(group).shown(), percents[group]));
+        Figure.parts(inside.shown(), rounded.get(YES).shown(), percents[YES]));
   }
 
   private Rounded inside(int group, Group part) {

@@ -20,14 +20,17 @@ public record Proportion(
     @Nullable Figure fewerThan,
     Figure total) {
 
-  public boolean isNobody() {
+  /** Returns whether anybody is known to have the property, even if the count is hidden. */
+  public boolean isSomebody() {
+    return !isNobody() && !isUnknown();
+  }
+
+  boolean isNobody() {
     return count != null && count.isZero();
   }
 
-  /**
-   * Without any number, in place of nobody, if some that may have the property were not checked.
-   */
-  public Proportion asUnknown() {
+  /** Returns a share without any number. Only a {@link Survey} decides when that is needed. */
+  Proportion asUnknown() {
     return new Proportion(null, null, null, null, total);
   }
 

@@ -179,7 +179,28 @@ public final class Threshold {
         : rounder.proportion(rounder.part(with, without, total), total);
   }
 
-  /** Groups that have each node or installation once, for a table that no guard compares. */
+  /**
+   * Returns a {@link #proportion} as a survey of those that report the property, or null if they
+   * are too few.
+   *
+   * @param completeness incomplete if anybody who could have reported the property has not
+   */
+  public @Nullable Survey survey(
+      Headcount with, Headcount without, Headcount silent, Completeness completeness) {
+    var yes = proportion(with, without, silent);
+    var no = proportion(without, with, silent);
+    if (yes == null || no == null) {
+      return null;
+    }
+    var unknown = Survey.exact(0, yes.total().number().longValue());
+    return new Survey(
+        new Survey.Group(yes, yes.total()),
+        unknown,
+        new Survey.Group(no, no.total()),
+        completeness);
+  }
+
+  /** Rounds one group for each {@link Ternary}, for a table that no guard compares. */
   public Partition partition(List<Partition.Group> groups) {
     return Partition.of(rounder, groups);
   }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes records in OSV's format, and reads them as the collector does. */
@@ -46,6 +47,13 @@ public final class Osv {
     var of = "\"package\": {\"ecosystem\": \"Maven\", \"name\": \"%s\"},".formatted(name);
     return "{%s \"ranges\": [{\"type\": \"ECOSYSTEM\", \"events\": [%s]}]}"
         .formatted(name.isEmpty() ? "" : of, json);
+  }
+
+  /** Records of so many unknown packages that a source with them is a whole export for Maven. */
+  public static String restOfMaven() {
+    return IntStream.range(0, 2_000)
+        .mapToObj(at -> about("OTHER-" + at, "LOW", "com.example:other" + at, "introduced=0"))
+        .collect(Collectors.joining());
   }
 
   public static Advisories read(

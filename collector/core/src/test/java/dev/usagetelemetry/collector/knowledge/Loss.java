@@ -1,8 +1,10 @@
 package dev.usagetelemetry.collector.knowledge;
 
 import dev.usagetelemetry.collector.advisory.Osv;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One piece of knowledge that is taken away. The servers stay as they are. */
@@ -21,7 +23,18 @@ enum Loss {
         shop.export.put("CVE-2026-7", other);
         shop.export.computeIfPresent("CVE-2026-5", (id, text) -> text.substring(0, 60));
       }),
-  THE_DAY_OF_A_USE(shop -> shop.losesTheDayOfUses = true),
+  THE_DAY_OF_A_USE(
+      shop -> {
+        shop.isLost = flaw -> flaw.kind == Flaw.Kind.USE;
+        shop.damagedDay = Shop.TODAY.minusDays(2);
+        shop.cleanDay = Shop.TODAY.minusDays(1);
+      }),
+  THE_DAY_ON_WHICH_A_RISK_BEGAN(damage(Shop.TODAY.minusDays(1), Shop.TODAY.minusDays(2))),
+  THE_OPEN_DAY(damage(Shop.TODAY, Shop.TODAY.minusDays(1))),
+  THE_ONLY_DAY_OF_A_SERVICE(damage(Shop.TODAY.minusDays(3), null)),
+  THE_RIGHT_TIME(shop -> shop.hasFutureDay = true),
+  THE_SECTIONS_THAT_A_POLICY_OMITS(
+      censor(message -> message.remove(List.of("components", "uptime")))),
   THE_PRODUCT_IN_AN_EXPORT(
       shop -> {
         shop.isOwnFolderGiven = false;
@@ -62,6 +75,14 @@ enum Loss {
 
   Loss(Consumer<Shop> change) {
     this.change = change;
+  }
+
+  private static Consumer<Shop> damage(LocalDate dayOfFlaws, @Nullable LocalDate cleanDay) {
+    return shop -> {
+      shop.isLost = flaw -> flaw != Flaw.NONE;
+      shop.damagedDay = dayOfFlaws;
+      shop.cleanDay = cleanDay;
+    };
   }
 
   private static Consumer<Shop> censor(Consumer<ObjectNode> change) {

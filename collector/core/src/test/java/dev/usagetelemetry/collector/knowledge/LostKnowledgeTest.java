@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -46,7 +47,7 @@ class LostKnowledgeTest {
     }
     assertThat(row(said, "NONE-0")).contains("checked: Shop, Netty, Engine, Logger, Apache Tomcat");
     assertThat(row(said, "VULNERABLE_LISTED_LIBRARY-5"))
-        .contains("CVE-2026-5, critical, in logger");
+        .contains("critical: CVE-2026-5", "in logger");
     assertThat(said.figures().at("/products/0/deprecations").valueStream())
         .hasSize(3)
         .allMatch(feature -> feature.at("/weeks/0/users").asInt(0) == 1);
@@ -79,6 +80,71 @@ class LostKnowledgeTest {
     assertThat(entry(said, "commands.Old")).contains("No use seen");
   }
 
+  @Test
+  void a_damaged_day_that_holds_the_risks_clears_no_output() throws Exception {
+    judge(Loss.THE_DAY_ON_WHICH_A_RISK_BEGAN, ONE_OF_EACH, 1);
+  }
+
+  @Test
+  void a_service_is_not_clear_while_a_damaged_day_may_hide_one_of_its_nodes() throws Exception {
+    var shop = new Shop(folder);
+    shop.isLost = Flaw.VULNERABLE_PRODUCT::equals;
+    shop.cleanDay = Shop.TODAY;
+    shop.hasSecondNode = true;
+
+    var said = shop.publish(List.of(Flaw.VULNERABLE_PRODUCT), 1);
+
+    judgeService(said, Flaw.VULNERABLE_PRODUCT, "VULNERABLE_PRODUCT-0");
+    assertThat(row(said, "VULNERABLE_PRODUCT-0")).contains("not checked: unreadable messages");
+    assertThat(samples(said, "services", "\"exposed\",answer=\"unknown\"")).containsExactly(1.0);
+  }
+
+  @Test
+  void a_service_that_has_reported_since_a_damaged_day_is_clear_but_the_fleet_is_not()
+      throws Exception {
+    var shop = new Shop(folder);
+    Loss.THE_ONLY_DAY_OF_A_SERVICE.change.accept(shop);
+
+    var said = shop.publish(List.of(Flaw.NONE, Flaw.VULNERABLE_PRODUCT), 1);
+
+    assertThat(row(said, "NONE-0")).contains("none known", "supported");
+    for (var metric : List.of("services", "fleet_nodes")) {
+      assertThat(samples(said, metric, "\"exposed\""))
+          .as("only the noes of %s", metric)
+          .containsExactly(1.0);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, MIN_GROUP})
+  void a_day_in_the_future_changes_no_output_except_for_a_note(int minGroup) throws Exception {
+    var outputs = new ArrayList<Outputs>();
+    for (var hasFutureDay : List.of(false, true)) {
+      var shop = new Shop(Files.createTempDirectory(folder, "shop"));
+      shop.hasFutureDay = hasFutureDay;
+      shop.withMessageTables = minGroup == 1;
+      outputs.add(shop.publish(ONE_OF_EACH, minGroup));
+    }
+    var right = outputs.get(0);
+    var said = outputs.get(1);
+
+    assertThat(said.metrics()).isEqualTo(right.metrics());
+    assertThat(said.rows()).containsExactlyInAnyOrderElementsOf(right.rows());
+    var notes = said.figures().withArrayProperty("notes");
+    var note = notes.remove(0);
+    assertThat(note.path("cause").asString()).isEqualTo("FUTURE_DAYS");
+    assertThat(note.path("words").asString()).contains(Shop.FUTURE.toString());
+    assertThat(notes).isEqualTo(right.figures().withArrayProperty("notes"));
+    assertThat(said.figures()).isEqualTo(right.figures());
+    var shownNote = "<p role=\"note\"><b>Note:</b> " + note.path("words").asString() + "</p>";
+    assertThat(body(said)).contains(shownNote);
+    assertThat(body(said).replace(shownNote, "")).isEqualTo(body(right));
+  }
+
+  private static String body(Outputs said) {
+    return said.page().substring(0, said.page().indexOf("<script type="));
+  }
+
   @Tag("full")
   @ParameterizedTest
   @EnumSource
@@ -109,7 +175,8 @@ class LostKnowledgeTest {
     loss.change.accept(shop);
     var said = shop.publish(services, minGroup);
 
-    for (var at = 0; minGroup == 1 && at < services.size(); at++) {
+    var hasRows = minGroup == 1 && loss != Loss.THE_ONLY_DAY_OF_A_SERVICE;
+    for (var at = 0; hasRows && at < services.size(); at++) {
       judgeService(said, services.get(at), services.get(at) + "-" + at);
     }
     judgeTotals(said, services, minGroup == 1 ? 0 : minGroup);
@@ -180,6 +247,14 @@ class LostKnowledgeTest {
           .as("%s", question)
           .allMatch(count -> count <= (double) (good + rounding));
     }
+    assertThat(said.page())
+        .doesNotContain("data-statement=\"CLEAR\"")
+        .doesNotContainPattern("data-services=\"\\w+\" class=\"clear\"")
+        .doesNotContainPattern("data-(services|answer)=\"(exposed|unsupported)\"[^>]*><b>0\\b");
+    assertThat(
+            said.figures().findValues("services").stream()
+                .flatMap(each -> each.findValues("yes").stream()))
+        .noneMatch(count -> count.asInt(-1) == 0);
     assertThat(samples(said, "headline", "versions.affected\"")).doesNotContain(0.0);
     assertThat(samples(said, "headline", "versions.unsupported_with_components\""))
         .doesNotContain(0.0);

@@ -29,7 +29,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,6 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class Shop {
 
   static final LocalDate TODAY = LocalDate.of(2026, 11, 27);
+
+  static final LocalDate FUTURE = TODAY.plusMonths(1);
 
   private static final String MESSAGE =
       """
@@ -79,9 +84,26 @@ final class Shop {
   boolean isOwnFolderGiven = true;
   boolean isExportGivenForShop;
   boolean asksForOptIn;
-  boolean losesTheDayOfUses;
+
   boolean hasSchemaInTime = true;
   boolean hasSchemaAtLast = true;
+
+  /** The flaws that are reported only on {@link #damagedDay}. */
+  Predicate<Flaw> isLost = flaw -> false;
+
+  LocalDate damagedDay = TODAY.minusDays(1);
+
+  /** The day on which the services with a lost flaw report without it; null if they never do. */
+  @Nullable LocalDate cleanDay;
+
+  /** Whether that report comes from another node of the service. */
+  boolean hasSecondNode;
+
+  /** Whether each service has also reported without its flaw while the clock was a month ahead. */
+  boolean hasFutureDay;
+
+  /** Whether the outputs also have the rows of the tables that show single messages. */
+  boolean withMessageTables;
 
   private final Path folder;
 
@@ -113,10 +135,11 @@ final class Shop {
     var policy =
         new PublicationPolicy(threshold, null, Advisories.NONE, List.of(), false, minGroup == 1)
             .with(catalog);
+    var archive = new Archive(data, products);
     var figures =
-        new Archive(data, products)
-            .read(
-                TODAY, null, files -> new FiguresMaker(data, products, policy).make(files, TODAY));
+        archive.read(
+            TODAY, null, files -> new FiguresMaker(data, products, policy).make(files, TODAY));
+
     var tables =
         Exports.TABLES.stream()
             .map(
@@ -124,10 +147,17 @@ final class Shop {
                     "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
                         .formatted(table.name()))
             .collect(joining(" UNION ALL "));
-    var rows =
-        new Query(data.scratch(), products, files -> figures, threshold)
-            .answer(tables, Map.of(), TODAY)
-            .rows();
+    var query = new Query(data.scratch(), products, files -> figures, threshold);
+    var rows = new ArrayList<>(query.answer(tables, Map.of(), TODAY).rows());
+    if (withMessageTables) {
+      var sql =
+          """
+          SELECT json_object('table', 'nodes', 'day', day, 'version', version, 'active', active)::VARCHAR FROM nodes
+          UNION ALL SELECT json_object('table', 'shop', 'day', day, 'version', version)::VARCHAR FROM shop
+          """;
+      rows.addAll(archive.read(TODAY, null, files -> query.answer(sql, files, TODAY)).rows());
+    }
+
     var notices =
         NoticeDocuments.of(products, catalog, TODAY, warning -> {})
             .about("shop", List.of("netty", "tomcat"));
@@ -144,41 +174,57 @@ final class Shop {
   }
 
   private void store(List<Flaw> services, DataFolder data, Products products) throws Exception {
-    var day = TODAY.minusDays(1);
-    var intake = new LabeledMessages(products, day.atTime(12, 0).toInstant(ZoneOffset.UTC));
-    var messages = new ArrayList<StoredMessage>();
-    var damaged = new ArrayList<StoredMessage>();
-    for (var flaw : services) {
-      var message = (ObjectNode) json(MESSAGE);
-      message
-          .putObject("cluster")
-          .put("nodeId", "%08d-0000-8000-8000-000000000000".formatted(messages.size() + 1));
-      var service = flaw + "-" + messages.size();
-      if (losesTheDayOfUses && !flaw.feature().isEmpty()) {
-        messages.add(intake.read("shop", service, message.toString()));
-        flaw.change.accept(message);
-        damaged.add(intake.read("shop", service, message.toString()));
-        continue;
-      }
-      flaw.change.accept(message);
+    var days = new TreeMap<LocalDate, List<StoredMessage>>();
+    var yesterday = TODAY.minusDays(1);
+    var isDamaged = services.stream().anyMatch(isLost);
+    var usualDay = isDamaged && damagedDay.equals(yesterday) ? yesterday.minusDays(1) : yesterday;
+    for (var at = 0; at < services.size(); at++) {
+      var flaw = services.get(at);
+      var reports = new TreeMap<LocalDate, ObjectNode>();
+      var flawed = message(at);
+      flaw.change.accept(flawed);
       if (flaw != Flaw.NONE) {
-        censor.accept(message);
+        censor.accept(flawed);
       }
-      messages.add(intake.read("shop", service, message.toString()));
+      reports.put(isLost.test(flaw) ? damagedDay : usualDay, flawed);
+      if (isLost.test(flaw) && cleanDay != null) {
+        reports.put(cleanDay, message(hasSecondNode ? at + services.size() : at));
+      }
+      if (hasFutureDay) {
+        reports.put(FUTURE, message(at));
+      }
+      for (var report : reports.entrySet()) {
+        var noon = report.getKey().atTime(12, 0).toInstant(ZoneOffset.UTC);
+        days.computeIfAbsent(report.getKey(), none -> new ArrayList<>())
+            .add(
+                new LabeledMessages(products, noon)
+                    .read("shop", flaw + "-" + at, report.getValue().toString()));
+      }
     }
     try (var store = DayFiles.withoutExpiry(data, products)) {
-      if (!damaged.isEmpty()) {
-        store.store(day.minusDays(1), damaged);
+      for (var day : days.entrySet()) {
+        store.store(day.getKey(), day.getValue());
       }
-      store.store(day, messages);
     }
-    if (!damaged.isEmpty()) {
-      try (var files = Files.walk(folder.resolve("data"))) {
-        var name = day.minusDays(1).toString();
-        for (var file :
-            files.filter(each -> each.getFileName().toString().startsWith(name)).toList()) {
-          Files.write(file, new byte[20_000]);
-        }
+    if (isDamaged) {
+      damage(damagedDay);
+    }
+  }
+
+  private static ObjectNode message(int node) {
+    var message = (ObjectNode) json(MESSAGE);
+    message
+        .putObject("cluster")
+        .put("nodeId", "%08d-0000-8000-8000-000000000000".formatted(node + 1));
+    return message;
+  }
+
+  private void damage(LocalDate day) throws IOException {
+    try (var files = Files.walk(folder.resolve("data"))) {
+      var name = day.toString();
+      for (var file :
+          files.filter(each -> each.getFileName().toString().startsWith(name)).toList()) {
+        Files.write(file, new byte[20_000]);
       }
     }
   }

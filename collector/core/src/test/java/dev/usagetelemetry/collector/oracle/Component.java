@@ -10,16 +10,19 @@ enum Component {
   PATCHED_TOMCAT("tomcat", "10.1.40", false, ""),
   /** It may be either of the two before it. */
   MASKED_TOMCAT("tomcat", "10.1", false, ""),
-  /** It shares a vulnerability with old releases of the product. */
+  /** It shares a vulnerability with old releases of the product, and needs no dates. */
   EXPOSED_NETTY("netty", "4.1.50", false, "CVE-2026-2"),
-  /** No file says anything about it. */
+  /** No record is about it, and the list has dates only for another of its lines. */
   POOL("hikaricp", "5.0.1", false, "");
 
   /** The field that has a server's list of them. */
   static final String FIELD = "components";
 
   static final List<String> LINES =
-      List.of("tomcat 8.5 2016-03-17 2024-03-31", "tomcat 10.1 2022-09-23 2090-01-01");
+      List.of(
+          "tomcat 8.5 2016-03-17 2024-03-31",
+          "tomcat 10.1 2022-09-23 2090-01-01",
+          "hikaricp 6.0 2024-09-22 2090-01-01");
 
   /** For all products. The last record is a namesake's. */
   static final String EXPORT =

@@ -127,7 +127,7 @@ record Message(
   }
 
   boolean hasUndatedComponent() {
-    return components().stream().anyMatch(each -> !each.id.equals("tomcat"));
+    return components().contains(Component.POOL);
   }
 
   boolean hasEndedComponent() {

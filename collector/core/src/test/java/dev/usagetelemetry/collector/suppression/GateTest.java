@@ -20,6 +20,7 @@ import dev.usagetelemetry.collector.figures.chart.Export;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Point;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.fields.Total;
@@ -138,6 +139,29 @@ class GateTest {
         .doNotBelongToAnyOf(Row.class)
         .should()
         .accessTargetWhere(member(Figure.class, "number"))
+        .check(CLASSES);
+  }
+
+  @Test
+  void only_a_survey_decides_whether_nobody_may_be_said() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Survey.class, Proportion.class)
+        .should()
+        .accessTargetWhere(member(Proportion.class, "isNobody|asUnknown"))
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Partition.class)
+        .should()
+        .accessTargetWhere(member(Partition.class, "get"))
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .resideInAnyPackage(ROOT + ".page", ROOT + ".export", ROOT + ".alert", ROOT + ".query")
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Completeness.class, Gaps.class)
         .check(CLASSES);
   }
 

@@ -123,7 +123,7 @@ class ThresholdTest {
   @Test
   void rounded_groups_add_up_to_100_and_their_parts_to_them() {
     var groups = partition(510, 510, 0);
-    var parts = groups.divide(0, List.of(group(200), group(310)));
+    var parts = groups.divideYes(List.of(group(200), group(310)), Completeness.COMPLETE);
     assertThat(List.of(groups.get(0), groups.get(1), groups.get(2), parts.get(0), parts.get(1)))
         .map(each -> String.valueOf(each.percent()))
         .containsExactly("50", "50", "0", "19", "31");

@@ -60,7 +60,7 @@ class VersionChartsTest {
       var days = DaysInMemory.of(kafka, messages, DaySpan.until(DAY, 2));
       var reporters = Reporters.of(kafka, days, policy);
       var versions = new VersionCounts(reporters);
-      var stacks = new Stacks(kafka, reporters.active(), policy.threshold());
+      var stacks = new Stacks(reporters, BUILT_IN);
       now = new VersionCharts(versions, DAY).now();
       spread = new VersionCharts(versions, DAY).spread().orElseThrow();
       headlines = new ArrayList<>(new VersionHeadlines(versions, stacks, reporters).headlines());

@@ -1,22 +1,24 @@
 package dev.usagetelemetry.collector.figures.chart;
 
 import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Survey;
 
 /**
  * A share of the active installations that the first screen of the page states.
  *
+ * @param survey of the risk that the statement is about
  * @param among what is counted: "installations" or "nodes"
  * @param predicate what is true of them, without a verb, so that it fits one and many
  */
-public record Statement(Kind kind, Proportion share, String among, String predicate) {
+public record Statement(Kind kind, Survey survey, String among, String predicate) {
 
-  /**
-   * This statement for a product whose messages were not all seen: nobody at risk becomes unknown.
-   */
-  public Statement withoutNobody() {
-    return kind != Kind.UP_TO_DATE && share.isNobody()
-        ? new Statement(kind, share.asUnknown(), among, predicate)
-        : this;
+  /** Returns the group of the survey of which the predicate is true. */
+  public Proportion share() {
+    return switch (kind) {
+      case EXPOSED, UNSUPPORTED, LOSING_SUPPORT -> survey.yes();
+      case NOT_CHECKED, SUPPORT_UNKNOWN -> survey.unknown();
+      case UP_TO_DATE -> survey.no().inWholePercent();
+    };
   }
 
   /** What it is about, the most urgent first. */

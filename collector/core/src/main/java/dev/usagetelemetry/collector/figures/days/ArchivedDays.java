@@ -10,8 +10,6 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.Summaries;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -38,21 +36,13 @@ public final class ArchivedDays implements Days, AutoCloseable {
       Connection connection,
       DataFolder data,
       Product product,
-      NavigableMap<LocalDate, Path> files) {
+      NavigableMap<LocalDate, Path> files,
+      Gaps gaps) {
     this.packed = new PackedMessages(connection, product, files);
     this.files = files;
     this.summaries = new Summaries(data, product.id(), files);
     this.schema = product.history().fingerprint();
-    this.gaps = gaps(data, product, List.copyOf(files.values()));
-  }
-
-  /** The stored days of a product that are not among the files that can be read. */
-  public static List<LocalDate> gaps(DataFolder data, Product product, List<Path> read) {
-    try {
-      return data.gaps(product.id(), read);
-    } catch (IOException unlisted) {
-      throw new UncheckedIOException(unlisted);
-    }
+    this.gaps = gaps.days();
   }
 
   /** The view of these days, of which those before today are over. */

@@ -10,9 +10,13 @@ import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +36,20 @@ public record Components(@Nullable String keys, @Nullable String versions) {
   /** Only a fake message has more than 30 components. */
   private static final String OF_MAP = "nullif(array_to_string(%s(components)[1:30], chr(31)), '')";
 
-  /** The two columns, as SQL. */
-  public static String columns(Product product, Relation nodes) throws SQLException {
+  private static final String WEB_SERVER = "configuration.webServer";
+
+  /**
+   * The two columns, as SQL.
+   *
+   * @param lastGap the latest day that cannot be read. A node that has not reported after that day
+   *     gets the part {@link RunningVersion#UNREADABLE}
+   */
+  public static String columns(Product product, Relation nodes, Optional<LocalDate> lastGap)
+      throws SQLException {
     var present = nodes.columns();
     var keys = new ArrayList<String>();
     var versions = new ArrayList<String>();
+    var placeholders = new LinkedHashMap<RunningVersion, String>();
     if (present.contains(SchemaField.COMPONENTS)
         && product
             .field(SchemaField.COMPONENTS)
@@ -44,6 +57,7 @@ public record Components(@Nullable String keys, @Nullable String versions) {
             .isPresent()) {
       keys.add(OF_MAP.formatted("map_keys"));
       versions.add(OF_MAP.formatted("map_values"));
+      placeholders.put(RunningVersion.WITHHELD, areWithheld(product, present));
     }
     for (var library : product.libraries()) {
       var field = library.field();
@@ -61,14 +75,52 @@ public record Components(@Nullable String keys, @Nullable String versions) {
             : "list_has_any(%s, ['%s', '%s'])"
                 .formatted(
                     SchemaField.UNKNOWN, SchemaField.COMPONENTS, SchemaField.UNKNOWN_VERSION);
-    keys.add("if(%s, '%s', NULL)".formatted(hasLost, RunningVersion.LOST.id()));
-    versions.add("if(%s, '', NULL)".formatted(hasLost));
+    placeholders.put(RunningVersion.LOST, hasLost);
+    lastGap.ifPresent(
+        day -> placeholders.put(RunningVersion.UNREADABLE, "day <= DATE '%s'".formatted(day)));
+    placeholders.forEach(
+        (part, condition) -> {
+          keys.add("if(%s, '%s', NULL)".formatted(condition, part.id()));
+          versions.add("if(%s, '', NULL)".formatted(condition));
+        });
+
     return "concat_ws(chr(31), %s), concat_ws(chr(31), %s)"
         .formatted(String.join(", ", keys), String.join(", ", versions));
   }
 
-  /** In the order of their ids. A library that the node is known to lack is missing. */
-  public List<RunningVersion> all() {
+  /**
+   * Returns SQL for whether a policy has withheld the section {@code components}. An agent also
+   * omits that section if it is empty, so there must be a further sign: the message lacks a section
+   * that every agent sends, or it names an embedded web server.
+   */
+  private static String areWithheld(Product product, Set<String> columns) {
+    var signs = new ArrayList<>(List.of("false"));
+    for (var section : List.of("uptime", "environment")) {
+      var absent =
+          product.fields().stream()
+              .filter(field -> field.path().get(0).equals(section))
+              .map(SchemaField::column)
+              .filter(columns::contains)
+              .map(column -> DuckDb.quoteIdentifier(column) + " IS NULL")
+              .toList();
+      if (!absent.isEmpty()) {
+        signs.add(String.join(" AND ", absent));
+      }
+    }
+    if (product.profile().orElse(product.id()).equals("spring-boot")
+        && columns.contains(WEB_SERVER)) {
+      signs.add(DuckDb.quoteIdentifier(WEB_SERVER) + "::VARCHAR <> 'Other'");
+    }
+    return "coalesce(cardinality(components), 0) = 0 AND (%s)"
+        .formatted(String.join(" OR ", signs));
+  }
+
+  /**
+   * Returns the parts inside a product, in the order of their ids. A library that the node is known
+   * to lack is missing. The libraries of a component have no version, since no message has them.
+   */
+  public List<RunningVersion> all(String product, Products products) {
+
     if (keys == null || versions == null || keys.isEmpty()) {
       return List.of();
     }
@@ -77,14 +129,20 @@ public record Components(@Nullable String keys, @Nullable String versions) {
     return IntStream.range(0, Math.min(names.length, values.length))
         .filter(at -> !values[at].equals(SchemaField.NONE))
         .mapToObj(at -> new RunningVersion(Products.idOfComponent(names[at]), values[at]))
+        .flatMap(
+            part ->
+                Stream.concat(
+                    Stream.of(part),
+                    products.unreportedLibraries(part.id(), product).stream()
+                        .map(library -> new RunningVersion(library.id(), ""))))
         .distinct()
         .sorted(Comparator.comparing(RunningVersion::id).thenComparing(RunningVersion::version))
         .toList();
   }
 
   /** All parts of a node: its product, and then these. */
-  public List<RunningVersion> inside(String product, @Nullable String version) {
+  public List<RunningVersion> inside(String product, @Nullable String version, Products products) {
     var own = new RunningVersion(product, requireNonNullElse(version, ""));
-    return Stream.concat(Stream.of(own), all().stream()).toList();
+    return Stream.concat(Stream.of(own), all(product, products).stream()).toList();
   }
 }

@@ -1,9 +1,11 @@
 package dev.usagetelemetry.collector.figures.deprecations;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +52,7 @@ public record DeprecatedFeature(
    * @param fewerThan in place of too few {@code users}
    * @param percentAtMost if {@code percent} is the lower end of a range
    * @param notReporting those whose messages lack the field; null if they or the others are too few
+   * @param survey the source of these numbers, for the page; null if {@code reporting} is
    */
   public record Week(
       LocalDate since,
@@ -59,7 +62,8 @@ public record DeprecatedFeature(
       @Nullable Figure fewerThan,
       @Nullable Figure percent,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
-      @Nullable Figure notReporting) {}
+      @Nullable Figure notReporting,
+      @JsonIgnore @Nullable Survey survey) {}
 
   /** How far a {@link Window} reaches back. */
   public enum Reach {

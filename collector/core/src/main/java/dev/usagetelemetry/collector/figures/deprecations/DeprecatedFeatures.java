@@ -100,23 +100,23 @@ public final class DeprecatedFeatures {
 
   private Window window(int at, Reach reach) {
     var span = days.lately(reach.days());
-    var share = shares.of(at, span);
+    var survey = shares.of(at, span);
     var countsUses = deprecations.get(at).fields().get(0).meaning() == SchemaField.Meaning.USES;
     return new Window(
         reach,
         use(at, span),
         users.isLowerBound(at, span) ? Bound.LOWER : Bound.EXACT,
-        share == null ? null : threshold.roundedPartOf(share, users.shortLived(at, span)),
-        countsUses && share != null
+        survey == null ? null : threshold.roundedPartOf(survey.yes(), users.shortLived(at, span)),
+        countsUses && survey != null
             ? history.timeCounted(at, days.span().last(reach.days()))
             : null);
   }
 
   private Week use(int at, DaySpan span) {
     var counted = users.of(at, span);
-    var share = shares.of(at, span);
+    var survey = shares.of(at, span);
     var others = threshold.rounded(counted.silent());
-    if (share == null) {
+    if (survey == null) {
       // Beside a total that a reader knows, the others would tell of the few who report.
       return new Week(
           span.from(),
@@ -126,8 +126,10 @@ public final class DeprecatedFeatures {
           null,
           null,
           null,
-          counted.isReported() ? null : threshold.count(counted.silent()));
+          counted.isReported() ? null : threshold.count(counted.silent()),
+          null);
     }
+    var share = survey.yes();
     return new Week(
         span.from(),
         span.to(),
@@ -136,6 +138,7 @@ public final class DeprecatedFeatures {
         share.fewerThan(),
         share.percent(),
         share.percentAtMost(),
-        others);
+        others,
+        survey);
   }
 }

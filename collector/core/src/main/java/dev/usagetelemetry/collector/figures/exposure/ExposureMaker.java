@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.Findings;
+import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Headline;
@@ -15,18 +16,21 @@ import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Partition;
+import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Survey;
+import dev.usagetelemetry.collector.suppression.Ternary;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -69,22 +73,24 @@ public final class ExposureMaker {
   private final Threshold threshold;
   private final Among among;
 
-  /** The positions of the stacks. */
-  private final Map<Verdict, BitSet> byState = new EnumMap<>(Verdict.class);
+  private final Completeness completeness;
 
-  private final Map<Severity, BitSet> bySeverity = new EnumMap<>(Severity.class);
+  /** The positions of the stacks, by the severity of their worst advisory. */
+  private final NavigableMap<Severity, BitSet> bySeverity = new TreeMap<>();
 
-  private boolean isAllChecked;
+  private final Partition states;
+  private final Survey survey;
 
   private ExposureMaker(Stacks stacks, Map<String, Part> parts, Reporters reporters) {
     this.stacks = stacks;
     this.parts = parts;
     this.threshold = reporters.threshold();
     this.among = reporters.active().among();
-    this.isAllChecked = !reporters.lacksSome();
-    Stream.of(Verdict.values()).forEach(state -> byState.put(state, new BitSet()));
+    this.completeness = reporters.completeness();
     Stream.of(Severity.values()).forEach(severity -> bySeverity.put(severity, new BitSet()));
     IntStream.range(0, stacks.all().size()).forEach(this::classify);
+    this.states = stacks.partition(among, this::isAffected);
+    this.survey = states.survey(completeness);
   }
 
   /** Empty if no advisories were given at all. */
@@ -111,48 +117,49 @@ public final class ExposureMaker {
     return Optional.of(new ExposureMaker(stacks, parts, reporters));
   }
 
+  private Findings findingsOf(RunningVersion part) {
+    return requireNonNull(parts.get(part.id())).findings;
+  }
+
+  private Ternary isAffected(Stacks.Stack stack) {
+    return stack.parts().stream()
+        .map(part -> findingsOf(part).verdict(part.version()).isAffected())
+        .reduce(Ternary.NO, Ternary::or);
+  }
+
   private void classify(int stack) {
-    var state = Verdict.UNAFFECTED;
-    var severities = EnumSet.noneOf(Severity.class);
-    for (var part : stacks.all().get(stack).parts()) {
-      var findings = requireNonNull(parts.get(part.id())).findings;
-      var verdict = findings.verdict(part.version());
-      state = state.and(verdict);
-      isAllChecked &= verdict != Verdict.UNKNOWN;
-      findings.worst(part.version()).ifPresent(severities::add);
-    }
-    requireNonNull(byState.get(state)).set(stack);
-    severities.stream().findFirst().map(bySeverity::get).ifPresent(group -> group.set(stack));
+    stacks.all().get(stack).parts().stream()
+        .flatMap(part -> findingsOf(part).worst(part.version()).stream())
+        .min(Comparator.naturalOrder())
+        .map(bySeverity::get)
+        .ifPresent(group -> group.set(stack));
   }
 
   /** The exposure in nodes, for all products together. */
-  public Risk nodes() {
-    return new Risk(threshold.partition(stacks.worstFirst(Among.NODES, states())));
-  }
-
-  /** In the order of a {@link Risk}. */
-  private List<BitSet> states() {
-    return Stream.of(Verdict.AFFECTED, Verdict.UNKNOWN, Verdict.UNAFFECTED)
-        .map(state -> requireNonNull(byState.get(state)))
-        .toList();
+  public Survey nodes() {
+    return stacks.survey(Among.NODES, this::isAffected);
   }
 
   public Exposure exposure() {
-    var stacksByState = states();
+    var stacksByState = stacks.byAnswer(this::isAffected);
     var stacksBySeverity = List.copyOf(bySeverity.values());
-    var states = threshold.partition(stacks.worstFirst(among, stacksByState));
-    var severities = states.divide(Risk.YES, stacks.worstFirst(among, stacksBySeverity));
+    // An unchecked part may have a worse advisory than the known ones of its stack.
+    var hasUncheckedPart = parts.values().stream().anyMatch(part -> !part.stacks(false).isEmpty());
+    var severities =
+        states.divideYes(
+            stacks.worstFirst(among, stacksBySeverity), completeness.unless(hasUncheckedPart));
     var groups = new ArrayList<Group>();
-    groups.add(group(Verdict.AFFECTED, null, states, stacksByState, Risk.YES));
-    for (var severity : Severity.values()) {
-      groups.add(
-          group(Verdict.AFFECTED, severity, severities, stacksBySeverity, groups.size() - 1));
+    groups.add(group(Verdict.AFFECTED, survey.yes(), stacksByState));
+    var shares = severities.iterator();
+    for (var severity : bySeverity.keySet()) {
+      groups.add(group(Verdict.AFFECTED, severity, shares.next(), bySeverity, severity));
     }
-    groups.add(group(Verdict.UNAFFECTED, null, states, stacksByState, Risk.NO));
-    groups.add(group(Verdict.UNKNOWN, null, states, stacksByState, Risk.UNKNOWN));
+    groups.add(group(Verdict.UNAFFECTED, survey.no(), stacksByState));
+    groups.add(group(Verdict.UNKNOWN, survey.unknown(), stacksByState));
+
     var listed =
         hitsById().stream()
-            .flatMap(hits -> row(hits, states, severities).stream())
+            .flatMap(hits -> row(hits, severities).stream())
             .limit(Exposure.MOST_LISTED)
             .toList();
     return new Exposure(among.word(), List.copyOf(groups), listed, names(true), names(false));
@@ -185,8 +192,8 @@ public final class ExposureMaker {
 
   /** None if nobody is affected: that may be only because no version is known. */
   public Optional<Headline> headline() {
-    return Optional.of(threshold.partition(stacks.worstFirst(among, states())).get(Risk.YES))
-        .filter(share -> !share.isNobody())
+    return Optional.of(survey.yes())
+        .filter(Proportion::isSomebody)
         .map(
             share ->
                 Headline.of(
@@ -194,33 +201,31 @@ public final class ExposureMaker {
   }
 
   public List<Statement> statements() {
-    var states = threshold.partition(stacks.worstFirst(among, states()));
     return List.of(
-        new Statement(
-            Statement.Kind.EXPOSED,
-            states.get(Risk.YES),
-            among.word(),
-            "with a known vulnerability"),
+        new Statement(Statement.Kind.EXPOSED, survey, among.word(), "with a known vulnerability"),
         new Statement(
             Statement.Kind.NOT_CHECKED,
-            states.get(Risk.UNKNOWN),
+            survey,
             among.word(),
             "not fully checked for vulnerabilities"));
   }
 
   private Group group(
+      Verdict state, Proportion share, NavigableMap<Ternary, BitSet> stacksByState) {
+    return group(state, null, share, stacksByState, state.isAffected());
+  }
+
+  /** Describes the group of {@code key}, which has nobody who is also in a worse group. */
+  private <K> Group group(
       Verdict state,
       @Nullable Severity severity,
-      Partition groups,
-      List<BitSet> worstFirst,
-      int place) {
-    var counted = groups.get(place);
-    var share =
-        state == Verdict.AFFECTED && counted.isNobody() && !isAllChecked
-            ? counted.asUnknown()
-            : counted;
+      Proportion share,
+      NavigableMap<K, BitSet> worstFirst,
+      K key) {
+    var own = requireNonNull(worstFirst.get(key));
     var worse = new BitSet();
-    worstFirst.subList(0, place).forEach(worse::or);
+    worstFirst.headMap(key).values().forEach(worse::or);
+
     return new Group(
         state,
         severity,
@@ -228,14 +233,14 @@ public final class ExposureMaker {
         share.percent(),
         share.percentAtMost(),
         share.fewerThan(),
-        threshold.roundedPartOf(share, stacks.shortLived(among, worstFirst.get(place), worse)));
+        threshold.roundedPartOf(share, stacks.shortLived(among, own, worse)));
   }
 
   /**
    * To list an advisory with a hidden count would tell that somebody runs one of its versions. So
    * would the name of a component in which it affects only a few.
    */
-  private Optional<OfAdvisory> row(List<Hit> hits, Partition states, Partition severities) {
+  private Optional<OfAdvisory> row(List<Hit> hits, List<Proportion> severities) {
     var some = new BitSet();
     var shown = new ArrayList<Hit>();
     for (var hit : hits) {
@@ -251,7 +256,7 @@ public final class ExposureMaker {
     var share =
         worstGroup.filter(some::equals).isPresent()
             ? severities.get(List.copyOf(bySeverity.values()).indexOf(some))
-            : states.within(Risk.YES, stacks.group(among, some));
+            : states.withinYes(stacks.group(among, some));
     var count = share.count();
     var percent = share.percent();
     if (shown.isEmpty() || count == null || percent == null) {

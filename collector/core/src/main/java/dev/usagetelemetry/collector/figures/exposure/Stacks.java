@@ -4,14 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.Components;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
-import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Partition;
 import dev.usagetelemetry.collector.suppression.Partition.Group;
+import dev.usagetelemetry.collector.suppression.Survey;
+import dev.usagetelemetry.collector.suppression.Ternary;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -22,7 +26,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,23 +77,24 @@ public final class Stacks {
 
   private final String product;
   private final Threshold threshold;
+  private final Completeness completeness;
   private final List<Stack> all = new ArrayList<>();
   private final Map<Mix, List<Member>> mixes = new LinkedHashMap<>();
 
   /** The stacks in each bar of the chart of versions, and what the bar shows in each unit. */
   private final Map<BitSet, Map<Among, Figure>> bars = new HashMap<>();
 
-  public Stacks(Product product, ActiveInstallations active, Threshold threshold)
-      throws SQLException {
-    this.product = product.id();
-    this.threshold = threshold;
-    var nodes = active.withAllShortLived();
+  public Stacks(Reporters reporters, Products products) throws SQLException {
+    this.product = reporters.product().id();
+    this.threshold = reporters.threshold();
+    this.completeness = reporters.completeness();
+    var nodes = reporters.active().withAllShortLived();
+    var columns = Components.columns(reporters.product(), nodes, reporters.lastGap());
+
     var places = new HashMap<Stack, Integer>();
-    for (var row :
-        Records.of(
-            Running.class,
-            nodes.derive(SQL.formatted(Components.columns(product, nodes), nodes)))) {
-      var stack = new Stack(row.version(), row.components().inside(product.id(), row.version()));
+    for (var row : Records.of(Running.class, nodes.derive(SQL.formatted(columns, nodes)))) {
+      var stack =
+          new Stack(row.version(), row.components().inside(product, row.version(), products));
       if (places.putIfAbsent(stack, all.size()) == null) {
         all.add(stack);
       }
@@ -123,10 +130,23 @@ public final class Stacks {
     return some;
   }
 
-  /** Those that have any of some stacks, and all others. */
-  public Partition any(Among among, Predicate<Stack> condition) {
-    return threshold.partition(
-        worstFirst(among, List.of(where(condition), where(condition.negate()))));
+  /** Asks a question of each stack. An installation gives the worst answer of its stacks. */
+  public Survey survey(Among among, Function<Stack, Ternary> question) {
+    return partition(among, question).survey(completeness);
+  }
+
+  Partition partition(Among among, Function<Stack, Ternary> question) {
+    return threshold.partition(worstFirst(among, List.copyOf(byAnswer(question).values())));
+  }
+
+  /** Returns the places of the stacks that give each answer, the worst answer first. */
+  NavigableMap<Ternary, BitSet> byAnswer(Function<Stack, Ternary> question) {
+    var places = new TreeMap<Ternary, BitSet>();
+    Stream.of(Ternary.values()).forEach(answer -> places.put(answer, new BitSet()));
+    for (var at = 0; at < all.size(); at++) {
+      requireNonNull(places.get(question.apply(all.get(at)))).set(at);
+    }
+    return places;
   }
 
   /**

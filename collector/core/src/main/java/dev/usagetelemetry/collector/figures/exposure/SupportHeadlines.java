@@ -11,14 +11,12 @@ import dev.usagetelemetry.collector.figures.exposure.Stacks.Stack;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.release.Support;
-import dev.usagetelemetry.collector.suppression.Partition;
+import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** How many active installations run a version, or a component, without support. */
 public final class SupportHeadlines {
@@ -45,17 +43,16 @@ public final class SupportHeadlines {
   /** Empty if no version is known to be without support, now or soon. */
   public Optional<Headline> own() {
     var threshold = policy.threshold();
-    var now = partition(among, stack -> own(stack, day));
-    var ended = now.get(Risk.YES).inWholePercent();
-    var unknown = now.get(Risk.UNKNOWN).inWholePercent();
-    var soon =
-        partition(among, stack -> own(stack, day.plusDays(SOON))).get(Risk.YES).inWholePercent();
-    if (soon.isNobody()) {
+    var now = ownSurvey(day);
+    var ended = now.yes().inWholePercent();
+    var unknown = now.unknown().inWholePercent();
+    var soon = ownSurvey(day.plusDays(SOON)).yes().inWholePercent();
+    if (!soon.isSomebody()) {
       return Optional.empty();
     }
-    var doubt = unknown.isNobody() ? "" : ". Support is unknown for " + Words.share(unknown);
-    if (ended.isNobody() && !unknown.isNobody()) {
-      // 0% would also be said of those of whom nothing is known.
+    var doubt = unknown.isSomebody() ? ". Support is unknown for " + Words.share(unknown) : "";
+    if (ended.isUnknown()) {
+
       return Optional.of(
           Headline.of(
               "versions.ending",
@@ -82,20 +79,16 @@ public final class SupportHeadlines {
 
   /** The support of all parts together. */
   public List<Statement> statements() {
-    var now = partition(among, stack -> whole(stack, day));
-    var soon = partition(among, stack -> whole(stack, day.plusDays(SOON)));
+    var now = wholeSurvey(among, day);
+    var soon = wholeSurvey(among, day.plusDays(SOON));
     return List.of(
-        new Statement(Kind.UNSUPPORTED, now.get(Risk.YES), among.word(), "out of support"),
+        new Statement(Kind.UNSUPPORTED, now, among.word(), "out of support"),
         new Statement(
             Kind.LOSING_SUPPORT,
-            soon.get(Risk.YES),
+            soon,
             among.word(),
             "out of support within %s days".formatted(SOON)),
-        new Statement(
-            Kind.SUPPORT_UNKNOWN,
-            now.get(Risk.UNKNOWN),
-            among.word(),
-            "with an unknown end of support"));
+        new Statement(Kind.SUPPORT_UNKNOWN, now, among.word(), "with an unknown end of support"));
   }
 
   /** Empty if no component has lost its support before the product around it. */
@@ -108,7 +101,7 @@ public final class SupportHeadlines {
     return Optional.of(
         Headline.of(
             WITH_COMPONENTS,
-            partition(among, this::whole).get(Risk.YES),
+            wholeSurvey(among, day).yes(),
             among,
             "run a version or a component without support"));
   }
@@ -116,18 +109,18 @@ public final class SupportHeadlines {
   /**
    * The support of all parts in nodes, for all products together; empty if the product's tells it.
    */
-  public Optional<Risk> nodes() {
+  public Optional<Survey> nodes() {
     return stacks.all().stream().allMatch(stack -> whole(stack) == own(stack, day))
         ? Optional.empty()
-        : Optional.of(new Risk(partition(Among.NODES, this::whole)));
+        : Optional.of(wholeSurvey(Among.NODES, day));
   }
 
-  private Partition partition(Among unit, Function<Stack, Support> support) {
-    var groups =
-        Stream.of(Support.ENDED, Support.UNKNOWN, Support.SUPPORTED)
-            .map(each -> stacks.where(stack -> support.apply(stack) == each))
-            .toList();
-    return policy.threshold().partition(stacks.worstFirst(unit, groups));
+  private Survey ownSurvey(LocalDate on) {
+    return stacks.survey(among, stack -> own(stack, on).hasEnded());
+  }
+
+  private Survey wholeSurvey(Among unit, LocalDate on) {
+    return stacks.survey(unit, stack -> whole(stack, on).hasEnded());
   }
 
   private Support own(Stack stack, LocalDate on) {
@@ -139,8 +132,6 @@ public final class SupportHeadlines {
   }
 
   private Support whole(Stack stack, LocalDate on) {
-    return stack.parts().stream()
-        .map(part -> policy.release(part.id(), part.version()).supportOn(on))
-        .reduce(Support.SUPPORTED, Support::and);
+    return policy.catalog().supportOf(stack.parts(), on);
   }
 }

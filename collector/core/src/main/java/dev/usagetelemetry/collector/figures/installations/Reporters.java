@@ -4,10 +4,14 @@ import dev.usagetelemetry.collector.estimate.Population;
 import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Optional;
 
 /** Who has reported for a product: what each question about it begins with. */
 public record Reporters(
@@ -37,9 +41,19 @@ public record Reporters(
         policy);
   }
 
-  /** Whether an active installation may be missing, since a day of the week cannot be read. */
-  public boolean lacksSome() {
-    return messages.hasGap(active.week());
+  /** Returns whether all stored messages of a span were read. */
+  public Completeness completeness(DaySpan days) {
+    return Completeness.COMPLETE.unless(messages.lastGap(days).isPresent());
+  }
+
+  /** Returns whether all stored messages that can make an installation active were read. */
+  public Completeness completeness() {
+    return completeness(active.week());
+  }
+
+  /** Returns the latest unreadable day on which an active node may have reported. */
+  public Optional<LocalDate> lastGap() {
+    return messages.lastGap(active.week());
   }
 
   public Threshold threshold() {

@@ -43,8 +43,8 @@ public final class FleetRow {
 
     var counts = Records.one(Counts.class, nodes, COUNTS);
     var versions = versions(census, threshold);
-    var insecure = answers.to(Question.INSECURE, List.of(census), census.day());
-    var unsupported = answers.to(Question.UNSUPPORTED, List.of(census), days.present());
+    var insecure = answers.to(Question.INSECURE, census, census.day());
+    var unsupported = answers.to(Question.UNSUPPORTED, census, days.present());
     return Row.named(census.product().name())
         .with(threshold.count(counts.nodes()))
         .with(threshold.nonZeroCount(versions.size()))
@@ -53,12 +53,12 @@ public final class FleetRow {
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(null))
-        .with(insecure.yes())
+        .with(insecure.yes().count())
         .with(counts.withUptime() == 0 ? null : threshold.countOrZero(counts.unrestarted()))
         .with(silent(census.product(), days, threshold))
-        .with(insecure.unknown())
-        .with(unsupported.yes())
-        .with(unsupported.unknown())
+        .with(insecure.unknown().count())
+        .with(unsupported.yes().count())
+        .with(unsupported.unknown().count())
         .withDate(census.day());
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -54,8 +55,8 @@ public record Inventory(
   }
 
   /**
-   * Nodes by their answer. {@code yes} and {@code no} are zero only if no node is unknown, and
-   * otherwise null in its place.
+   * Nodes by their answer. {@code yes} and {@code no} are null in place of zero if any node is
+   * unknown, and all three are if a stored day of the week cannot be read.
    *
    * @param fewerThan in place of {@code yes}, if there are some, but too few in each product
    */
@@ -63,8 +64,18 @@ public record Inventory(
       Question question,
       @Nullable Figure yes,
       @Nullable Figure no,
-      Figure unknown,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure fewerThan) {}
+      @Nullable Figure unknown,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure fewerThan) {
+
+    static Answer of(Question question, Survey survey) {
+      return new Answer(
+          question,
+          survey.yes().count(),
+          survey.negated().yes().count(),
+          survey.unknown().count(),
+          survey.yes().fewerThan());
+    }
+  }
 
   /**
    * The nodes that run a version on one release of Java.

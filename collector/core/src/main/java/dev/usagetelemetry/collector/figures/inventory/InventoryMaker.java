@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.figures.inventory;
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNRECOGNIZED;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
+import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
@@ -12,7 +13,9 @@ import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,9 +56,10 @@ public final class InventoryMaker {
   /**
    * Leaves out a product without an active installation, and takes in one that has begun today.
    *
+   * @param gaps of all products
    * @return null if there is no product
    */
-  public @Nullable Inventory make(List<Census> all, LocalDate today) {
+  public @Nullable Inventory make(List<Census> all, LocalDate today, Gaps gaps) {
     var day =
         all.stream()
             .map(Census::day)
@@ -77,12 +81,24 @@ public final class InventoryMaker {
         day,
         nodes(current.stream()),
         unrecognized.isZero() ? null : unrecognized,
-        Stream.of(Question.values())
-            .map(question -> answers.to(question, current, present))
-            .filter(answer -> answer.yes() != null || !answer.unknown().isZero())
-            .toList(),
+        answers(current, present, gaps.completenessSince(day.minusDays(Messages.ACTIVE_DAYS - 1L))),
         current.stream().flatMap(census -> items(census, present)).sorted(ORDER).toList(),
         java(current, present));
+  }
+
+  /** Leaves out the questions that were asked of no node. */
+  private List<Inventory.Answer> answers(
+      List<Census> all, LocalDate day, Completeness completeness) {
+    var asked = new ArrayList<Inventory.Answer>();
+    for (var question : Question.values()) {
+      var survey =
+          Survey.sum(
+              all.stream().map(census -> answers.to(question, census, day)).toList(), completeness);
+      if (!survey.isEmpty()) {
+        asked.add(Inventory.Answer.of(question, survey));
+      }
+    }
+    return asked;
   }
 
   private Figure nodes(Stream<Census> some) {
@@ -105,16 +121,18 @@ public final class InventoryMaker {
           .distinct()
           .forEach(place -> places.computeIfAbsent(place, none -> new ArrayList<>()).add(alike));
     }
-    return places.entrySet().stream().map(each -> item(each.getKey(), each.getValue(), day));
+    return places.entrySet().stream()
+        .map(each -> item(census, each.getKey(), each.getValue(), day));
   }
 
   private String shownVersion(RunningVersion part) {
     return part.hasVersion() ? policy.shownVersion(part.id(), part.version()) : Inventory.UNKNOWN;
   }
 
-  private Item item(Place place, List<Alike> nodes, LocalDate day) {
+  private Item item(Census census, Place place, List<Alike> nodes, LocalDate day) {
     var hidesNothing = policy.threshold().hidesNothing();
-    var security = hidesNothing && place.inside() == null ? answers.insecure(nodes) : null;
+    var security =
+        hidesNothing && place.inside() == null ? census.survey(nodes, Alike::insecure) : null;
     var release = policy.release(place.product(), place.version());
     return new Item(
         Library.shortId(place.product()),
@@ -123,8 +141,8 @@ public final class InventoryMaker {
         place.version(),
         hidesNothing ? place.java() : null,
         total(nodes),
-        security == null ? null : security.yes(),
-        security == null ? null : security.unknown(),
+        security == null ? null : security.yes().count(),
+        security == null ? null : security.unknown().count(),
         release.supportOn(day),
         release.supportEnds());
   }

@@ -2,14 +2,16 @@ package dev.usagetelemetry.collector.figures.losses;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.DailyNodes;
+import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.losses.Note.Cause;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.RefusedCounts;
 import dev.usagetelemetry.collector.suppression.Headcount;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -28,17 +30,26 @@ public final class DayNotes {
 
   private DayNotes() {}
 
-  /**
-   * Names the days that cannot be read.
-   *
-   * @param read its files that can
-   */
-  public static Optional<Note> damaged(Product product, DataFolder data, List<Path> read) {
+  /** Names the days that cannot be read. */
+  public static Optional<Note> damaged(Product product, Gaps gaps) {
     return note(
         product,
         Cause.DAMAGED_DAYS,
-        ArchivedDays.gaps(data, product, read),
+        gaps.days(),
         "The figures of %s have a gap: stored messages of %s cannot be read.");
+  }
+
+  /** Names the stored days after today, for all products together. */
+  public static Optional<Note> future(DataFolder data, LocalDate today) {
+    try {
+      var words =
+          "The messages that are stored under %s are left out, since today is %s. The collector's clock was wrong when they arrived, or is wrong now.";
+      return Optional.of(data.daysAfter(today))
+          .filter(days -> !days.isEmpty())
+          .map(days -> new Note("", "", Cause.FUTURE_DAYS, words.formatted(named(days), today)));
+    } catch (IOException unlisted) {
+      throw new UncheckedIOException(unlisted);
+    }
   }
 
   /**
@@ -72,14 +83,17 @@ public final class DayNotes {
 
   private static Optional<Note> note(
       Product product, Cause cause, List<LocalDate> days, String words) {
-    var named =
-        days.stream()
-            .sorted(Comparator.reverseOrder())
-            .limit(MOST_NAMED)
-            .map(LocalDate::toString)
-            .collect(joining(", ", "", days.size() > MOST_NAMED ? " and earlier days" : ""));
     return days.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Note(product.id(), "", cause, words.formatted(product.name(), named)));
+        : Optional.of(
+            new Note(product.id(), "", cause, words.formatted(product.name(), named(days))));
+  }
+
+  private static String named(List<LocalDate> days) {
+    return days.stream()
+        .sorted(Comparator.reverseOrder())
+        .limit(MOST_NAMED)
+        .map(LocalDate::toString)
+        .collect(joining(", ", "", days.size() > MOST_NAMED ? " and earlier days" : ""));
   }
 }

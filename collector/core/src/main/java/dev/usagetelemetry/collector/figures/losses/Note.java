@@ -10,6 +10,8 @@ public record Note(String product, String field, Cause cause, String words) {
   /** For programs. */
   public enum Cause {
     DAMAGED_DAYS,
+    /** Messages are stored under a day after today, and count for nothing. */
+    FUTURE_DAYS,
     /** The advisories or the ends of support have not been downloaded for too long. */
     STALE_DOWNLOAD,
     REFUSED_MESSAGES,

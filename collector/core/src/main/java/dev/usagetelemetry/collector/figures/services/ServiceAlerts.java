@@ -7,8 +7,9 @@ import dev.usagetelemetry.collector.figures.chart.Labels;
 import dev.usagetelemetry.collector.figures.chart.Metric;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -40,17 +41,13 @@ final class ServiceAlerts {
           .thenComparing(Advisory.LATEST_FIRST)
           .thenComparing(Advisory.MOST_SEVERE_FIRST);
 
-  /**
-   * An advisory of a service.
-   *
-   * @param rank its place among those of that service
-   */
-  private record Finding(Labels service, Advisory advisory, int rank) {}
+  /** The advisories of one service that have no series yet, the most urgent first. */
+  private record Pending(Labels service, Iterator<Advisory> advisories) {}
 
   private ServiceAlerts() {}
 
   static void add(Services services, Threshold threshold, Export to) {
-    var findings = new ArrayList<Finding>();
+    var queue = new ArrayDeque<Pending>();
     for (var service : services.list()) {
       var of = Labels.of("service", ServicesExport.nameOf(service));
       to.add(SUPPORT, threshold.count(1), of.and("support", service.risk().support().word()));
@@ -62,15 +59,18 @@ final class ServiceAlerts {
           .map(Services.Stack::lastReport)
           .max(Comparator.naturalOrder())
           .ifPresent(last -> to.add(LAST_REPORT, threshold.time(last), of));
-      var rank = 0;
-      for (var advisory : advisories(service)) {
-        findings.add(new Finding(of, advisory, rank++));
+      queue.add(new Pending(of, advisories(service).iterator()));
+    }
+    // The services take turns, so that each one keeps its most urgent advisories within the limit.
+    var room = MOST_ADVISORIES;
+    while (room > 0 && !queue.isEmpty()) {
+      var next = queue.remove();
+      if (next.advisories().hasNext()) {
+        to.add(ADVISORY, threshold.count(1), labels(next.service(), next.advisories().next()));
+        room--;
+        queue.add(next);
       }
     }
-    findings.stream()
-        .sorted(Comparator.comparingInt(Finding::rank))
-        .limit(MOST_ADVISORIES)
-        .forEach(each -> to.add(ADVISORY, threshold.count(1), labels(each)));
   }
 
   private static List<Advisory> advisories(Services.Service service) {
@@ -82,10 +82,7 @@ final class ServiceAlerts {
     return List.copyOf(byId.values());
   }
 
-  private static Labels labels(Finding finding) {
-    return finding
-        .service()
-        .and("advisory", finding.advisory().id())
-        .and("severity", finding.advisory().severity().word());
+  private static Labels labels(Labels service, Advisory advisory) {
+    return service.and("advisory", advisory.id()).and("severity", advisory.severity().word());
   }
 }

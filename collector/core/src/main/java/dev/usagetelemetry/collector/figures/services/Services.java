@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.figures.services;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -8,6 +10,7 @@ import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -31,8 +34,21 @@ public record Services(
     Figure unlabeled,
     List<Service> list,
     Figure unlisted) {
-  /** Services by their answer. {@code yes} is null in place of zero if some are unknown. */
-  public record Answer(@Nullable Figure yes, Figure no, Figure unknown) {}
+  /**
+   * Services by their answer. {@code yes} is null in place of zero if some are unknown. If messages
+   * of the week are missing, {@code unknown} is null in place of zero too.
+   */
+  public record Answer(
+      @Nullable Figure yes, Figure no, @Nullable Figure unknown, @JsonIgnore Survey survey) {
+
+    static Answer of(Survey survey) {
+      return new Answer(
+          survey.yes().count(),
+          requireNonNull(survey.no().count()),
+          survey.unknown().count(),
+          survey);
+    }
+  }
 
   /**
    * A service, or all nodes without a label.
@@ -47,6 +63,7 @@ public record Services(
    *
    * @param components with the libraries
    * @param unreported the parts of which their messages say nothing, for the page
+   * @param undated the parts that make its support unknown, for the page
    * @param findings the most severe first, for the page and the metrics
    */
   @JsonPropertyOrder({"product", "components", "java", "risk", "advisoryIds", "lastDay"})
@@ -56,6 +73,7 @@ public record Services(
       Part java,
       Risk risk,
       @JsonIgnore List<Part> unreported,
+      @JsonIgnore List<Part> undated,
       @JsonIgnore List<Advisory> findings,
       @JsonIgnore Instant lastReport) {
 
@@ -90,7 +108,7 @@ public record Services(
    *
    * @param advisories how many affect any of them; null in place of zero if any was not checked
    * @param worst the id of the most severe one
-   * @param support ended if that of any part has, and supported only if all are
+   * @param support ended if that of any part has, and supported only if all that need dates are
    * @param nextEnd the first day on which a part that has support now will lack it
    */
   public record Risk(
@@ -98,5 +116,6 @@ public record Services(
       @Nullable Severity severity,
       @Nullable String worst,
       Support support,
-      @JsonIgnore @Nullable LocalDate nextEnd) {}
+      @JsonIgnore @Nullable LocalDate nextEnd,
+      @JsonIgnore Verdict verdict) {}
 }

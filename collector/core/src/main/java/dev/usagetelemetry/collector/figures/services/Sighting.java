@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ record Sighting(
             column.apply(ServiceColumns.SERVICE),
             column.apply(ServiceColumns.ARRIVED),
             column.apply("environment.javaVersion"),
-            Components.columns(product, messages),
+            Components.columns(product, messages, Optional.empty()),
             messages,
             DuckDb.quoteLiteral(days.span().to()),
             MOST,

@@ -8,7 +8,7 @@ import dev.usagetelemetry.collector.population.Days;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Eras;
-import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Survey;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ public final class FeatureShares {
             spans);
     var unused =
         IntStream.range(0, features.size())
-            .filter(at -> spans.stream().anyMatch(span -> isNobody(at, span)))
+            .filter(at -> spans.stream().anyMatch(span -> hasNoUser(at, span)))
             .boxed()
             .toList();
     var first = spans.stream().map(DaySpan::from).min(LocalDate::compareTo).orElseThrow();
@@ -72,7 +72,7 @@ public final class FeatureShares {
     }
   }
 
-  private boolean isNobody(int feature, DaySpan span) {
+  private boolean hasNoUser(int feature, DaySpan span) {
     var counted = users.of(feature, span);
     return counted.isReported() && counted.using().count() == 0;
   }
@@ -126,24 +126,21 @@ public final class FeatureShares {
   }
 
   /** Of the feature at a place, in one of the spans; null if too few report it. */
-  public @Nullable Proportion of(int feature, DaySpan span) {
-    var share = users.of(feature, span).share(reporters.threshold());
-    return share != null && share.isNobody() && !isChecked(feature, span)
-        ? share.asUnknown()
-        : share;
+  public @Nullable Survey of(int feature, DaySpan span) {
+    var completeness = reporters.completeness(span).unless(lacksValues(feature, span));
+    return users.of(feature, span).survey(reporters.threshold(), completeness);
   }
 
   /** A node may lack a field by its role, so another node of its installation can tell instead. */
-  private boolean isChecked(int feature, DaySpan span) {
+  private boolean lacksValues(int feature, DaySpan span) {
     var found =
         gaps.getOrDefault(feature, Map.of()).entrySet().stream()
             .filter(day -> span.contains(day.getKey()))
             .map(Map.Entry::getValue)
             .toList();
-    return !found.contains(Gap.DROPPED)
-        && !reporters.messages().hasGap(span)
-        && !(found.contains(Gap.ABSENT) && users.hasSilent(feature, span))
-        && features.get(feature).fields().stream()
-            .noneMatch(reporters.product().history()::mayBeWithheld);
+    return found.contains(Gap.DROPPED)
+        || (found.contains(Gap.ABSENT) && users.hasSilent(feature, span))
+        || features.get(feature).fields().stream()
+            .anyMatch(reporters.product().history()::mayBeWithheld);
   }
 }

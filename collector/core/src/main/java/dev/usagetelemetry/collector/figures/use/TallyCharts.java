@@ -8,15 +8,13 @@ import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.fields.Totals;
-import dev.usagetelemetry.collector.population.ActiveInstallations;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.Headings;
-import dev.usagetelemetry.collector.schema.History;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
-import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,29 +40,27 @@ public final class TallyCharts {
   private record Having(int place, Headcount with, Headcount without, Headcount silent) {}
 
   private final Headings headings;
-  private final History history;
+
   private final List<Chart> charts = new ArrayList<>();
   private final List<Tally> tallies = new ArrayList<>();
   private final List<String> summed = new ArrayList<>();
 
   public TallyCharts(
-      ActiveInstallations active,
+      Reporters reporters,
       List<SchemaField> fields,
-      History history,
       Headings headings,
       UseCharts uses,
-      Totals totals,
-      Threshold threshold)
+      Totals totals)
       throws SQLException {
     this.headings = headings;
-    this.history = history;
+
     for (var tally : SchemaField.tallies(fields).entrySet()) {
       var key = tally.getKey();
       var tokens = tally.getValue();
       if (tokens.get(0).meaning() == Meaning.USES) {
         add(Chart.OF_USES + key, tokens, uses.ofTokens(tokens));
       } else {
-        add(key, tokens, Optional.of(shares(active, tokens, totals, threshold)));
+        add(key, tokens, Optional.of(shares(reporters, tokens, totals)));
       }
     }
   }
@@ -89,19 +85,25 @@ public final class TallyCharts {
    */
   record Shares(String words, List<String> columns, List<Chart.Share> rows) {}
 
-  private Shares shares(
-      ActiveInstallations active, List<SchemaField> tokens, Totals totals, Threshold threshold)
+  private Shares shares(Reporters reporters, List<SchemaField> tokens, Totals totals)
       throws SQLException {
     var columns =
         Stream.of("> 0", "<= 0", "IS NULL")
             .map(test -> Headcount.sql("(%s %s)::INTEGER".formatted(FieldRows.VALUE, test)))
             .collect(joining(", ", FieldRows.PLACE + ", ", ""));
     var rows = new ArrayList<Chart.Share>();
-    for (var batch : FieldRows.of(active.nodes(), "_slot, _share", tokens)) {
+    for (var batch : FieldRows.of(reporters.active().nodes(), "_slot, _share", tokens)) {
       for (var having : Records.of(Having.class, batch, columns, "GROUP BY 1 ORDER BY 1")) {
         var token = tokens.get(having.place());
-        var share = threshold.proportion(having.with(), having.without(), having.silent());
-        if (share != null && !(share.isNobody() && history.mayBeWithheld(token))) {
+        var completeness =
+            reporters.completeness().unless(reporters.product().history().mayBeWithheld(token));
+        var survey =
+            reporters
+                .threshold()
+                .survey(having.with(), having.without(), having.silent(), completeness);
+        if (survey != null && !survey.yes().isUnknown()) {
+          var share = survey.yes();
+
           var total = totals.of(token.column());
           var row =
               Row.named(token.path().get(1))

@@ -116,8 +116,9 @@ public final class UseCharts {
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
-      var share = all.of(at, active.week());
-      if (share != null) {
+      var survey = all.of(at, active.week());
+      if (survey != null) {
+        var share = survey.yes();
         // A sum over a few installations would tell what the share hides.
         var sum = sums.on(day, field).filter(any -> share.count() != null);
         var use =

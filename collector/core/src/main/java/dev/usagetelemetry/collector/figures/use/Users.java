@@ -1,7 +1,8 @@
 package dev.usagetelemetry.collector.figures.use;
 
+import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Headcount;
-import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Survey;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,7 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /** Null if too few report the field. */
-  public @Nullable Proportion share(Threshold threshold) {
-    return threshold.proportion(using(), reporting.headcount().minus(using()), silent());
+  @Nullable Survey survey(Threshold threshold, Completeness completeness) {
+    return threshold.survey(using(), reporting.headcount().minus(using()), silent(), completeness);
   }
 }

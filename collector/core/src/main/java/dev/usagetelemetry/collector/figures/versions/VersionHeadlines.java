@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Ternary;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -65,12 +66,15 @@ public final class VersionHeadlines {
     if (latest.isEmpty()) {
       return Optional.empty();
     }
-    var upToDate =
-        stacks.any(among, stack -> !latest.contains(versions.nameOf(stack.version()))).get(1);
+    var outdated =
+        stacks.survey(
+            among,
+            stack -> latest.contains(versions.nameOf(stack.version())) ? Ternary.NO : Ternary.YES);
+
     return Optional.of(
         new Statement(
             Statement.Kind.UP_TO_DATE,
-            upToDate.inWholePercent(),
+            outdated,
             among.word(),
             "with every node on " + whichLatest()));
   }

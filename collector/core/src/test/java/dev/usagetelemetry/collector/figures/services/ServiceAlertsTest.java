@@ -10,6 +10,8 @@ import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Export;
 import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.suppression.Survey;
+import dev.usagetelemetry.collector.suppression.Ternary;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -35,13 +37,17 @@ class ServiceAlertsTest {
             .sorted(Advisory.MOST_SEVERE_FIRST)
             .toList();
     var part = new Services.Part("shop", "Shop", "1.0.0", Support.SUPPORTED, DAY, Verdict.AFFECTED);
-    var risk = new Services.Risk(figure(60), Severity.CRITICAL, "CVE-2", Support.SUPPORTED, DAY);
-    var stack = new Services.Stack(part, List.of(), part, risk, List.of(), findings, Instant.EPOCH);
+    var risk =
+        new Services.Risk(
+            figure(60), Severity.CRITICAL, "CVE-2", Support.SUPPORTED, DAY, Verdict.AFFECTED);
+    var stack =
+        new Services.Stack(
+            part, List.of(), part, risk, List.of(), List.of(), findings, Instant.EPOCH);
     var list =
         IntStream.range(0, 5_000)
             .mapToObj(at -> new Services.Service("service-" + at, risk, List.of(stack)))
             .toList();
-    var answer = new Services.Answer(figure(5_000), figure(0), figure(0));
+    var answer = Services.Answer.of(Survey.unanimous(Ternary.YES, figure(5_000)));
     var export = new Export();
 
     ServicesExport.add(

@@ -1,0 +1,44 @@
+package dev.usagetelemetry.collector.figures.days;
+
+import dev.usagetelemetry.collector.schema.Product;
+import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.suppression.Completeness;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+
+/** The days up to today whose messages are stored, but cannot be read. */
+public record Gaps(List<LocalDate> days) {
+
+  /**
+   * Finds the gaps of a product.
+   *
+   * @param readable all files of the product that can be read
+   */
+  public static Gaps of(DataFolder data, Product product, List<Path> readable, LocalDate today) {
+    try {
+      return new Gaps(
+          data.gaps(product.id(), readable).stream().filter(day -> !day.isAfter(today)).toList());
+    } catch (IOException unlisted) {
+      throw new UncheckedIOException(unlisted);
+    }
+  }
+
+  /** Merges the gaps of several products. */
+  public static Gaps union(Collection<Gaps> all) {
+    return new Gaps(all.stream().flatMap(gaps -> gaps.days.stream()).distinct().toList());
+  }
+
+  /** Returns whether {@code first} or a later day cannot be read. */
+  public boolean anySince(LocalDate first) {
+    return days.stream().anyMatch(day -> !day.isBefore(first));
+  }
+
+  /** Returns whether a count from {@code first} until today has seen all messages. */
+  public Completeness completenessSince(LocalDate first) {
+    return Completeness.COMPLETE.unless(anySince(first));
+  }
+}

@@ -1,0 +1,160 @@
+package dev.usagetelemetry.collector.figures.services;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.NodeRisk;
+import dev.usagetelemetry.collector.advisory.RunningVersion;
+import dev.usagetelemetry.collector.advisory.Verdict;
+import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.release.ReleasedVersions;
+import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.schema.Library;
+import dev.usagetelemetry.collector.schema.Products;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Holds what a service runs against the advisories and the ends of support. */
+final class ServiceRisks {
+
+  static final Comparator<Services.Risk> WORST_FIRST =
+      Comparator.comparing(Services.Risk::severity, Comparator.nullsLast(Comparator.naturalOrder()))
+          .thenComparing(risk -> risk.support().hasEnded())
+          .thenComparing(
+              Services.Risk::advisories, Comparator.nullsFirst(Comparator.reverseOrder()))
+          .thenComparing(Services.Risk::nextEnd, Comparator.nullsLast(Comparator.naturalOrder()));
+
+  /** One version of a part, as the catalog judges it and as the outputs show it. */
+  private record Judged(NodeRisk.Part risk, Services.Part shown) {}
+
+  private final Products products;
+  private final PublicationPolicy policy;
+
+  /** Support is judged as of today, since it also ends while a service is silent. */
+  private final LocalDate today;
+
+  /** Many services share a version of a part, so each version is judged once. */
+  private final Map<RunningVersion, Judged> judged = new HashMap<>();
+
+  ServiceRisks(Products products, PublicationPolicy policy, LocalDate today) {
+    this.products = products;
+    this.policy = policy;
+    this.today = today;
+  }
+
+  /**
+   * Judges a service.
+   *
+   * @param name null for the nodes without a label
+   * @param unseen parts that the service may run beside those of its messages
+   */
+  Services.Service service(
+      @Nullable String name, List<Sighting> running, List<RunningVersion> unseen) {
+    var stacks = new ArrayList<Services.Stack>();
+    var allParts = new ArrayList<RunningVersion>();
+    for (var nodes : running) {
+      var parts =
+          new ArrayList<>(nodes.components().inside(nodes.product(), nodes.version(), products));
+      parts.addAll(unseen);
+      stacks.add(stack(nodes, parts));
+      allParts.addAll(parts);
+    }
+    stacks.sort(Comparator.comparing(Services.Stack::risk, WORST_FIRST));
+    return new Services.Service(name, together(stacks, riskOf(allParts)), List.copyOf(stacks));
+  }
+
+  private Services.Stack stack(Sighting nodes, List<RunningVersion> parts) {
+    var java = new RunningVersion(ReleasedVersions.JAVA, requireNonNullElse(nodes.java(), ""));
+    var withJava = Stream.concat(parts.stream(), Stream.of(java)).toList();
+    var catalog = policy.catalog();
+    var nodeRisk = riskOf(parts);
+    var advisories = nodeRisk.advisories();
+    var ends =
+        withJava.stream().flatMap(part -> Stream.ofNullable(judge(part).shown().supportEnds()));
+    var inside = parts.subList(1, parts.size());
+    return new Services.Stack(
+        judge(parts.get(0)).shown(),
+        shown(inside, RunningVersion::isReported),
+        judge(java).shown(),
+        risk(nodeRisk.verdict(), advisories, catalog.supportOf(withJava, today), ends),
+        shown(inside, part -> !part.isReported()),
+        shown(
+            withJava,
+            part ->
+                judge(part).shown().support() == Support.UNKNOWN && catalog.needsDates(part.id())),
+        advisories,
+        Instant.ofEpochSecond(nodes.from()));
+  }
+
+  private Services.Risk together(List<Services.Stack> stacks, NodeRisk allParts) {
+    if (stacks.size() == 1) {
+      return stacks.get(0).risk();
+    }
+    var risks = stacks.stream().map(Services.Stack::risk).toList();
+    return risk(
+        allParts.verdict(),
+        allParts.advisories(),
+        risks.stream().map(Services.Risk::support).reduce(Support::and).orElseThrow(),
+        risks.stream().flatMap(risk -> Stream.ofNullable(risk.nextEnd())));
+  }
+
+  private Services.Risk risk(
+      Verdict verdict, List<Advisory> advisories, Support support, Stream<LocalDate> ends) {
+    var worst = advisories.stream().findFirst();
+    return new Services.Risk(
+        verdict == Verdict.UNKNOWN ? null : policy.threshold().countOrZero(advisories.size()),
+        worst.map(Advisory::severity).orElse(null),
+        worst.map(Advisory::id).orElse(null),
+        support,
+        ends.filter(today::isBefore).min(Comparator.naturalOrder()).orElse(null),
+        verdict);
+  }
+
+  private NodeRisk riskOf(List<RunningVersion> parts) {
+    return new NodeRisk(parts.stream().distinct().map(part -> judge(part).risk()).toList());
+  }
+
+  private List<Services.Part> shown(
+      List<RunningVersion> parts, Predicate<RunningVersion> isWanted) {
+    return parts.stream().filter(isWanted).map(part -> judge(part).shown()).toList();
+  }
+
+  private Judged judge(RunningVersion part) {
+    return judged.computeIfAbsent(
+        part,
+        none -> {
+          var risk = policy.catalog().riskOf(part, today);
+          return new Judged(
+              risk, part.id().equals(ReleasedVersions.JAVA) ? java(risk) : part(risk));
+        });
+  }
+
+  private Services.Part part(NodeRisk.Part part) {
+    var id = part.running().id();
+    return new Services.Part(
+        Library.shortId(id),
+        products.nameOf(id),
+        part.running().hasVersion() ? policy.shownVersion(id, part.running().version()) : null,
+        part.support(),
+        part.supportEnds(),
+        part.verdict());
+  }
+
+  private static Services.Part java(NodeRisk.Part part) {
+    return new Services.Part(
+        ReleasedVersions.JAVA,
+        "Java",
+        part.running().isReported() ? part.running().version() : null,
+        part.support(),
+        part.supportEnds(),
+        Verdict.UNKNOWN);
+  }
+}

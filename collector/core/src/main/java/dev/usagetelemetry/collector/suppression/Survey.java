@@ -1,0 +1,134 @@
+package dev.usagetelemetry.collector.suppression;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * How many nodes, installations or services answer a question with yes, no or unknown, and whether
+ * all messages were read.
+ *
+ * <p>This class alone decides whether an output may say "nobody" (docs/decisions/0042). The number
+ * of yeses is zero only if somebody was asked, everybody has answered, and no message is missing.
+ * Otherwise an unknown share stands in place of the zero. Instances are immutable.
+ */
+public final class Survey {
+
+  /**
+   * The members that give one answer.
+   *
+   * @param limit a number that the members stay below if their count is hidden
+   */
+  record Group(Proportion share, Figure limit) {}
+
+  private final Group yes;
+  private final Group unknown;
+  private final Group no;
+  private final Completeness completeness;
+
+  Survey(Group yes, Group unknown, Group no, Completeness completeness) {
+    this.yes = yes;
+    this.unknown = unknown;
+    this.no = no;
+    this.completeness = completeness;
+  }
+
+  /** Returns a survey whose members all give the same answer, as an input for {@link #sum}. */
+  public static Survey unanimous(Ternary answer, Figure members) {
+    var count = members.number().longValue();
+    return new Survey(
+        exact(answer == Ternary.YES ? count : 0, count),
+        exact(answer == Ternary.UNKNOWN ? count : 0, count),
+        exact(answer == Ternary.NO ? count : 0, count),
+        Completeness.COMPLETE);
+  }
+
+  /**
+   * Adds up surveys that have no member in common. The sum uses only numbers that are shown anyway:
+   * a hidden group counts as unknown, with the largest size that it can have.
+   *
+   * @param completeness whether the list has everybody. The sum is also incomplete if a part is
+   */
+  public static Survey sum(List<Survey> parts, Completeness completeness) {
+    var yeses = shown(parts, part -> part.yes);
+    var noes = shown(parts, part -> part.no);
+    var hiddenYeses = hidden(parts, part -> part.yes);
+    var unknowns =
+        shown(parts, part -> part.unknown)
+            + hidden(parts, part -> part.unknown)
+            + hidden(parts, part -> part.no)
+            + hiddenYeses;
+    var total = yeses + unknowns + noes;
+    var limit = new Figure(hiddenYeses);
+    return new Survey(
+        yeses == 0 && hiddenYeses > 0
+            ? new Group(new Proportion(null, null, null, limit, new Figure(total)), limit)
+            : exact(yeses, total),
+        exact(unknowns, total),
+        exact(noes, total),
+        completeness.unless(parts.stream().anyMatch(part -> !part.isComplete())));
+  }
+
+  private static long shown(List<Survey> parts, Function<Survey, Group> answer) {
+    return total(
+        parts.stream().map(answer).flatMap(group -> Stream.ofNullable(group.share.count())));
+  }
+
+  private static long hidden(List<Survey> parts, Function<Survey, Group> answer) {
+    return total(
+        parts.stream().map(answer).filter(group -> group.share.count() == null).map(Group::limit));
+  }
+
+  private static long total(Stream<Figure> counts) {
+    return counts.mapToLong(count -> count.number().longValue()).sum();
+  }
+
+  static Group exact(long count, long total) {
+    var members = new Figure(count);
+    var all = new Figure(total);
+    return new Group(new Proportion(members, members.percentOf(all), null, null, all), members);
+  }
+
+  /** Returns the members that answer yes; unknown in place of nobody unless that is certain. */
+  public Proportion yes() {
+    return subsetOfYes(yes.share);
+  }
+
+  /** Applies the rule of {@link #yes} to some of the yeses, such as those of one severity. */
+  Proportion subsetOfYes(Proportion subset) {
+    return subset.isNobody() && !isConclusive() ? subset.asUnknown() : subset;
+  }
+
+  /** Returns the members without an answer; unknown in place of nobody if messages are missing. */
+  public Proportion unknown() {
+    return unknown.share.isNobody() && !isComplete() ? unknown.share.asUnknown() : unknown.share;
+  }
+
+  /** Returns the members that are known to answer no. This is a lower bound, and no all-clear. */
+  public Proportion no() {
+    return no.share;
+  }
+
+  /** Returns whether it is certain that nobody answers yes. */
+  public boolean isAllClear() {
+    return yes().isNobody();
+  }
+
+  /** Returns whether nobody was asked. */
+  public boolean isEmpty() {
+    return yes.share.total().isZero();
+  }
+
+  /** Returns the survey of the opposite question. */
+  public Survey negated() {
+    return new Survey(no, unknown, yes, completeness);
+  }
+
+  private boolean isConclusive() {
+    return isComplete() && !isEmpty() && unknown.share.isNobody();
+  }
+
+  private boolean isComplete() {
+    return completeness == Completeness.COMPLETE;
+  }
+}
