@@ -42,6 +42,10 @@ final class ProxySettings {
   private static final List<String> PROXY_VARIABLES =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
+  /** Also those for plain HTTP, which the agent's own requests never use. */
+  private static final List<String> ALL_PROXY_VARIABLES =
+      List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY", "http_proxy", "HTTP_PROXY");
+
   private final UnaryOperator<@Nullable String> properties;
   private final UnaryOperator<@Nullable String> environment;
 
@@ -97,14 +101,9 @@ final class ProxySettings {
   /** Returns {@code user:password} for a proxy, or null if no setting has a password for it. */
   private @Nullable String credentialsFor(Route.Tunnel proxy) {
     for (String prefix : PROPERTY_PREFIXES) {
-      String user = property(prefix + "User");
-      // A password may begin or end with a space, so it is not stripped.
-      String password = properties.apply(prefix + "Password");
-      boolean isForAnotherProxy =
-          !property(prefix + "Host").isEmpty()
-              && !(byProperty(prefix) instanceof Route.Tunnel named && named.hasAddressOf(proxy));
-      if (!user.isEmpty() && password != null && !isForAnotherProxy) {
-        return user + ":" + password;
+      String credentials = credentialsInProperties(prefix);
+      if (credentials != null && isSame(byProperty(prefix), proxy) && hasHost(prefix)) {
+        return credentials;
       }
     }
     for (String name : PROXY_VARIABLES) {
@@ -114,7 +113,47 @@ final class ProxySettings {
         return named.credentials();
       }
     }
+    // The pair for HTTPS is for whichever proxy HTTPS takes. Any other pair without a host of its
+    // own may be meant for any proxy that is named.
+    for (String prefix : PROPERTY_PREFIXES) {
+      String credentials = credentialsInProperties(prefix);
+      if (credentials != null
+          && !hasHost(prefix)
+          && (prefix.equals("https.proxy") || isTheOnlyProxy(proxy))) {
+        return credentials;
+      }
+    }
     return null;
+  }
+
+  private @Nullable String credentialsInProperties(String prefix) {
+    String user = property(prefix + "User");
+    // A password may begin or end with a space, so it is not stripped.
+    String password = properties.apply(prefix + "Password");
+    return user.isEmpty() || password == null ? null : user + ":" + password;
+  }
+
+  private boolean isTheOnlyProxy(Route.Tunnel proxy) {
+    for (String prefix : PROPERTY_PREFIXES) {
+      if (hasHost(prefix) && !isSame(byProperty(prefix), proxy)) {
+        return false;
+      }
+    }
+    for (String name : ALL_PROXY_VARIABLES) {
+      String value = orEmpty(environment.apply(name));
+      if (!value.isEmpty() && !isSame(byVariable(value), proxy)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasHost(String prefix) {
+    return !property(prefix + "Host").isEmpty();
+  }
+
+  private static boolean isSame(Route named, Route.Tunnel proxy) {
+    return named instanceof Route.Tunnel tunnel && tunnel.hasAddressOf(proxy);
   }
 
   /** The proxy that the variables set for an endpoint; empty if there is none. */

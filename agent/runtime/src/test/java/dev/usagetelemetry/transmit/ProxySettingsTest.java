@@ -75,6 +75,10 @@ class ProxySettingsTest {
           https_proxy=bob:t@p.example & https.proxyUser=ann & https.proxyPassword=s -> p.example 80 bob:t
 
           # a proxy never gets the password of another
+          http.proxyHost=other.example & proxyUser=ann & proxyPassword=s & https_proxy=p.example -> p.example 80
+          proxyHost=other.example & http.proxyUser=ann & http.proxyPassword=s & https.proxyHost=p.example -> p.example 443
+          https.proxyHost=p.example & http.proxyUser=ann & http.proxyPassword=s & HTTP_PROXY=other.example -> p.example 443
+          https.proxyHost=p.example & http.proxyUser=ann & http.proxyPassword=s & https_proxy=bob:t@p.example:443 -> p.example 443 bob:t
           https.proxyHost=p.example & https_proxy=ann:s@other.example:443 -> p.example 443
           https.proxyHost=p.example & https_proxy=ann:s@p.example:3128 -> p.example 443
           https.proxyHost=p.example & https_proxy=socks5://ann:s@p.example:443 -> p.example 443
