@@ -42,12 +42,14 @@ final class BuildVersion {
    */
   Optional<MavenArtifact> artifact() {
     var artifacts = jar.artifacts().stream().filter(each -> isVersion(each.version())).toList();
+    // A resemblance of names is weaker evidence than the jar's own manifest.
+    var guessable = manifestEntry().isPresent() ? List.<MavenArtifact>of() : artifacts;
     return Stream.of(
             artifacts.stream().filter(each -> isInGroupOf(each) && hasNameOf(each)),
             artifacts.stream().filter(each -> isInGroupOf(each) && !isOfOtherPackages(each)),
             artifacts.stream().filter(this::hasNameOf),
-            artifacts.stream().filter(each -> isInClassName(each.name())),
-            artifacts.stream().filter(each -> artifacts.size() == 1 && hasOneRootPackage()))
+            guessable.stream().filter(each -> isNamedAfterTheClass(each) && !isBundled(each)),
+            guessable.stream().filter(each -> artifacts.size() == 1 && hasOneRootPackage()))
         .flatMap(matches -> matches.max(Comparator.comparing(this::wordsInClassName)).stream())
         .findFirst();
   }
@@ -67,6 +69,22 @@ final class BuildVersion {
 
   private boolean isInGroupOf(MavenArtifact artifact) {
     return className.startsWith(artifact.group().replace("-", "") + ".");
+  }
+
+  /**
+   * As {@code nanohttpd} for the class {@code NanoHTTPD}, or {@code acme-server} for {@code acme}.
+   */
+  private boolean isNamedAfterTheClass(MavenArtifact artifact) {
+    var parts = Stream.of(className.split("\\.", -1)).map(BuildVersion::letters).toList();
+    return parts.contains(letters(artifact.name()))
+        || wordsOf(artifact).limit(1).anyMatch(parts::contains);
+  }
+
+  /** Whether other classes of the jar than the server's seem to belong to an artifact. */
+  private boolean isBundled(MavenArtifact artifact) {
+    return isOfOtherPackages(artifact)
+        || (!isInGroupOf(artifact)
+            && classesOfTheJar().anyMatch(name -> name.startsWith(artifact.group() + ".")));
   }
 
   /** As in {@code server-1.2.jar}, {@code server-1.2-all.jar} and {@code server.jar}. */

@@ -38,7 +38,9 @@ record ServerStart(
     }
     var called = MainMethod.startCalledBy(named, classes);
     var isOwnMethod = own.filter(start -> !start.isConstruction()).isPresent();
-    return called.filter(start -> !isOwnMethod || start.isAtLeast(Evidence.LISTENS)).or(() -> own);
+    return called
+        .filter(start -> !isOwnMethod || (start.isAtLeast(Evidence.LISTENS) && start.hasObject()))
+        .or(() -> own);
   }
 
   /** The start that a class declares or inherits, without a look at its {@code main}. */
@@ -76,8 +78,11 @@ record ServerStart(
 
   /** A launcher has methods such as {@code run} too, but the server is another object. */
   private boolean isClearlyItsOwn() {
-    return isAtLeast(Evidence.USUAL_NAME)
-        && (isReturned || !starts.get(0).method().is(Opcodes.ACC_STATIC));
+    return isAtLeast(Evidence.USUAL_NAME) && hasObject();
+  }
+
+  private boolean hasObject() {
+    return isReturned || !starts.get(0).method().is(Opcodes.ACC_STATIC);
   }
 
   private boolean isAtLeast(Evidence evidence) {

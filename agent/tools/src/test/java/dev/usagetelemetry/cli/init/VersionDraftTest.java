@@ -44,6 +44,15 @@ class VersionDraftTest {
         .contains(NONE);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"draft", "init"})
+  void takes_no_version_from_a_dependency_whose_name_is_part_of_the_class_name(String name)
+      throws Exception {
+    var files = Map.of("META-INF/maven/org.junit/" + name + "/pom.properties", "version=5.0");
+    assertThat(draft(jar("tram-all.jar", files, Tram.class, Vehicle.class, Test.class)))
+        .contains(NONE);
+  }
+
   @Test
   void takes_no_version_from_the_jar_of_the_framework_that_has_the_start() throws Exception {
     var framework =
