@@ -1,6 +1,5 @@
 package dev.usagetelemetry.capture;
 
-import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.model.JvmClasses;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +14,6 @@ final class CustomLoaders {
   private final JvmClasses jvm;
   private final ClassLoader system = ClassLoader.getSystemClassLoader();
   private final @Nullable ClassLoader platform = system.getParent();
-
-  /** A branded jar that follows a plain one is not loaded from the class path. */
-  private final @Nullable ClassLoader ofTheAgent = AwakeAgent.class.getClassLoader();
 
   private volatile @Nullable WeakReference<ClassLoader> first;
   private volatile boolean areSeveral;
@@ -65,14 +61,7 @@ final class CustomLoaders {
     return loader != null && known != null && known.get() == loader;
   }
 
-  /** The JDK makes loaders of its own for reflection, and each copy of the agent has one. */
   private boolean isCustom(ClassLoader loader) {
-    if (loader == system || loader == platform || loader == ofTheAgent) {
-      return false;
-    }
-    var name = loader.getClass().getName();
-    return !name.startsWith("jdk.internal.reflect.")
-        && !name.startsWith("sun.reflect.")
-        && !name.equals("dev.usagetelemetry.entry.IsolatedLoader");
+    return loader != system && loader != platform && !Retention.isHelper(loader);
   }
 }

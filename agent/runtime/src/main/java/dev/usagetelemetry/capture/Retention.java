@@ -1,5 +1,6 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.JvmClasses;
 import java.lang.ref.WeakReference;
@@ -65,15 +66,45 @@ public final class Retention {
 
   /**
    * A web application may start a server from its container's libraries, and the server then refers
-   * to that application. The sign is a context class loader below the server's.
+   * to that application. The signs are the thread's context class loader and the classes on its
+   * stack.
    */
   private void noteStarter(Object server, @Nullable Class<?> owner) {
-    if (owner != null && !outlives(Thread.currentThread().getContextClassLoader(), owner)) {
+    if (owner != null
+        && (!outlives(Thread.currentThread().getContextClassLoader(), owner)
+            || isCalledByApplication(owner))) {
       if (startedByApplications == null) {
         startedByApplications = new WeakIdentitySet();
       }
       startedByApplications.add(server);
     }
+  }
+
+  /** A stack trace has only names, and a {@code StackWalker} would load a dozen classes. */
+  private boolean isCalledByApplication(Class<?> owner) {
+    var callers = new HashSet<String>();
+    for (var frame : new Throwable().getStackTrace()) {
+      callers.add(frame.getClassName());
+    }
+    for (var loaded : jvm.loaded()) {
+      var loader = loaded.getClassLoader();
+      if (!outlives(loader, owner) && !isHelper(loader) && callers.contains(loaded.getName())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether a loader is one that the JDK makes for reflection, or one of a copy of the agent. A
+   * branded jar that follows a plain one has a second loader for its entry.
+   */
+  static boolean isHelper(ClassLoader loader) {
+    var name = loader.getClass().getName();
+    return name.startsWith("jdk.internal.reflect.")
+        || name.startsWith("sun.reflect.")
+        || name.equals("dev.usagetelemetry.entry.IsolatedLoader")
+        || loader == AwakeAgent.class.getClassLoader();
   }
 
   /**

@@ -6,7 +6,9 @@ import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Which captured objects survive a garbage collection when the program has dropped them. */
@@ -23,7 +25,8 @@ class RetentionTest {
           """);
 
   private final CapturedObjects captured = new CapturedObjects();
-  private final Retention retention = new Retention(() -> new Class<?>[0]);
+  private final List<Class<?>> loaded = new ArrayList<>();
+  private final Retention retention = new Retention(() -> loaded.toArray(new Class<?>[0]));
 
   /** A class that an application can have a copy of. */
   public static final class Part {}
@@ -99,6 +102,31 @@ class RetentionTest {
     var server = capture("server", List.of(thread.getContextClassLoader()));
     thread.setContextClassLoader(before);
     assertThat(survives(server)).isFalse();
+  }
+
+  /** An application's code, which runs what it is given. */
+  public static final class Starter implements Consumer<Runnable> {
+    @Override
+    public void accept(Runnable start) {
+      start.run();
+    }
+  }
+
+  @Test
+  void recognizes_an_application_by_its_code_if_the_host_sets_no_context_class_loader()
+      throws Exception {
+    var starter = new CopyingLoader(RetentionTest.class.getClassLoader()).copy(Starter.class);
+    loaded.add(starter);
+    var servers = new ArrayList<WeakReference<Object>>();
+    Runnable start = () -> servers.add(capture("server", new Part()));
+
+    starter
+        .getMethod("accept", Runnable.class)
+        .invoke(starter.getConstructor().newInstance(), start);
+    assertThat(survives(servers.get(0))).isFalse();
+
+    start.run();
+    assertThat(survives(servers.get(1))).isTrue();
   }
 
   @Test
