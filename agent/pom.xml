@@ -13,7 +13,7 @@
 
   <!-- Assembles the one jar from runtime and tools; see jar-layout.xml. -->
 
-  <!-- Maven Central requires these three. Who publishes supplies them; see docs/releasing.md. -->
+  <!-- Maven Central requires these three. Who publishes supplies them; see contributing/releasing.md. -->
   <url>${release.url}</url>
   <developers>
     <developer>
@@ -210,7 +210,7 @@
 
   <profiles>
     <profile>
-      <!-- The files that Maven Central requires, signed with your key; see docs/releasing.md. -->
+      <!-- The files that Maven Central requires, signed with your key; see contributing/releasing.md. -->
       <id>release</id>
       <build>
         <plugins>

@@ -13,7 +13,7 @@
   <name>Usage Telemetry Maven Plugin</name>
   <description>Checks a telemetry profile against a project's classes, and builds the project's own agent jar with its documents.</description>
 
-  <!-- Maven Central requires these three. Who publishes supplies them; see docs/releasing.md. -->
+  <!-- Maven Central requires these three. Who publishes supplies them; see contributing/releasing.md. -->
   <url>${release.url}</url>
   <developers>
     <developer>
@@ -132,7 +132,7 @@
 
   <profiles>
     <profile>
-      <!-- The files that Maven Central requires, signed with your key; see docs/releasing.md. -->
+      <!-- The files that Maven Central requires, signed with your key; see contributing/releasing.md. -->
       <id>release</id>
       <build>
         <plugins>

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tight. Processor time is noisy, so it is measured on an idle machine ({@code mvn verify
  * -Dmeasure=processor-time}). Its limits apply to the median of a fixed number of pairs, and to the
  * share of the agent's thread, since both figures of that come from one JVM. See
- * docs/decisions/0012 for the measurements.
+ * contributing/decisions/0012 for the measurements.
  */
 @Tag("full")
 class FootprintIT {

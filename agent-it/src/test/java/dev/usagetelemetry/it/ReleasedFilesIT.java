@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Whatever a release wrote or accepted works in this jar: its profile, settings, ledger and branded
  * jar, and an operator's yes to its fields. Each release has a folder. {@code
- * -Dit.write-pages=true} adds the one of the built jar, which docs/releasing.md asks for.
+ * -Dit.write-pages=true} adds the one of the built jar, which contributing/releasing.md asks for.
  */
 @Tag("full")
 class ReleasedFilesIT {

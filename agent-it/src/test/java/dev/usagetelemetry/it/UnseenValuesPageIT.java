@@ -26,7 +26,7 @@ class UnseenValuesPageIT {
 
   @Test
   void the_table_is_up_to_date() throws Exception {
-    var page = Built.documents().resolve("unseen-values.md");
+    var page = Built.documents().resolveSibling("contributing/unseen-values.md");
     var fresh = page();
     if (Boolean.getBoolean("it.write-pages")) {
       Files.writeString(page, fresh);
@@ -49,7 +49,7 @@ class UnseenValuesPageIT {
         <!-- Made by UnseenValuesPageIT from each server's unseen.txt: do not edit. -->
         # Values that no test has seen
 
-        The flags and tokens of the [built-in servers](servers/README.md) have %d values. \
+        The flags and tokens of the [built-in servers](../docs/servers/README.md) have %d values. \
         `mvn verify -Pservers` expects and receives %d of them from real servers, \
         and fails unless this table lists exactly the rest.
 

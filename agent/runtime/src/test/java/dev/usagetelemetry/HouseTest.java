@@ -258,7 +258,7 @@ class HouseTest {
         .check(CLASSES);
   }
 
-  /** Premain runs these classes in every JVM of an image; see docs/architecture.md. */
+  /** Premain runs these classes in every JVM of an image; see contributing/architecture.md. */
   @Test
   void the_way_through_premain_touches_nothing_that_a_server_sets_up_itself() {
     noClasses()

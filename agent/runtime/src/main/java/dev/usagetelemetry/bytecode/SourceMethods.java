@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rule for where a hook goes: it means the method that the author wrote, and fires once for
- * each call in the source (docs/decisions/0031).
+ * each call in the source (contributing/decisions/0031).
  *
  * <p>It has no lambdas, since it runs while the JVM loads a class of the server.
  */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * which spellings are the same, of what an empty value means, and of which source wins.
  *
  * <p>This is Java and not a part of three profiles, since a start reads it, and would need twice as
- * many classes to parse and evaluate expressions (docs/decisions/0026).
+ * many classes to parse and evaluate expressions (contributing/decisions/0026).
  */
 public final class Configurations {
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What woven code calls for a hook that counts. This is the agent's only code on a server's hot
- * path: it takes no lock, allocates nothing and keeps no object (docs/decisions/0025).
+ * path: it takes no lock, allocates nothing and keeps no object (contributing/decisions/0025).
  *
  * <p>One class serves all kinds of counters, since all share one call site in the dispatcher, which
  * the JIT compiler inlines only if it sees few classes there.

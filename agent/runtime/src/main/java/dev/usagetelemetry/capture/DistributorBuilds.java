@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Marks the version of a server that a distributor has built, and may have patched without changing
- * its number. With the mark, no advisory matches it (docs/decisions/0032).
+ * its number. With the mark, no advisory matches it (contributing/decisions/0032).
  */
 final class DistributorBuilds {
 

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * <p>One shared level would make all threads write to one cache line. So it counts like a pool:
  * going up takes a free permit, going down frees a held one, and a permit is created only if none
  * is free. The number of permits is then the peak. Each thread has a slot for one permit, where it
- * goes up and down without disturbing the others (docs/decisions/0025).
+ * goes up and down without disturbing the others (contributing/decisions/0025).
  */
 final class PeakCounter {
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * is kept by {@link ObjectsOfClasses}, only as long as its loader lives anyway. An object other
  * than the server itself, called a part here, may refer to one of the server's applications, and
  * nothing tells the agent when that application is undeployed. Parts are therefore kept only while
- * the JVM has no class loader that could be an application's (docs/decisions/0043).
+ * the JVM has no class loader that could be an application's (contributing/decisions/0043).
  */
 public final class Retention {
 

@@ -14,8 +14,9 @@ import java.util.Set;
  * Decides whose "no" counts for a message: which products' variables, which of their own switches,
  * and which configurations. It remembers nothing; {@link ConsentState} does.
  *
- * <p>None of this depends on recognition (docs/decisions/0026). A product is asked as soon as it is
- * at work, whether or not its profile has seen it start. If it cannot answer, that is a no.
+ * <p>None of this depends on recognition (contributing/decisions/0026). A product is asked as soon
+ * as it is at work, whether or not its profile has seen it start. If it cannot answer, that is a
+ * no.
  */
 final class OptOutScope {
 

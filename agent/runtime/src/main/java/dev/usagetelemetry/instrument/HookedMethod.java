@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * hook, and calls the dispatcher, which returns nothing. After that, the stack is as before.
  *
  * <p>This is a plain call, since an {@code invokedynamic} would cost each server nine JDK classes
- * (docs/decisions/0003).
+ * (contributing/decisions/0003).
  */
 final class HookedMethod extends MethodVisitor {
 

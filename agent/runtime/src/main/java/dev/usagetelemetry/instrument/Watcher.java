@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a server, it stays as long as the JVM runs: if another agent retransforms a woven class,
  * the JVM starts from the original class file and calls only the registered transformers. Without
- * the watcher, the class would lose its hooks (docs/decisions/0007).
+ * the watcher, the class would lose its hooks (contributing/decisions/0007).
  */
 public final class Watcher implements AwakeAgent {
 

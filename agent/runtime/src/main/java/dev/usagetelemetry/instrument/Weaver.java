@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The weaver uses Byte Buddy's ASM layer directly: on a cold JVM, weaving a class costs 26
  * classes and about 20 ms this way, compared with 680 classes and 220 ms with {@code decorate} and
- * {@code Advice} (measurements in docs/decisions/0002).
+ * {@code Advice} (measurements in contributing/decisions/0002).
  */
 final class Weaver {
 

@@ -70,7 +70,9 @@ public record Entry(
     }
   }
 
-  /** Lines without a format are older, and have this one. docs/releasing.md has the rules. */
+  /**
+   * Lines without a format are older, and have this one. contributing/releasing.md has the rules.
+   */
   static final int FORMAT = 1;
 
   /** The first line has this instead of the hash of a line before it. */

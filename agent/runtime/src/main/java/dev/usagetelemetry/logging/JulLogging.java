@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes through {@code java.util.logging}. Calls it directly and not by reflection, for which JDK
- * 18 and newer generate classes at each start (docs/decisions/0012).
+ * 18 and newer generate classes at each start (contributing/decisions/0012).
  *
  * <p>The JVM links a call only when it first gets there. That is after the check that the server
  * has created its LogManager, and never in a trimmed JVM without this module.

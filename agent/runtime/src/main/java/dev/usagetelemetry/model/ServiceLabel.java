@@ -3,7 +3,9 @@ package dev.usagetelemetry.model;
 import dev.usagetelemetry.entry.Typed;
 import java.util.Optional;
 
-/** The name of a service, for its organization's own collector alone (docs/decisions/0038). */
+/**
+ * The name of a service, for its organization's own collector alone (contributing/decisions/0038).
+ */
 public record ServiceLabel(String text) {
   /** Nothing in it means anything to a header field, a log, a page or a spreadsheet. */
   private static final String SHAPE = "[A-Za-z0-9][A-Za-z0-9._:/-]{0,63}";

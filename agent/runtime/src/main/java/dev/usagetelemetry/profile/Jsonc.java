@@ -7,7 +7,8 @@ import java.util.Map;
  * JSON with comments. Each value knows its line, so that an error can name it.
  *
  * <p>{@link JsoncReader} parses it, not Jackson: the operator's profiles are read in premain, in
- * every tool of an image, where Jackson's parser would load 330 classes (docs/decisions/0005).
+ * every tool of an image, where Jackson's parser would load 330 classes
+ * (contributing/decisions/0005).
  */
 public sealed interface Jsonc {
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * product and the container in it. Of those that have started, the one that contains the others
  * reports, else the one with the highest rank, else the one that started first. A component alone
  * never reports. Neither does a framework, a container or a part that a known product has started,
- * even if that product never reports from this process (docs/decisions/0020).
+ * even if that product never reports from this process (contributing/decisions/0020).
  *
  * <p>Parts start before the products that contain them. So if a class of a higher product has been
  * woven but that product has not started yet, it gets a minute after the part's start, and up to

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *       -2, -5, -10. Zero stays zero.
  *   <li>Processors, memory and disk are rounded down to a power of four, and capped at 16
  *       processors, 16 GiB of memory and 64 GiB of disk. With powers of two and no cap, one server
- *       in three stood out among ten thousand (docs/decisions/0011).
+ *       in three stood out among ten thousand (contributing/decisions/0011).
  *   <li>Uptime is rounded down to the hour, the time that counts cover to the nearest.
  *   <li>A version keeps its first three numbers; a commit id is left out, since it identifies a
  *       build. If the version is no release, {@code +build} says so: a fix in 3.8.0 may be missing

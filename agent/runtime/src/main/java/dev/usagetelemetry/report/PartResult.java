@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record PartResult(
     Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
 
-  /** If a field fails, the rest of its section stays (docs/decisions/0008). */
+  /** If a field fails, the rest of its section stays (contributing/decisions/0008). */
   static PartResult read(
       String key,
       Profile.Entry entry,

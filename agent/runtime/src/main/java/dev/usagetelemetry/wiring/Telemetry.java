@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It loads only the classes that a start needs: those that choose the server, check consent,
  * disclose and log. The classes that read a server, and create and send messages, load with the
- * first report. Every class counts, so this code uses no lambdas (docs/decisions/0012).
+ * first report. Every class counts, so this code uses no lambdas (contributing/decisions/0012).
  */
 public final class Telemetry implements Runnable {
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A version whose place among a product's releases is certain, in Maven's order. A commit has no
  * such place, and a distributor's build may have fixes that its number does not show
- * (docs/decisions/0032).
+ * (contributing/decisions/0032).
  */
 public final class PlacedVersion implements Comparable<PlacedVersion> {
 

@@ -26,7 +26,7 @@ import org.slf4j.event.Level;
 /**
  * Where a reader begins, and what it tells its consumer group. A folder's own position counts
  * before the group's offsets, unless the group is behind it. With those offsets, Kafka keeps a note
- * of the folder's deletions, which so outlive the folder's disk (docs/decisions/0040).
+ * of the folder's deletions, which so outlive the folder's disk (contributing/decisions/0040).
  */
 final class GroupOffsets {
 

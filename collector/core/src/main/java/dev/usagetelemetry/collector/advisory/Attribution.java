@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whose each record is (docs/decisions/0032). */
+/** Finds out whose each record is (contributing/decisions/0032). */
 final class Attribution {
 
   /**

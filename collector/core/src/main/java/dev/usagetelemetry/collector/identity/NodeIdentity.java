@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a single message tells about its installation, as SQL (docs/decisions/0022). Only the
- * package {@code population} asks here; all figures read its views.
+ * What a single message tells about its installation, as SQL (contributing/decisions/0022). Only
+ * the package {@code population} asks here; all figures read its views.
  */
 public final class NodeIdentity {
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The installations that have reported in the last 7 days, each with the nodes of its latest day
- * (docs/decisions/0041). Where no id links the days, {@link Cohorts} says how many count.
+ * (contributing/decisions/0041). Where no id links the days, {@link Cohorts} says how many count.
  *
  * <p>A row is the latest message of a node, with these columns of {@link Messages}: {@code
  * _linked}, {@code _installation}, {@code _weight}, {@code _max_weight}, {@code _slot}, {@code

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The releases of a product, and which of them can report what (docs/decisions/0034). */
+/** The releases of a product, and which of them can report what (contributing/decisions/0034). */
 public final class History {
   private final List<ReleaseSchema> releases;
   private final FieldUnion union;

@@ -17,9 +17,9 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * Removes messages or fields from every file of a folder (docs/decisions/0035). Each file is
- * replaced in one step, so after a crash it is either as it was or done, and another run does the
- * rest.
+ * Removes messages or fields from every file of a folder (contributing/decisions/0035). Each file
+ * is replaced in one step, so after a crash it is either as it was or done, and another run does
+ * the rest.
  */
 public final class Deletion {
   /** In bytes. A day's file that is no longer has only its headers, and nothing compressed. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>DuckDB's driver unpacks its library into that folder, which a running JVM cannot change. But
  * if the driver does not find the library in its jar, it asks its class loader for a file. So this
- * loader hides the library, and unpacks it beside the data (docs/decisions/0023).
+ * loader hides the library, and unpacks it beside the data (contributing/decisions/0023).
  */
 public final class LibraryLoader extends URLClassLoader {
 

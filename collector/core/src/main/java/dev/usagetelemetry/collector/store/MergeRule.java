@@ -19,9 +19,9 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How two messages of one node and day become one (docs/decisions/0040). The later message wins,
- * with three exceptions: uses add up, the highest peak stays, and a deprecated use stays a use.
- * Counts of coarse messages must stay on their steps, so of those the largest stands for all.
+ * How two messages of one node and day become one (contributing/decisions/0040). The later message
+ * wins, with three exceptions: uses add up, the highest peak stays, and a deprecated use stays a
+ * use. Counts of coarse messages must stay on their steps, so of those the largest stands for all.
  *
  * <p>This is the only such rule, for open days, packed days and OpenSearch. It is not thread-safe.
  */

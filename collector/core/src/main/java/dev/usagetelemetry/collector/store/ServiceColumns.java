@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is stored beside a message that came with a service label (docs/decisions/0038). */
+/** What is stored beside a message that came with a service label (contributing/decisions/0038). */
 public final class ServiceColumns {
   /** The label. */
   public static final String SERVICE = "_service";

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A folder that is filled from a topic, and that knows its own place there (docs/decisions/0040).
+ * A folder that is filled from a topic, and that knows its own place there
+ * (contributing/decisions/0040).
  */
 public final class TopicFolder implements TopicStore {
 

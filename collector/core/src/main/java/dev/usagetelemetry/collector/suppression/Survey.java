@@ -8,9 +8,9 @@ import java.util.stream.Stream;
  * How many nodes, installations or services answer a question with yes, no or unknown, and whether
  * all messages were read.
  *
- * <p>This class alone decides whether an output may say "nobody" (docs/decisions/0042). The number
- * of yeses is zero only if somebody was asked, everybody has answered, and no message is missing.
- * Otherwise an unknown share stands in place of the zero. Instances are immutable.
+ * <p>This class alone decides whether an output may say "nobody" (contributing/decisions/0042). The
+ * number of yeses is zero only if somebody was asked, everybody has answered, and no message is
+ * missing. Otherwise an unknown share stands in place of the zero. Instances are immutable.
  */
 public final class Survey {
 

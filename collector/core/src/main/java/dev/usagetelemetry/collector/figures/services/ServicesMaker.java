@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the nodes of all products together by their labels (docs/decisions/0038). */
+/** Puts the nodes of all products together by their labels (contributing/decisions/0038). */
 public final class ServicesMaker {
   /** A browser shows no more without a pause. */
   private static final int MOST_ROWS = 5_000;
