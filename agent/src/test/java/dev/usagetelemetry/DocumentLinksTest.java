@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that every link between documents resolves, and that the index lacks no page. */
+/**
+ * Checks that every link between documents resolves, and that no page is missing from the indexes.
+ */
 class DocumentLinksTest {
 
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -35,24 +37,40 @@ class DocumentLinksTest {
   }
 
   @Test
-  void the_users_or_the_contributors_index_lists_every_page_or_the_index_of_its_folder()
-      throws IOException {
-    var index = PROJECT.resolve("docs/README.md");
+  void an_index_leads_to_every_page() throws IOException {
     var unlisted = new HashSet<>(pages());
-    unlisted.remove(index);
-    var all = new ArrayList<>(linkedFrom(index));
-    all.addAll(linkedFrom(PROJECT.resolve("CONTRIBUTING.md")));
-    for (var listed : all) {
-      unlisted.remove(listed);
-      var folder = listed.getParent();
-      if (listed.endsWith("README.md") && index.getParent().equals(folder.getParent())) {
-        linkedFrom(listed).stream()
-            .filter(page -> page.startsWith(folder))
-            .forEach(unlisted::remove);
+    unlisted.remove(PROJECT.resolve("README.md"));
+    for (var index : List.of("README.md", "collector/README.md", "CONTRIBUTING.md")) {
+      for (var listed : linkedFrom(PROJECT.resolve(index))) {
+        unlisted.remove(listed);
+        if (isIndexOfItsFolder(listed)) {
+          linkedFrom(listed).stream()
+              .filter(page -> page.startsWith(listed.getParent()))
+              .forEach(unlisted::remove);
+        }
       }
     }
 
     assertThat(unlisted).as("pages that no index leads to").isEmpty();
+  }
+
+  @Test
+  void no_page_for_users_names_a_test_class() throws IOException {
+    var testClass = Pattern.compile("`[A-Z]\\w+(Test|IT)`");
+    var naming = new ArrayList<Path>();
+    for (var page : pages()) {
+      var isForUsers =
+          page.startsWith(PROJECT.resolve("docs")) || page.startsWith(PROJECT.resolve("collector"));
+      if (isForUsers && testClass.matcher(Files.readString(page)).find()) {
+        naming.add(PROJECT.relativize(page));
+      }
+    }
+    assertThat(naming).isEmpty();
+  }
+
+  /** The README of a folder such as docs/servers lists that folder's pages. */
+  private static boolean isIndexOfItsFolder(Path page) {
+    return page.endsWith("README.md") && PROJECT.relativize(page).getNameCount() == 3;
   }
 
   private static List<Path> linkedFrom(Path page) throws IOException {
@@ -71,12 +89,19 @@ class DocumentLinksTest {
 
   private static List<Path> pages() throws IOException {
     var pages = new ArrayList<Path>();
-    for (var folder : List.of(PROJECT, PROJECT.resolve("servers"), PROJECT.resolve("docs"))) {
-      try (Stream<Path> files = Files.walk(folder, folder.endsWith("docs") ? 4 : 1)) {
-        files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
-      }
+    for (var folder : List.of("", "servers", "collector")) {
+      addPages(PROJECT.resolve(folder), 1, pages);
+    }
+    for (var folder : List.of("docs", "collector/docs", "contributing")) {
+      addPages(PROJECT.resolve(folder), 4, pages);
     }
     return pages;
+  }
+
+  private static void addPages(Path folder, int depth, List<Path> pages) throws IOException {
+    try (Stream<Path> files = Files.walk(folder, depth)) {
+      files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+    }
   }
 
   private static boolean resolves(Path page, String link) throws IOException {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.FleetGuide;
-import dev.usagetelemetry.it.document.Printed;
 import dev.usagetelemetry.it.document.RunElsewhere;
 import dev.usagetelemetry.it.document.Terminal;
+import dev.usagetelemetry.it.document.Walkthrough;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.host.JobServer;
@@ -20,13 +20,15 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command of README.md and docs works as written, and prints what is shown right below it.
- * This test runs new commands, too, unless {@link RunElsewhere} names another place.
+ * Every command of the two manuals works as written, and prints what is shown right below it. This
+ * test runs new commands too, unless their page has a test of its own or {@link RunElsewhere} names
+ * another place.
  */
 @Tag("full")
 @Tag("any-jdk")
@@ -41,6 +43,14 @@ public class DocumentedCommandsIT {
       export USAGE_TELEMETRY_CONSOLE=always USAGE_TELEMETRY_LEDGER="$PWD/FILE"
       """;
 
+  /** The script .ci/try-recipes runs the recipes. */
+  private static final Set<Path> PAGES_WITH_THEIR_OWN_TEST =
+      Set.of(
+          OperatorsGuideIT.GUIDE,
+          VendorsGuideIT.GUIDE,
+          FleetGuide.PAGE,
+          Built.collectorsManual().resolve("recipes.md"));
+
   @TempDir Path directory;
 
   @Test
@@ -50,21 +60,13 @@ public class DocumentedCommandsIT {
     var notSeen = new HashSet<>(RunElsewhere.PLACES.keySet());
     try (var terminal = new Terminal(directory, network)) {
       prepare(terminal);
-      var printed = "";
-      var last = Optional.<FencedBlock>empty();
+      var walkthrough = new Walkthrough(commands -> run(terminal, commands));
       for (var block : blocks()) {
         var elsewhere = RunElsewhere.entryFor(block);
         if (elsewhere.isPresent()) {
           notSeen.remove(elsewhere.get());
-        } else if (block.isCommand()) {
-          System.out.println("Running " + block);
-          printed = run(terminal, block.text());
-          last = Optional.of(block);
-        } else if (last.filter(block::isRightBelow).isPresent()) {
-          assertThat(Printed.normalize(printed))
-              .as(block.toString())
-              .contains(Printed.normalize(block.text()));
-          last = Optional.of(block);
+        } else {
+          walkthrough.follow(block);
         }
       }
       Wait.until(() -> Files.size(directory.resolve("messages.jsonl")) > 0);
@@ -74,13 +76,16 @@ public class DocumentedCommandsIT {
 
   private static List<FencedBlock> blocks() throws IOException {
     var blocks = FencedBlock.in(Built.documents().resolveSibling("README.md"));
-    try (var files = Files.list(Built.documents())) {
-      for (var file : files.filter(each -> each.toString().endsWith(".md")).sorted().toList()) {
-        blocks.addAll(FencedBlock.in(file));
+    for (var folder :
+        List.of(Built.documents(), Built.collectorsManual(), Built.contributorsPages())) {
+      try (var files = Files.list(folder)) {
+        for (var file : files.filter(each -> each.toString().endsWith(".md")).sorted().toList()) {
+          if (!PAGES_WITH_THEIR_OWN_TEST.contains(file)) {
+            blocks.addAll(FencedBlock.in(file));
+          }
+        }
       }
     }
-    blocks.removeIf(block -> block.document().equals(VendorsGuideIT.GUIDE));
-    blocks.removeIf(block -> block.document().equals(FleetGuide.PAGE));
     return blocks;
   }
 
@@ -95,9 +100,8 @@ public class DocumentedCommandsIT {
     Files.move(Certificate.createIn(directory), directory.resolve("keystore.p12"));
     terminal.run(
         """
-        mkdir -p agent/target collector/target
+        mkdir -p agent/target
         ln -s ../../usage-telemetry-agent.jar agent/target
-        ln -s ../../usage-telemetry-collector.jar collector/target
         java -jar usage-telemetry-agent.jar brand last-release.jar --profile my-server.json
         """);
     terminal.run("java -jar usage-telemetry-agent.jar receive --port 8080");

@@ -42,6 +42,9 @@ class EventStoreExampleIT {
                 .containsOnlyOnce(Printed.normalize(block.text()));
           }
           compared++;
+          if (compared == 1) {
+            assertThat(Printed.normalize(printed)).contains(Printed.normalize(onFrontPage("json")));
+          }
         } else if (block.language().equals("jsonc")) {
           assertThat(Files.readString(FOLDER.resolve("event-store.json")).replaceAll("\\s+", " "))
               .contains(block.text().strip().replaceAll("\\s+", " "));
@@ -49,7 +52,7 @@ class EventStoreExampleIT {
         if (printed.contains("Sending usage telemetry")) {
           Wait.until(
               "the message arrives",
-              () -> terminal.printedBy("agent.jar receive ").contains("projections"));
+              () -> terminal.printedBy(Terminal.RECEIVER).contains("projections"));
         }
       }
     }
@@ -57,17 +60,18 @@ class EventStoreExampleIT {
   }
 
   @Test
-  void the_front_page_shows_the_disclosure_and_the_whole_message_of_that_page() throws Exception {
-    var shown =
-        FencedBlock.in(Built.documents().resolveSibling("README.md")).stream()
-            .filter(block -> block.language().equals("text") || block.language().equals("json"))
-            .map(block -> block.text().strip())
-            .toList();
+  void the_front_page_shows_the_disclosure_of_that_page() throws Exception {
+    assertThat(FOLDER.resolve("README.md")).content().contains(onFrontPage("text"));
+  }
 
-    assertThat(shown).hasSize(2);
-    assertThat(FOLDER.resolve("README.md"))
-        .content()
-        .contains(shown.get(0), shown.get(1) + "\n```");
+  /** Returns the README's only block in a language. */
+  private static String onFrontPage(String language) throws Exception {
+    var blocks =
+        FencedBlock.in(Built.documents().resolveSibling("README.md")).stream()
+            .filter(block -> block.language().equals(language))
+            .toList();
+    assertThat(blocks).hasSize(1);
+    return blocks.get(0).text();
   }
 
   private void link(String name, Path target) throws Exception {

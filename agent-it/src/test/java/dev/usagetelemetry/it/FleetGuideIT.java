@@ -91,6 +91,7 @@ class FleetGuideIT {
   @Test
   void no_copy_into_an_image_locks_others_out_of_a_folder() throws IOException {
     var lines = new ArrayList<String>();
+    lines.addAll(Files.readAllLines(FleetGuide.PAGE));
     try (var files = Files.walk(Built.documents())) {
       for (var file :
           files.filter(each -> each.toString().matches(".*\\.(md|Dockerfile)")).toList()) {

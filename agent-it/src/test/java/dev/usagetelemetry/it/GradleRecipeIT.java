@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the recipe of docs/builds.md with a real Gradle. */
+/** Runs the recipe of docs/branding.md with a real Gradle. */
 @Tag("full")
 @Tag("any-jdk")
 class GradleRecipeIT {
@@ -35,7 +35,7 @@ class GradleRecipeIT {
         Conda.environment("gradle", "9.3.1").resolve("bin/gradle")
             + " --offline --no-daemon --gradle-user-home .home --warning-mode fail assemble";
     var recipe =
-        FencedBlock.in(Built.documents().resolve("builds.md")).stream()
+        FencedBlock.in(Built.documents().resolve("branding.md")).stream()
             .filter(block -> block.language().equals("groovy"))
             .findFirst()
             .orElseThrow();

@@ -21,9 +21,8 @@ import tools.jackson.databind.JsonNode;
 @Tag("full")
 class GuideWithOtherServersIT {
 
-  private static final String SCHEMA =
-      "mkdir -p target/usage-telemetry/schema && java -jar usage-telemetry-agent.jar dictionary"
-          + " hsqldb.json --format json-schema > target/usage-telemetry/schema/hsqldb.json";
+  private static final String CORRECT_THE_ID =
+      "sed -i -E '0,/\"id\": \"[^\"]*\"/s//\"id\": \"hsqldb\"/' hsqldb.json";
 
   private static final String SEND =
       "curl --fail -H 'Content-Type: application/json' --data @message.json"
@@ -44,8 +43,8 @@ class GuideWithOtherServersIT {
     String in(String command) {
       return command
           .replaceAll(
-              "java -cp hsqldb.jar .*(?= > message.json)",
-              Matcher.quoteReplacement("java -jar " + jar + arguments))
+              "java -cp hsqldb.jar .*",
+              Matcher.quoteReplacement("java -jar " + jar + arguments + " > message.json"))
           .replace("org.hsqldb:hsqldb:2.7.4", artifact)
           .replace("org.hsqldb.server.Server", mainClass)
           .replace("hsqldb.jar", jar)
@@ -82,23 +81,26 @@ class GuideWithOtherServersIT {
     assertThat(figures.at("/products/0/charts").toString()).contains("5.2.0");
   }
 
-  /** These servers come as one jar, without a POM to build, and {@code preview} has run them. */
+  /** The test posts the message of {@code preview}, so it need not start the server again. */
   private static boolean leadsToPage(FencedBlock block) {
     return block.isCommand()
         && !VendorsGuideIT.isTheBuild(block)
-        && !block.text().contains("mvn -q package")
-        && !block.text().contains("dist");
+        && !block.text().contains(Terminal.RECEIVER)
+        && !block.text().contains("-javaagent:");
   }
 
-  /** Runs the commands of the guide, and returns the figures of the collector's page. */
+  /** Runs the commands of the guides, and returns the figures of the collector's page. */
   private JsonNode follow(Server server) throws Exception {
+    var blocks = FencedBlock.in(VendorsGuideIT.GUIDE);
+    blocks.addAll(FencedBlock.in(VendorsGuideIT.COLLECTORS_GUIDE));
     try (var terminal = new Terminal(directory, Network.createIsolated(directory))) {
-      for (var block : FencedBlock.in(VendorsGuideIT.GUIDE)) {
+      for (var block : blocks) {
         if (leadsToPage(block)) {
           var said = terminal.run(server.in(block.text()));
           if (block.text().contains(" check ")) {
             assertThat(said).contains("0 findings");
-            terminal.run(server.in(SCHEMA));
+          } else if (block.text().contains(" init ")) {
+            terminal.run(server.in(CORRECT_THE_ID));
           }
         }
       }

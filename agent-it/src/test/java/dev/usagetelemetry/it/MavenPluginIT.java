@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A vendor's second release, built with the fragments of docs/builds.md. */
+/** A vendor's second release, built with the fragments of docs/branding.md. */
 @Tag("full")
 @Tag("any-jdk")
 class MavenPluginIT {
@@ -71,7 +71,10 @@ class MavenPluginIT {
             .contains("support-ends=2028-06-30");
       }
 
-      writePom(project, "2.0", blocks("builds.md", "xml"));
+      writePom(
+          project,
+          "2.0",
+          xmlUnder("Check older versions") + xmlUnder("Guard the fields of a release"));
       project.serverHas("count", "pausedCount");
       project.profileReads("count", "pausedCount");
       assertThat(terminal.run(PACKAGE))
@@ -86,7 +89,7 @@ class MavenPluginIT {
 
       // As in a parent POM, which binds the goals for its modules.
       var parent =
-          blocks("vendors.md", "xml")
+          xmlUnder("Maven")
               .replaceFirst("(?s)<dependencies>.*</dependencies>", "")
               .replaceFirst("<profile>.*</profile>", "<skip>true</skip>");
       Files.writeString(project.folder().resolve("pom.xml"), parent);
@@ -97,8 +100,7 @@ class MavenPluginIT {
   /** Installs the two jars by hand, as scripts do that were written for 1.2.0. */
   static String installation() throws IOException {
     var version =
-        blocks("vendors.md", "xml")
-            .replaceFirst("(?s).*plugin</artifactId>\\s*<version>([^<]+).*", "$1");
+        xmlUnder("Maven").replaceFirst("(?s).*plugin</artifactId>\\s*<version>([^<]+).*", "$1");
     var command =
         "mvn -q install:install-file -Dfile=%1$s.jar -DgroupId=dev.usagetelemetry -DartifactId=%1$s"
             + " -Dversion=%2$s -Dpackaging=jar -DgeneratePom\n";
@@ -113,7 +115,7 @@ class MavenPluginIT {
 
   /** The guide's POM, for a module with classes and a version of its own. */
   static String pom(String version, String dependencies, String configuration) throws IOException {
-    return blocks("vendors.md", "xml")
+    return xmlUnder("Maven")
         .replaceFirst("<release>.*</release>", "")
         .replaceFirst("(?s)<packaging>.*</dependencies>", dependencies)
         .replace("distribution", "job-server")
@@ -124,9 +126,10 @@ class MavenPluginIT {
         .replace("</plugins>", COMPILER + "</plugins>");
   }
 
-  static String blocks(String document, String language) throws IOException {
-    return FencedBlock.in(Built.documents().resolve(document)).stream()
-        .filter(block -> block.language().equals(language))
+  /** Returns the XML that the manual shows under a heading. */
+  static String xmlUnder(String heading) throws IOException {
+    return FencedBlock.in(Built.documents().resolve("branding.md")).stream()
+        .filter(block -> block.heading().equals(heading) && block.language().equals("xml"))
         .map(FencedBlock::text)
         .collect(Collectors.joining());
   }

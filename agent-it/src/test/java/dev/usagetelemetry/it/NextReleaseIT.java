@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Follows docs/next-release.md: three releases that the Maven plug-in has built report to one
- * collector.
+ * Follows "Your next release" in docs/branding.md: three releases that the Maven plug-in has built
+ * report to one collector.
  */
 @Tag("full")
 @Tag("any-jdk")
@@ -121,7 +121,7 @@ class NextReleaseIT {
     var last =
         release == 1
             ? ""
-            : MavenPluginIT.blocks("next-release.md", "xml")
+            : MavenPluginIT.xmlUnder("Your next release")
                 .replace(":1.0<", ":" + (release - 1) + ".0<");
     Files.writeString(project.resolve("pom.xml"), MavenPluginIT.pom(release + ".0", "", last));
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Two intakes behind nginx, with the settings of docs/scaling.md, and a real Kafka. */
+/** Two intakes behind nginx, with the settings of collector/docs/scaling.md, and a real Kafka. */
 @Tag("full")
 @Tag("any-jdk")
 class RollingRestartIT {

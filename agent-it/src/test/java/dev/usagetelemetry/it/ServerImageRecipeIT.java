@@ -49,7 +49,7 @@ class ServerImageRecipeIT {
   @Test
   void the_step_for_a_class_archive_makes_one_that_the_image_can_use() throws Exception {
     var step =
-        FencedBlock.in(RECIPES.resolve("README.md")).stream()
+        FencedBlock.in(Built.documents().resolve("troubleshooting.md")).stream()
             .map(FencedBlock::text)
             .filter(text -> text.startsWith("RUN ") && text.contains("ArchiveClassesAtExit"))
             .findFirst()

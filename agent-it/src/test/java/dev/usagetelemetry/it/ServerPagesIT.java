@@ -73,12 +73,22 @@ class ServerPagesIT {
   }
 
   @Test
-  void the_list_of_servers_has_each_folder_its_cost_and_the_fields_that_all_have()
-      throws Exception {
+  void the_page_on_performance_has_the_cost_in_each_server() throws Exception {
+    var page = Built.contributorsPages().resolve("performance.md");
+    var fresh =
+        new GeneratedPart(page, "from each footprint.txt")
+            .replacedIn(Files.readString(page), ServerTable.all());
+    if (Boolean.getBoolean("it.write-pages")) {
+      Files.writeString(page, fresh);
+    }
+    assertThat(page).hasContent(fresh);
+  }
+
+  @Test
+  void the_list_of_servers_has_each_folder_and_the_fields_that_all_have() throws Exception {
     var page = pages().resolve("README.md");
     var fresh = Files.readString(page);
     fresh = new GeneratedPart(page, "from each page.md").replacedIn(fresh, tableOfKinds());
-    fresh = new GeneratedPart(page, "from each footprint.txt").replacedIn(fresh, ServerTable.all());
     fresh = fresh.substring(0, fresh.indexOf(SHARED_HEAD)) + SHARED_HEAD + shared.strip() + "\n";
     if (Boolean.getBoolean("it.write-pages")) {
       Files.writeString(page, fresh);

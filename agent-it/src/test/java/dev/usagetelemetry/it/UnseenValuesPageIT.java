@@ -26,7 +26,7 @@ class UnseenValuesPageIT {
 
   @Test
   void the_table_is_up_to_date() throws Exception {
-    var page = Built.documents().resolveSibling("contributing/unseen-values.md");
+    var page = Built.contributorsPages().resolve("unseen-values.md");
     var fresh = page();
     if (Boolean.getBoolean("it.write-pages")) {
       Files.writeString(page, fresh);

@@ -6,6 +6,7 @@ import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.assertion.PrintedSchema;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
+import dev.usagetelemetry.it.document.Walkthrough;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Network;
@@ -14,24 +15,91 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/vendors.md as written and in order, from an empty folder. */
+/**
+ * Follows a vendor's way from an empty folder: docs/vendors.md, the collector's README, and the
+ * section on Maven in docs/branding.md. All commands run as written and in order.
+ */
 @Tag("full")
 @Tag("any-jdk")
 class VendorsGuideIT {
 
-  /** The document whose commands this test runs. */
   static final Path GUIDE = Built.documents().resolve("vendors.md");
+  static final Path COLLECTORS_GUIDE = Built.collectorsManual().resolveSibling("README.md");
 
   @TempDir Path directory;
   @TempDir Path checkout;
 
-  /** Whether a block of the guide runs in the checkout of this project. */
+  /** Whether a block builds this project, which .ci/run tests with the same command. */
   static boolean isTheBuild(FencedBlock block) {
-    return block.text().contains(" -am install ");
+    return block.text().startsWith("mvn -q -pl collector -am package");
+  }
+
+  @Test
+  void the_guides_lead_to_a_jar_that_reports_and_to_its_page() throws Exception {
+    try (var terminal = new Terminal(directory, Network.createIsolated(directory))) {
+      var walkthrough = new Walkthrough(terminal::run);
+      for (var block : FencedBlock.in(GUIDE)) {
+        if (block.language().equals("jsonc")) {
+          assertThat(directory.resolve("hsqldb.json")).content().contains("guessed");
+          Files.writeString(directory.resolve("hsqldb.json"), block.text());
+        }
+        walkthrough.follow(block);
+      }
+      Wait.until(() -> terminal.printedBy(Terminal.RECEIVER).contains("\n}\n"));
+      var received = terminal.printedBy(Terminal.RECEIVER);
+      var message = received.substring(received.indexOf('{'), received.lastIndexOf('}') + 1);
+      new PrintedSchema(Files.readString(directory.resolve("documents/schema/hsqldb.json")))
+          .assertValid(List.of(message));
+      assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
+
+      for (var block : FencedBlock.in(COLLECTORS_GUIDE)) {
+        if (!isTheBuild(block)) {
+          walkthrough.follow(block);
+        }
+      }
+      Wait.until(
+          () -> terminal.run("curl -fs http://127.0.0.1:8321/figures.json").contains("2.7.4"));
+      assertThat(terminal.run("curl -fs http://127.0.0.1:8321/")).contains("HyperSQL");
+      assertThat(walkthrough.commandsRun()).isEqualTo(10);
+      assertThat(walkthrough.outputsCompared()).isEqualTo(6);
+    }
+    assertThatItSaysWhatIsCollected(directory.resolve("documents/what-we-collect.html"));
+  }
+
+  @Test
+  void the_maven_plugin_writes_the_jar_and_the_documents_for_the_same_profile() throws Exception {
+    for (var block : FencedBlock.in(GUIDE)) {
+      if (block.language().equals("jsonc")) {
+        Files.writeString(directory.resolve("hsqldb.json"), block.text());
+      }
+    }
+    try (var terminal = new Terminal(directory, Optional.empty()).withOwnMavenRepository()) {
+      for (var block : FencedBlock.in(Built.documents().resolve("branding.md"))) {
+        if (block.heading().equals("Maven")) {
+          followMavenStep(terminal, block);
+        }
+      }
+    }
+
+    var output = directory.resolve("target/usage-telemetry");
+    assertThat(output.resolve("telemetry.jar")).isNotEmptyFile();
+    assertThat(output.resolve("schema/hsqldb.json")).isNotEmptyFile();
+    assertThatItSaysWhatIsCollected(output.resolve("what-we-collect.html"));
+  }
+
+  private void followMavenStep(Terminal terminal, FencedBlock block) throws IOException {
+    if (block.text().contains(" -am install ")) {
+      terminal.buildIn(copyOfTheCheckout(), block.text());
+    } else if (block.isCommand()) {
+      terminal.run(block.text());
+    } else {
+      Files.writeString(directory.resolve("pom.xml"), block.text());
+    }
   }
 
   /** The jars under test must not be built again while other tests use them. */
@@ -43,43 +111,9 @@ class VendorsGuideIT {
     return checkout;
   }
 
-  @Test
-  void the_guide_leads_to_a_distribution_that_reports_and_to_its_page() throws Exception {
-    var commands = 0;
-    var printed = "";
-    try (var terminal =
-        new Terminal(directory, Network.createIsolated(directory)).withOwnMavenRepository()) {
-      for (var block : FencedBlock.in(GUIDE)) {
-        if (isTheBuild(block)) {
-          terminal.buildIn(copyOfTheCheckout(), block.text());
-        } else if (block.isCommand()) {
-          printed = terminal.run(block.text());
-          commands++;
-        } else if (block.language().equals("jsonc")) {
-          assertThat(directory.resolve("hsqldb.json")).content().contains("guessed");
-          Files.writeString(directory.resolve("hsqldb.json"), block.text());
-        } else if (block.language().equals("xml")) {
-          Files.writeString(directory.resolve("pom.xml"), block.text());
-        }
-      }
-      Wait.until(
-          () -> terminal.run("curl -fs http://127.0.0.1:8321/figures.json").contains("2.7.4"));
-      assertThat(terminal.run("curl -fs http://127.0.0.1:8321/")).contains("HyperSQL");
-    }
-
-    assertThat(printed).contains("Example Ltd collects usage data about HyperSQL");
-    assertThat(commands).isEqualTo(7);
-
-    var message = Files.readString(directory.resolve("message.json"));
-    assertThat(Receiver.parse(message).at("/version").asString()).isEqualTo("2.7.4");
-    assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
-    var schema =
-        new PrintedSchema(
-            Files.readString(directory.resolve("target/usage-telemetry/schema/hsqldb.json")));
-    schema.assertValid(List.of(message));
-    assertThat(directory.resolve("target/usage-telemetry/what-we-collect.html"))
+  private static void assertThatItSaysWhatIsCollected(Path page) {
+    assertThat(page)
         .content()
         .contains("What HyperSQL collects", "databases.count", "HSQLDB_TELEMETRY_OPTOUT");
-    assertThat(directory.resolve("dist/telemetry.jar")).isNotEmptyFile();
   }
 }

@@ -148,7 +148,8 @@ public class CounterBenchmark {
   }
 
   /**
-   * Runs with one and with two threads, and writes the table of {@code docs/performance.md}.
+   * Runs with one and with two threads, and writes the table of {@code
+   * contributing/performance.md}.
    *
    * @param arguments the agent's jar
    */

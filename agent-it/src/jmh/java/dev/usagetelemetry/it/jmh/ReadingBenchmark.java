@@ -115,7 +115,7 @@ public class ReadingBenchmark {
     return waiting;
   }
 
-  /** Runs both benchmarks and prints the table of {@code docs/performance.md}. */
+  /** Runs both benchmarks and prints the table of {@code contributing/performance.md}. */
   public static void main(String[] unused) throws RunnerException {
     var options = new OptionsBuilder().include(ReadingBenchmark.class.getName()).build();
     var results = byObjects(new Runner(options).run());

@@ -76,7 +76,17 @@ public final class Built {
     return path("it.module").resolve("src/test/resources/released");
   }
 
-  /** The documents of the project. */
+  /** The folder of the collector's manual, whose first page is the README beside it. */
+  public static Path collectorsManual() {
+    return path("it.module").resolveSibling("collector/docs");
+  }
+
+  /** The pages for contributors. */
+  public static Path contributorsPages() {
+    return path("it.module").resolveSibling("contributing");
+  }
+
+  /** The folder of the agent's manual. */
   public static Path documents() {
     return path("it.module").resolveSibling("docs");
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Puts the tables of measurements into docs/performance.md. */
+/** Puts the tables of measurements into contributing/performance.md. */
 public final class PerformancePage {
 
   private PerformancePage() {}
@@ -34,7 +34,7 @@ public final class PerformancePage {
    */
   public static void write(String measure, String table) throws IOException {
     new GeneratedPart(
-            Built.documents().resolve("performance.md"),
+            Built.contributorsPages().resolve("performance.md"),
             "written by mvn verify -Dmeasure=" + measure)
         .replace(table + machine());
   }

@@ -51,12 +51,12 @@ public final class ServerTable {
   }
 
   /**
-   * Puts the rows into the list of servers.
+   * Puts the rows into the page on performance.
    *
    * @param unused none
    */
   public static void main(String[] unused) throws IOException {
-    var page = Built.documents().resolve("servers/README.md");
+    var page = Built.contributorsPages().resolve("performance.md");
     new GeneratedPart(page, "from each " + ROW).replace(all());
   }
 }

@@ -21,12 +21,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Sets up what docs/fleet.md says, from its own blocks. All runs in a network with only loopback,
- * where the guide's host name leads to this machine and has a certificate that the servers trust.
+ * Sets up what collector/docs/fleet.md says, from its own blocks. All runs in a network with only
+ * loopback, where the guide's host name leads to this machine and has a certificate that the
+ * servers trust.
  */
 public final class FleetGuide implements AutoCloseable {
 
-  public static final Path PAGE = Built.documents().resolve("fleet.md");
+  public static final Path PAGE = Built.collectorsManual().resolve("fleet.md");
 
   private static final String HOST = "telemetry.example.com";
   private static final String JAR_IN_THE_IMAGE = "/opt/usage-telemetry-agent.jar";

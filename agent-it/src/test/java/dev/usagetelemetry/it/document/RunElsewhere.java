@@ -12,6 +12,7 @@ public final class RunElsewhere {
 
   private static final String CI = ".ci/run";
   private static final String BY_HAND = "by hand: takes minutes on an idle machine";
+  private static final String VENDORS_GUIDE = "VendorsGuideIT";
   private static final String SCALE_OUT = "ScaleOutIT, with a real Kafka and a real OpenSearch";
 
   /** Where a block is run instead, by its first words. */
@@ -19,7 +20,9 @@ public final class RunElsewhere {
       Map.ofEntries(
           entry("mvn verify", CI),
           entry("mvn -Pdemo verify", CI),
-          entry("mvn -q -pl agent/maven-plugin,collector -am package", CI),
+          entry("mvn -q -pl agent -am package", CI),
+          entry("mvn -q -pl agent/maven-plugin -am install", VENDORS_GUIDE),
+          entry("mvn -q package", VENDORS_GUIDE),
           entry("java -jar usage-telemetry-agent.jar version\ngit checkout", CI),
           entry(".ci/dry-release", CI),
           entry("mvn -Prelease", ".ci/dry-release, without the upload"),

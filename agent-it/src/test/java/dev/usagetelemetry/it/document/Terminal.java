@@ -21,24 +21,35 @@ import java.util.Optional;
  */
 public final class Terminal implements AutoCloseable {
 
+  /** The part of a command that starts the agent's receiver. */
+  public static final String RECEIVER = "agent.jar receive ";
+
+  /** The part of a command that starts H2 with the agent. */
+  public static final String H2 = "agent.jar -Dh2.";
+
+  private static final String END_OF_A_MESSAGE = "\n}\n";
+
   /** The console text that shows that a server is up, by a part of its command. */
   private static final Map<String, String> SERVERS =
       Map.of(
-          "collector.jar run ", "Listening on ",
-          "\"$COLLECTOR\" run ", "Listening on ",
-          "agent.jar receive ", "Receiving at ",
-          // The end of a message.
-          "-javaagent:dist/", "\n}\n",
-          "/event-store.jar", "\n}\n",
-          "-jar my-server.jar", "\n}\n",
-          "-jar job-server.jar", "\n}\n");
+          "collector.jar run ",
+          "Listening on ",
+          RECEIVER,
+          "Receiving at ",
+          H2,
+          END_OF_A_MESSAGE,
+          "-javaagent:telemetry.jar",
+          END_OF_A_MESSAGE,
+          "/event-store.jar",
+          END_OF_A_MESSAGE,
+          "-jar my-server.jar",
+          END_OF_A_MESSAGE);
 
   private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 
   private final Path folder;
   private final Optional<Network> network;
   private final Map<String, JavaProcess> serving = new HashMap<>();
-  private final Map<String, String> variables = new HashMap<>();
   private Path mavenRepository = Path.of(System.getProperty("it.maven.repository"));
 
   /**
@@ -52,17 +63,11 @@ public final class Terminal implements AutoCloseable {
     this.network = network;
     Files.copy(Built.agent(), folder.resolve("usage-telemetry-agent.jar"));
     Files.createSymbolicLink(folder.resolve("usage-telemetry-collector.jar"), Built.collector());
-    variables.put("AGENT", folder.resolve("usage-telemetry-agent.jar").toString());
-    variables.put("COLLECTOR", folder.resolve("usage-telemetry-collector.jar").toString());
   }
 
-  /** Runs commands in another folder, and keeps the paths of the two jars that they export. */
+  /** Runs a build in another folder. */
   public void buildIn(Path checkout, String commands) throws IOException {
-    var printing = commands + "\nprintf '\\n%s' \"$AGENT\" \"$COLLECTOR\"";
-    var lines =
-        shell(checkout, printing).waitingUpTo(BUILD_TIMEOUT).succeed().out().split("\n", -1);
-    variables.put("AGENT", lines[lines.length - 2]);
-    variables.put("COLLECTOR", lines[lines.length - 1]);
+    shell(checkout, commands).waitingUpTo(BUILD_TIMEOUT).succeed();
   }
 
   /**
@@ -98,6 +103,11 @@ public final class Terminal implements AutoCloseable {
     return serving.get(kind).console();
   }
 
+  /** The process id of a server's JVM, by the part of its command that tells its kind. */
+  public String processIdOf(String kind) {
+    return serving.get(kind).pidOfJvm();
+  }
+
   private String serve(String kind, String commands) throws IOException {
     var before = serving.remove(kind);
     if (before != null) {
@@ -126,7 +136,6 @@ public final class Terminal implements AutoCloseable {
             .variable("PATH", path)
             .variable("JAVA_HOME", Built.jdk().toString())
             .withQuickJvms();
-    variables.forEach(shell::variable);
     // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
     return commands.startsWith("mvn ")
         ? shell

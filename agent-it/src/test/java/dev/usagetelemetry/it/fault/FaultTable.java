@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The table of the faults that the campaign has tried, and of those that the host did not feel, by
- * family. docs/safety.md shows it; {@code -Dit.write-pages=true} writes it there.
+ * family. contributing/faults.md shows it; {@code -Dit.write-pages=true} writes it there.
  */
 public final class FaultTable {
 
@@ -60,7 +60,7 @@ public final class FaultTable {
       Files.writeString(page(), Files.readString(page()).replace(documented, updated));
     } else if (!updated.equals(documented)) {
       throw new IllegalStateException(
-          "docs/safety.md is out of date, or a fault affected a host. Its table is:\n"
+          "contributing/faults.md is out of date, or a fault affected a host. Its table is:\n"
               + documented);
     }
   }
@@ -72,7 +72,7 @@ public final class FaultTable {
   }
 
   private static Path page() {
-    return Built.documents().resolve("safety.md");
+    return Built.contributorsPages().resolve("faults.md");
   }
 
   /** Leaves out the results of earlier builds, which may be those of another jar. */

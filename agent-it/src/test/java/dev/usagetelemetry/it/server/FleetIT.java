@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Twenty servers and four tools get the same variables, those of docs/fleet.md. */
+/** Twenty servers and four tools get the same variables, those of collector/docs/fleet.md. */
 class FleetIT {
 
   /** Longer than a JVM has to listen before it counts as a server. */

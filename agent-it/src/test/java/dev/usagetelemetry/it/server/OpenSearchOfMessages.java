@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An OpenSearch server for messages, set up with the commands in docs/scaling.md. */
+/** An OpenSearch server for messages, set up with the commands in collector/docs/scaling.md. */
 final class OpenSearchOfMessages {
 
   private static final String PASSWORD = "PLANTED-password-7";
@@ -37,7 +37,9 @@ final class OpenSearchOfMessages {
     return server.command().start();
   }
 
-  /** Waits until the administrator can log in, then runs the commands of docs/scaling.md. */
+  /**
+   * Waits until the administrator can log in, then runs the commands of collector/docs/scaling.md.
+   */
   void prepare() throws Exception {
     var administrator = server.security().administrator(server.url());
     Wait.until(() -> administrator.isServed("/_cluster/health"));
@@ -48,7 +50,7 @@ final class OpenSearchOfMessages {
   }
 
   private String documentedCommands() throws IOException {
-    return FencedBlock.in(Built.documents().resolve("scaling.md")).stream()
+    return FencedBlock.in(Built.collectorsManual().resolve("scaling.md")).stream()
         .map(FencedBlock::text)
         .filter(text -> text.startsWith("export SEARCH="))
         .findFirst()
@@ -88,13 +90,13 @@ final class OpenSearchOfMessages {
   }
 
   /**
-   * How many documents each query for deleting in docs/running.md selects, with today as its day.
-   * This distribution lacks the module that would delete them; {@link BadDaysIT} has it.
+   * How many documents each query for deleting in collector/docs/scaling.md selects, with today as
+   * its day. This distribution lacks the module that would delete them; {@link BadDaysIT} has it.
    */
   List<Integer> selectedForDeletion() throws Exception {
     var administrator = server.security().administrator(server.url());
     var page =
-        Files.readString(Built.documents().resolve("running.md"))
+        Files.readString(Built.collectorsManual().resolve("scaling.md"))
             .replace("2026-11-27", LocalDate.now(ZoneOffset.UTC).toString());
     var counts = new ArrayList<Integer>();
     for (var request :

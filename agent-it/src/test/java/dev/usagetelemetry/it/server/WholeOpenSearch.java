@@ -66,12 +66,14 @@ final class WholeOpenSearch {
         () -> node.user().isServed("/_cluster/health?wait_for_status=yellow&timeout=1s"));
   }
 
-  /** Sends the request of docs/running.md that has an example value, with another value. */
+  /**
+   * Sends the request of collector/docs/scaling.md that has an example value, with another value.
+   */
   void deleteAsDocumented(String example, String value) throws Exception {
     refresh();
     var request =
         Pattern.compile("POST (/telemetry\\S+_by_query\\S*)\n(.*)")
-            .matcher(Files.readString(Built.documents().resolve("running.md")))
+            .matcher(Files.readString(Built.collectorsManual().resolve("scaling.md")))
             .results()
             .filter(each -> each.group(2).contains(example))
             .findFirst()

@@ -44,8 +44,8 @@ import java.util.function.BiPredicate;
  * <p>A worker shows itself by no class, only by its age. So with {@code unknown-servers}, it also
  * starts a {@link WorkerTimer}.
  *
- * <p>docs/performance.md has what this costs, and contributing/decisions/0001 why it is built this
- * way.
+ * <p>contributing/performance.md has what this costs, and contributing/decisions/0001 why it is
+ * built this way.
  */
 final class Dormant implements ClassFileTransformer {
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes values less exact, so that many servers send the same ones. {@code FleetPrivacyTest}
- * measures the effect, see docs/privacy.md.
+ * measures the effect, see contributing/decisions/0011.
  *
  * <ul>
  *   <li>Counts and numbers are rounded down to 1, 2, 5, 10, 20, 50 and so on, negative ones to -1,

@@ -38,7 +38,7 @@ class LogTableTest {
   void the_manual_has_every_line_of_the_agent_word_for_word() throws IOException {
     var page = Files.readString(PAGE);
     var generated =
-        withPart(page, "log", table(false, "| the disclosure | the server has started |\n"));
+        withPart(page, "log", table(false, "| the disclosure | The server has started. |\n"));
     generated = withPart(generated, "reasons", reasons());
     generated = withPart(generated, "standard error", table(true, ""));
     if (Boolean.getBoolean("it.write-pages")) {
@@ -82,8 +82,7 @@ class LogTableTest {
         + Stream.of(Failure.Lack.values())
             .filter(lack -> lack != Failure.Lack.NOTHING)
             .map(lack -> "`" + lack.words() + "`")
-            .collect(
-                joining(" or ", "\nIf [TLS lacks something](network.md#tls), ", " follows.\n"));
+            .collect(joining(" or ", "\nAfter a failure of TLS, the line may end with ", ".\n"));
   }
 
   private static String remark(Failure.Kind kind) {
@@ -98,142 +97,158 @@ class LogTableTest {
     return switch (line) {
       case SHORT_DISCLOSURE ->
           inLog(
-              "the disclosure, if a variable has answered a product that [asks "
-                  + "first](consent.md)");
-      case SENDING -> aboveMessage("the agent now sends this message, exactly as shown");
+              "This is the short disclosure of a product that [asks "
+                  + "first](consent.md#opting-in), after you have answered.");
+      case SENDING -> aboveMessage("The agent now sends this message, exactly as it is shown.");
       case SENDING_LABELED ->
           aboveMessage(
-              "the same, if your policy asks for a [service label](policy.md#label-your-services)");
-      case SENDING_WITH_HEADERS -> aboveMessage("the same, if the endpoint needs header fields");
+              "The agent sends this message with the [service "
+                  + "label](consent.md#redirect-messages) that your policy asks for.");
+      case SENDING_WITH_HEADERS ->
+          aboveMessage("The agent sends this message with additional header fields.");
       case OPTED_OUT ->
           aboveMessage(
-              "this is what the agent would have sent. If SOURCE is `the mark of preview or "
-                  + "verify in coredump_filter`, [one of these commands](commands.md#start-scripts)"
-                  + " has started the server");
+              "The agent would have sent this message. If SOURCE is `the mark of preview or "
+                  + "verify in coredump_filter`, [one of these "
+                  + "commands](commands.md#try-the-agent-on-a-server) has started the server.");
       case MAY_HAVE_OPTED_OUT ->
           aboveMessage(
-              "a source that cannot be read may have said no. CAUSE is `the environment of "
-                  + "this process cannot be read`, or `the agent cannot read SETTING (WHY)` for a "
-                  + "product's own switch or an application's configuration. The agent asks "
-                  + "those again for the next message. If CAUSE begins with `the setting`, the "
-                  + "agent [cannot obey that setting](settings.md#properties-that-the-server-sets), "
-                  + "and sends nothing until the restart");
+              "The agent cannot read something that might say no, such as the product's own "
+                  + "switch, and asks again for the next message. If CAUSE begins with `the "
+                  + "setting`, the server has [set a property too "
+                  + "late](settings.md#properties-that-the-server-sets), and nothing is sent until "
+                  + "the restart.");
       case NOT_DISCLOSED ->
-          aboveMessage("you could not read the disclosure in the log or on standard error");
-      case NO_ENDPOINT -> aboveMessage("this is what the agent would have sent");
-      case FORBIDDEN -> aboveMessage("the [policy](policy.md) forbids sending");
-      case NOT_OPTED_IN -> aboveMessage("the product asks first");
-      case DECLINED -> aboveMessage("the product asks first, and you have said no");
+          aboveMessage("Neither the log nor standard error could show the disclosure.");
+      case NO_ENDPOINT -> aboveMessage("The agent would send this message if it had an endpoint.");
+      case FORBIDDEN ->
+          aboveMessage("The [policy](consent.md#one-policy-for-all-machines) forbids sending.");
+      case NOT_OPTED_IN -> aboveMessage("The product asks first, and you have not answered.");
+      case DECLINED -> aboveMessage("The product asks first, and you have said no.");
       case UNCLEAR_OPT_IN ->
           aboveMessage(
-              "the product asks first, and your answer is neither yes nor the name of the "
-                  + "current set of fields");
+              "The product asks first, and your answer is neither yes nor the name of the "
+                  + "current set of fields.");
       case FIELDS_WITHHELD ->
-          aboveMessage("a policy or your yes does not cover these fields; the agent sent the rest");
+          aboveMessage(
+              "Your policy or your opt-in does not cover these fields. The agent has sent the"
+                  + " other fields.");
       case EARLIER_OPT_IN ->
-          inLog("you have opted in to a named set of fields, and the agent sends only what it had");
+          inLog(
+              "You have opted in to the fields of another release, so the agent sends only "
+                  + "those fields.");
       case ENDED_MEANWHILE ->
-          aboveMessage("the collection ended while the agent created this message");
-      case COLLECTION_ENDED -> inLog("the agent logs this once");
+          aboveMessage("The collection ended while the agent was creating this message.");
+      case COLLECTION_ENDED -> inLog("The date in the setting `until` has come.");
       case NOT_RECORDED ->
           inLog(
-              "the agent could not write to the ledger. The lines above say whether it sent "
-                  + "the message. It logs `the file is not a ledger` once, and does not touch the "
-                  + "file");
+              "The agent could not write to [the "
+                  + "ledger](troubleshooting.md#the-ledger-is-not-written). The lines above say "
+                  + "whether it has sent the message.");
       case DEPRECATED_IN_USE ->
           inLog(
-              "its makers plan to remove it. Logged once for each feature, also after an opt-out");
+              "The makers of the product plan to remove this feature. The line appears once "
+                  + "for each feature, even after an opt-out.");
       case FIELDS_LEFT_OUT ->
           inLog(
-              "the message above lacks these fields or sections. Each comes with the step of "
-                  + "the profile and the problem: the class of an exception, a wrong type, or a "
-                  + "timeout. `capture NAME (this version does not have it)`: the server does not "
-                  + "have the method that the profile hooks");
+              "The message above lacks these fields. The line names the problem of each "
+                  + "field, such as an exception, a wrong type, a timeout, or a method that this "
+                  + "version does not have.");
       case FIELDS_LOST ->
           inLog(
-              "the garbage collector has taken [a captured object](profile-reference.md#capture), or "
-                  + "a capture has more than 100,000 objects. Each field is named once");
+              "The garbage collector has taken [a captured "
+                  + "object](troubleshooting.md#a-field-disappears-after-a-while), or a capture has"
+                  + " more than 100,000 objects.");
       case MORE_NOTICES ->
           inLog(
-              "the log has at most four notices about components and libraries, the most severe first");
+              "The log shows only the four most severe notices about components and "
+                  + "libraries.");
       case CHECKED ->
           inLog(
-              "names each version that no known advisory affects, and each whose support goes on. "
-                  + "It says nothing about software that it does not name");
+              "These versions have no known advisory, or still have support. The line says "
+                  + "nothing about other software.");
       case NOT_CHECKED ->
           inLog(
-              "names each version whose advisories or support are unknown: the version cannot be read or is no release, "
-                  + "the endpoint has too little about it, or its answer came [too late](notices.md). "
-                  + "This is no all-clear");
+              "The advisories or the support of these versions are unknown. Either the "
+                  + "version is unclear, or the endpoint knows too little about it, or the "
+                  + "endpoint's answer came too late.");
       case KEY_NOT_USED ->
           inLog(
-              "the id of the cluster is too easy to guess for a [key of pseudonyms](privacy.md#pseudonyms). PROBLEM says why, and that ids change at each start. Logged once, with the first message");
+              "The cluster's id is too easy to guess to serve as [the key of "
+                  + "pseudonyms](privacy.md#pseudonyms), so ids change at each start.");
       case ADVISORIES ->
           inLog(
-              "a [notice](notices.md) about the server, a component or a library, with the package and the version to update to");
-      case SUPPORT_ENDS -> inLog("a notice, from 90 days before");
-      case SUPPORT_ENDED, NEWER_RELEASE -> inLog("a notice");
+              "The server, a component or a library has [known "
+                  + "vulnerabilities](commands.md#notices). FIX names the version to update to.");
+      case SUPPORT_ENDS -> inLog("Support ends within 90 days.");
+      case SUPPORT_ENDED -> inLog("This version gets no more fixes.");
+      case NEWER_RELEASE -> inLog("There is a newer release in the same release line.");
       case NO_FURTHER_ATTEMPT ->
-          inLog("you have opted out, or restricted the messages, between two attempts to send one");
+          inLog("An opt-out or a restriction came between two attempts to send a message.");
       case SENDING_FAILED ->
           inLog(
-              "all attempts of this cycle failed, or one got a status that a retry would not "
-                  + "change (a redirect, or 400 to 499 except 408, 409, 425 and 429). After the"
-                  + " status, it says if the collector does not know this product, or if the URL is"
-                  + " for another one. The next cycle "
-                  + "sends a new message");
-      case UNCLEAR_OPT_OUT -> inLog("correct the value of that variable or setting");
+              "All attempts have failed, or the endpoint has refused the message for good. "
+                  + "The next message comes as scheduled. "
+                  + "[Troubleshooting](troubleshooting.md#nothing-is-sent) explains the common "
+                  + "reasons.");
+      case UNCLEAR_OPT_OUT -> inLog("Correct the value of that variable or setting.");
       case HELD_BACK ->
           inLog(
-              "follows the disclosure if a product's own switch or an application's configuration gives no answer. Messages are sent once it answers, unless it says no");
+              "The product's own switch or an application's configuration gives no answer. "
+                  + "Messages are sent once it answers, unless it says no.");
       case LOGGER_OFF ->
           onStandardError(
-              "NAME is `usage.telemetry`. The agent sends nothing that nobody could read, so a level above INFO only moves its texts. Printed once");
-      case REPORT_FAILED -> inLog("an unexpected error; the agent tries again in the next cycle");
-      case DISCLOSURE_FAILED -> inLog("the same");
+              "The server's log does not show the level INFO for the logger "
+                  + "`usage.telemetry`.");
+      case REPORT_FAILED, DISCLOSURE_FAILED ->
+          inLog("An unexpected error has occurred. The agent tries again with the next message.");
       case BAD_SETTING ->
           onStandardError(
-              "a setting is invalid. For `policy`: there may be a policy, but the agent "
-                  + "cannot read or understand it");
-      case BAD_FILE -> onStandardError("the agent cannot use that file");
+              "A setting is invalid. If KEY is `policy`, the agent [cannot read or understand"
+                  + " the policy](troubleshooting.md#the-agent-stays-off-or-ignores-the-policy).");
+      case BAD_FILE -> onStandardError("The agent cannot use that file.");
       case BAD_PROFILE ->
-          onStandardError(
-              "a profile is invalid, or is not a regular file. PROBLEM begins with the file "
-                  + "and the line");
-      case UNREADABLE_JAR -> onStandardError("the agent cannot read its own jar");
-      case START_FAILED -> onStandardError("a bug in the agent; please report it");
-      case NO_DISPATCHER -> onStandardError("this JVM does not allow the agent");
-      case SETTING_REPEATED -> onStandardError("the last value counts; remove the other one");
+          onStandardError("A profile is invalid. PROBLEM begins with its file and line.");
+      case UNREADABLE_JAR -> onStandardError("The agent cannot read its own jar.");
+      case START_FAILED -> onStandardError("This is a bug in the agent. Please report it.");
+      case NO_DISPATCHER -> onStandardError("This JVM does not allow the agent.");
+      case SETTING_REPEATED -> onStandardError("The last value counts. Remove the other value.");
       case SETTING_TOO_LATE ->
           inLog(
-              "the server has set this system property itself, and [only a restriction counts then](settings.md#properties-that-the-server-sets). Logged once");
+              "The server has set this system property itself, which is [too "
+                  + "late](settings.md#properties-that-the-server-sets).");
       case SETTING_OF_A_COPY ->
           inLog(
-              "of [two copies](compatibility.md), the one that does not report can only restrict. Logged once");
-      case PROFILE_REPEATED -> onStandardError("the last profile counts; remove the other one");
+              "The agent is [attached twice](troubleshooting.md#the-agent-is-attached-twice),"
+                  + " and the copy that does not report can only restrict.");
+      case PROFILE_REPEATED ->
+          onStandardError("The last profile counts. Remove the other profile.");
       case USELESS_POLICY_ITEM ->
-          onStandardError("this item of your organization's policy matches nothing");
+          onStandardError("This item of your organization's policy matches nothing.");
       case NO_SERVICE_LABEL ->
           onStandardError(
-              "messages are sent without the [label](policy.md#label-your-services) that your policy asks for");
+              "Messages are sent without the [service label](consent.md#redirect-messages) "
+                  + "that your policy asks for.");
       case UNTRUSTED_POLICY ->
-          onStandardError("let only administrators write the [policy](policy.md) and its folders");
+          onStandardError(
+              "Let [only "
+                  + "administrators](troubleshooting.md#the-agent-stays-off-or-ignores-the-policy) "
+                  + "write the policy and its folders.");
       case ENDPOINT_NOT_IN_POLICY ->
           onStandardError(
-              "nothing is sent to this endpoint of the product; add it if it should be "
-                  + "allowed");
-      case UNKNOWN_SECTION -> onStandardError("correct the name");
+              "Nothing is sent to this endpoint. Add it to the policy if you want to allow "
+                  + "it.");
+      case UNKNOWN_SECTION -> onStandardError("Correct that name in the policy.");
       case START_NOT_SEEN ->
           onStandardError(
-              "a vendor's jar was made for this product, but does not know how this version "
-                  + "starts");
+              "A vendor's jar was made for this product, but does not know how this version "
+                  + "starts.");
       case VERSION_NOT_FOLLOWED ->
           onStandardError(
-              "this JVM serves, and that product is in it, but lacks the method "
-                  + "that would signal its start. A container in it may report instead, or "
-                  + "[`jvm`](servers/jvm.md)");
-      case EARLY_CLASS_NOT_HOOKED -> onStandardError("the agent may not recognize that server");
-      case ATTACHED_TWICE, LOADED_TWICE -> onStandardError("one copy works");
+              "This version of the product lacks the method that would signal its start. A "
+                  + "container inside the product may report instead.");
+      case EARLY_CLASS_NOT_HOOKED -> onStandardError("The agent may not recognize that server.");
+      case ATTACHED_TWICE, LOADED_TWICE -> onStandardError("The first copy of the agent works.");
     };
   }
 
@@ -241,11 +256,12 @@ class LogTableTest {
     return switch (line) {
       case START_FAILED -> meaning(LogLine.START_FAILED);
       case ATTACHED_ALREADY, LOADED_ALREADY -> meaning(LogLine.ATTACHED_TWICE);
-      case TOO_OLD -> onStandardError("this JVM is too old");
-      case FORBIDDEN -> onStandardError("grant the jar that permission");
-      case JAR_OVERWRITTEN ->
+      case TOO_OLD -> onStandardError("This JVM is too old.");
+      case FORBIDDEN ->
           onStandardError(
-              "[replace the jar](compatibility.md) with `mv` or `install`, not with `cp`");
+              "[Grant the jar](troubleshooting.md#the-securitymanager-forbids-the-agent) that permission.");
+      case JAR_OVERWRITTEN ->
+          onStandardError("Next time, replace the jar with `mv` or `install`, and not with `cp`.");
     };
   }
 

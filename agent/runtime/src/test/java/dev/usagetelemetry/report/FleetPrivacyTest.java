@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Measures how many servers of a fleet stand out by their environment alone: fewer than 20 others
  * have the same combination of values. The simulated fleet has a fixed seed, so that you can
- * reproduce the figures of docs/privacy.md: {@code mvn -pl agent/runtime test
+ * reproduce the figures of contributing/decisions/0011: {@code mvn -pl agent/runtime test
  * -Dtest=FleetPrivacyTest}.
  *
  * <p>Nobody publishes such data, so the fleet rests on assumptions. Seven of ten servers run in

@@ -175,10 +175,12 @@ class DisclosedWordsTest {
     }
   }
 
-  /** Checks both the disclosure and the guide. */
+  /** Checks that the disclosure has these words, and that the manual quotes them. */
   private void assertDisclosed(String words) throws Exception {
     assertThat(jvm.disclosure("kafka")).contains(words);
-    assertThat(Files.readString(Path.of("../../docs/consent.md")))
+    assertThat(
+            Files.readString(Path.of("../../docs/consent.md"))
+                + Files.readString(Path.of("../../docs/log.md")))
         .contains(words.replace(jvm.fields("kafka").name(), "3f1c09d27ab64e58").strip());
   }
 }

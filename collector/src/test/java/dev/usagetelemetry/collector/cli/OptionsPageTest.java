@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The page of options says what {@code --help} says; {@code -Dit.write-pages=true} rewrites it. */
 class OptionsPageTest {
 
-  private static final Path PAGE = Path.of("../docs/collector-options.md");
+  private static final Path PAGE = Path.of("docs/options.md");
 
   /** The others are for a trial, and their help is enough. */
   private static final List<String> COMMANDS =

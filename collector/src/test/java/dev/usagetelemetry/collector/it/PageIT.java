@@ -146,7 +146,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
     var page = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(), null));
     var policy = page.replaceFirst("(?s).*?\"Content-Security-Policy\" content=\"(.*?)\".*", "$1");
 
-    assertThat(Path.of("../docs/receiving.md"))
+    assertThat(Path.of("docs/reference.md"))
         .content()
         .contains("Content-Security-Policy: " + policy + "\n");
   }

@@ -267,7 +267,7 @@ class PrometheusIT {
     Files.writeString(temporary.resolve("page-password"), "s3cret\n");
     var rules = Files.readString(Path.of("../docs/recipes/alerts.yml"));
     Files.writeString(temporary.resolve("alerts.yml"), rules.replace("for: 5m", "for: 0s"));
-    var ofTheManual = yaml("running.md") + yaml("receiving.md").replace("scrape_configs:\n", "");
+    var ofTheManual = yaml("running.md");
     var file =
         Files.writeString(
             temporary.resolve("prometheus.yml"),
@@ -286,8 +286,7 @@ class PrometheusIT {
   }
 
   private static String yaml(String page) throws IOException {
-    return Files.readString(Path.of("../docs", page))
-        .replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
+    return Files.readString(Path.of("docs", page)).replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
   }
 
   private JsonNode ask(String query) throws IOException {
