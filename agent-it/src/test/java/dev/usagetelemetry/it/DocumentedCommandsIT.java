@@ -86,6 +86,7 @@ public class DocumentedCommandsIT {
         }
       }
     }
+    FencedBlock.in(FleetGuide.PAGE).stream().filter(FleetGuide::isOfTheTrial).forEach(blocks::add);
     return blocks;
   }
 

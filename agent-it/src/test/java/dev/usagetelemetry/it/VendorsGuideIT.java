@@ -56,6 +56,7 @@ class VendorsGuideIT {
       new PrintedSchema(Files.readString(directory.resolve("documents/schema/hsqldb.json")))
           .assertValid(List.of(message));
       assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
+      terminal.stop(Terminal.RECEIVER);
 
       for (var block : FencedBlock.in(COLLECTORS_GUIDE)) {
         if (!isTheBuild(block)) {

@@ -83,9 +83,14 @@ public final class FleetGuide implements AutoCloseable {
     return Files.readString(PAGE).replaceFirst("(?s).*--add-modules ([a-z.,]+).*", "$1");
   }
 
+  /** Whether a block belongs to the trial on one machine, which needs no image or certificate. */
+  public static boolean isOfTheTrial(FencedBlock block) {
+    return block.heading().equals("Try it on one machine");
+  }
+
   private static String block(String language) throws IOException {
     return FencedBlock.in(PAGE).stream()
-        .filter(block -> block.language().equals(language))
+        .filter(block -> block.language().equals(language) && !isOfTheTrial(block))
         .map(FencedBlock::text)
         .collect(Collectors.joining());
   }

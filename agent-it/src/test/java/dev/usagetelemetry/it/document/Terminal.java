@@ -22,7 +22,7 @@ import java.util.Optional;
 public final class Terminal implements AutoCloseable {
 
   /** The part of a command that starts the agent's receiver. */
-  public static final String RECEIVER = "agent.jar receive ";
+  public static final String RECEIVER = "agent.jar receive";
 
   /** The part of a command that starts H2 with the agent. */
   public static final String H2 = "agent.jar -Dh2.";
@@ -106,6 +106,11 @@ public final class Terminal implements AutoCloseable {
   /** The process id of a server's JVM, by the part of its command that tells its kind. */
   public String processIdOf(String kind) {
     return serving.get(kind).pidOfJvm();
+  }
+
+  /** Stops a server, by the part of its command that tells its kind. */
+  public void stop(String kind) {
+    serving.remove(kind).close();
   }
 
   private String serve(String kind, String commands) throws IOException {

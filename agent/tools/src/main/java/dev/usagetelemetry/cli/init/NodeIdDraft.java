@@ -16,9 +16,11 @@ final class NodeIdDraft {
 
   private static final String REMARK =
       """
-      // without the id of its node, a collector counts each message as another node. %s:
+      // Optional: with the id of this node, a collector can tell that two messages are from one server.
+      // %s:
       // "cluster": { "nodeId": { "id": "server.%s", "about": "This node" } },
-      // to keep it over restarts, also name a stored random id as "pseudonymKey", beside "message"
+      // To keep that id over restarts, see "Report a cluster" in the guide to writing a profile.
+
       """;
 
   private NodeIdDraft() {}
@@ -33,7 +35,7 @@ final class NodeIdDraft {
     var fields = server.fields().keySet().stream().filter(NAMES_A_NODE.asMatchPredicate()).sorted();
     return Stream.concat(getters, fields)
         .findFirst()
-        .map(member -> REMARK.formatted("This may be it", member))
-        .orElse(REMARK.formatted("Find it with \"members\"", "MEMBER"));
+        .map(member -> REMARK.formatted("This may be that id", member))
+        .orElse(REMARK.formatted("The agent's command \"members\" helps you to find that id", "MEMBER"));
   }
 }
