@@ -36,6 +36,8 @@ final class NodeIdDraft {
     return Stream.concat(getters, fields)
         .findFirst()
         .map(member -> REMARK.formatted("This may be that id", member))
-        .orElse(REMARK.formatted("The agent's command \"members\" helps you to find that id", "MEMBER"));
+        .orElse(
+            REMARK.formatted(
+                "The agent's command \"members\" helps you to find that id", "MEMBER"));
   }
 }
