@@ -20,7 +20,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Finds what lowered classes still name and Java 8 lacks, since javac has compiled them for 17. */
+/**
+ * Fails the build if the classes that were rewritten for Java 8 still use a JDK class or member
+ * that Java 8 lacks. javac cannot check that, because it has compiled them for Java 17.
+ */
 final class ApiCheck {
 
   private static final Pattern TYPE = Pattern.compile("L([^;]+);");
@@ -37,9 +40,9 @@ final class ApiCheck {
   }
 
   /**
-   * Checks all that is not marked {@code @AsWritten}.
+   * Checks all classes and methods that are not marked {@code @AsWritten}.
    *
-   * @throws IllegalArgumentException with a line for each problem
+   * @throws IllegalArgumentException with one line for each use of a newer API
    */
   void require(Collection<ClassNode> classes) {
     classes.stream().filter(type -> !Backports.isAsWritten(type)).forEach(this::check);

@@ -15,7 +15,10 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The classes that are marked {@code @Backport}, and the calls that go to them. */
+/**
+ * Redirects calls of JDK methods that Java 8 lacks to the static replacements in the classes marked
+ * {@code @Backport}.
+ */
 final class Backports {
 
   private static final String BACKPORT = "Ldev/usagetelemetry/java8/Backport;";
@@ -65,12 +68,12 @@ final class Backports {
     return isAsWritten(type) || find(method.invisibleAnnotations, AS_WRITTEN).isPresent();
   }
 
-  /** The types that Java 8 lacks, each with the one that takes its place. */
+  /** Returns the replacement for each JDK type that Java 8 lacks, by internal name. */
   Map<String, String> types() {
     return types;
   }
 
-  /** The backport of a method, or the method itself. */
+  /** Returns the backport of a called method, or the call unchanged if it has no backport. */
   Handle redirect(Handle call) {
     var isStatic = call.getTag() == Opcodes.H_INVOKESTATIC;
     if (!isStatic && !Calls.isVirtual(call)) {
@@ -96,7 +99,11 @@ final class Backports {
     return call;
   }
 
-  /** {@code List.of} has a dozen overloads, and its backport only the one with an array. */
+  /**
+   * Generates an overload with a fixed number of arguments that calls the backport's varargs
+   * method. {@code List.of}, for example, has a dozen overloads, and its backport has only one.
+   * Returns whether there is such a varargs method.
+   */
   private static boolean addFixedArity(ClassNode backport, String name, String descriptor) {
     var withArray = "([Ljava/lang/Object;)" + Type.getReturnType(descriptor).getDescriptor();
     if (Calls.declared(backport, name, withArray).isEmpty()
@@ -110,7 +117,11 @@ final class Backports {
     return true;
   }
 
-  /** The result of a call through a handle has the type that the caller casts it to. */
+  /**
+   * Generates an overload of a {@code VarHandle} backport that casts its result. A call through a
+   * handle has the return type that its caller expects, whereas the backport returns {@code
+   * Object}. Returns whether there is such a backport.
+   */
   private static boolean addWithCast(ClassNode backport, String name, String descriptor) {
     var result = Type.getReturnType(descriptor);
     var general = Type.getMethodDescriptor(OBJECT, Type.getArgumentTypes(descriptor));

@@ -13,7 +13,10 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Treats a call and a method reference alike: as the handle of the method that it names. */
+/**
+ * Helpers for rewriting calls in bytecode. Both a call instruction and a method reference are
+ * represented by ASM's {@code Handle}, so that the same code rewrites both.
+ */
 final class Calls {
 
   private static final Map<Integer, Integer> TAGS =
@@ -34,12 +37,15 @@ final class Calls {
     return call.getTag() == Opcodes.H_INVOKEVIRTUAL || call.getTag() == Opcodes.H_INVOKEINTERFACE;
   }
 
-  /** The descriptor of a static method that takes the receiver first. */
+  /**
+   * Returns the descriptor of a static equivalent of an instance method, with the receiver as its
+   * first parameter.
+   */
   static String withReceiver(String receiver, String descriptor) {
     return "(L" + receiver + ";" + descriptor.substring(1);
   }
 
-  /** Adds a static method, whose body the caller writes. */
+  /** Adds a synthetic static method to a class, and returns the generator for its body. */
   static GeneratorAdapter addStatic(ClassNode to, int access, String name, String descriptor) {
     var method =
         new MethodNode(
@@ -62,7 +68,10 @@ final class Calls {
         .findFirst();
   }
 
-  /** Replaces each call and method reference of a method by what the function returns. */
+  /**
+   * Replaces the target of each call and method reference in a method with the result of {@code
+   * target}.
+   */
   static void replace(MethodNode method, UnaryOperator<Handle> target) {
     for (var instruction : method.instructions) {
       if (instruction instanceof MethodInsnNode call) {
@@ -86,7 +95,8 @@ final class Calls {
         lambda.bsmArgs[i] = to;
         var captured = Type.getArgumentTypes(lambda.desc);
         if (isVirtual(from) && to.getTag() == Opcodes.H_INVOKESTATIC && captured.length > 0) {
-          // A captured receiver may be of a subclass, a captured argument may not.
+          // The receiver is now a captured argument, whose type must match the parameter exactly
+          // and not be a subclass.
           captured[0] = Type.getArgumentTypes(to.getDesc())[0];
           lambda.desc = Type.getMethodDescriptor(Type.getReturnType(lambda.desc), captured);
         }

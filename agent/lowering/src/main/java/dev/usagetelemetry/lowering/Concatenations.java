@@ -8,13 +8,19 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Replaces each dynamic concatenation of strings by a method that uses a StringBuilder. */
+/**
+ * Rewrites string concatenation for Java 8. Each {@code invokedynamic} concatenation becomes a call
+ * of a generated method that uses a {@code StringBuilder}.
+ */
 final class Concatenations {
 
   private static final String FACTORY = "java/lang/invoke/StringConcatFactory";
   private static final String BUILDER = "java/lang/StringBuilder";
 
-  /** In a recipe, these stand for the next argument and for the next constant. */
+  /**
+   * In a recipe of {@code StringConcatFactory}, {@code \1} stands for the next argument and {@code
+   * \2} for the next constant.
+   */
   private static final String ARGUMENT = "\1";
 
   private static final String CONSTANT = "\2";

@@ -7,8 +7,9 @@ import java.nio.file.Path;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Marks class files of Java 8 as Java 7, which a JDK after 19 cannot compile for. A JVM aborts if
- * it cannot load an agent's first class, so that one has to be old enough to say no.
+ * Sets the version of class files that were compiled for Java 8 to Java 7, for which a JDK after 19
+ * cannot compile. A JVM aborts if it cannot load an agent's first class. So that class must load on
+ * Java 7, where it only prints that the JVM is too old.
  */
 public final class Java7 {
 
@@ -16,11 +17,7 @@ public final class Java7 {
 
   private Java7() {}
 
-  /**
-   * Changes the files in place.
-   *
-   * @param classFiles without lambdas
-   */
+  /** Changes the version of these class files in place. They must not use lambdas. */
   public static void main(String[] classFiles) throws IOException {
     for (var name : classFiles) {
       var bytes = Files.readAllBytes(Path.of(name));

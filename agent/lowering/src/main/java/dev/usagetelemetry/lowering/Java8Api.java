@@ -17,12 +17,16 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * What a lowered class finds on Java 8: the other lowered classes, and the API that {@code javac
- * --release 8} knows. That comes from {@code ct.sym}, so the build needs no second JDK.
+ * Knows which classes and members exist on Java 8: the JDK's API as {@code javac --release 8} sees
+ * it, and our own rewritten classes. It reads the API from the JDK's {@code ct.sym}, so the build
+ * needs no JDK 8.
  */
 final class Java8Api {
 
-  /** The first folder has a character for each release that the class is the same in. */
+  /**
+   * Matches the entries of {@code ct.sym} for Java 8. An entry's first folder has one character for
+   * each release in which the class is the same.
+   */
   private static final Pattern OF_JAVA_8 = Pattern.compile("[^/]*8[^/]*/[^/]+/(.*)\\.sig");
 
   private final Map<String, ClassNode> lowered;
@@ -44,13 +48,16 @@ final class Java8Api {
     }
   }
 
-  /** Whether a class is one of today's JDK and none of Java 8. */
+  /** Returns whether a class is in the running JDK, but not in Java 8. */
   boolean lacks(String type) {
     return find(type) == null
         && ClassLoader.getPlatformClassLoader().getResource(type + ".class") != null;
   }
 
-  /** Whether a class lacks a method or a field. If a supertype is a library's, it may have it. */
+  /**
+   * Returns whether a method or a field is missing from a class and all its supertypes on Java 8.
+   * It is false if a supertype belongs to a library, which we cannot inspect.
+   */
   boolean lacks(String owner, String name, String descriptor) {
     for (var each : name.equals("<init>") ? Set.of(owner) : withSupertypes(owner)) {
       var type = find(each);
@@ -62,19 +69,22 @@ final class Java8Api {
   }
 
   private static boolean declares(ClassNode type, String name, String descriptor) {
-    // The descriptor of a call through a handle is that of its arguments.
+    // MethodHandle.invoke is signature polymorphic, so any descriptor is valid.
     return (type.name.equals("java/lang/invoke/MethodHandle") && name.matches("invoke(Exact)?"))
         || Calls.declared(type, name, descriptor).isPresent()
         || type.fields.stream().anyMatch(field -> field.name.equals(name));
   }
 
-  /** Whether one of the lowered classes has that method itself. */
+  /**
+   * Returns whether {@code owner} is one of our own classes and declares the called method itself,
+   * so that the call needs no backport.
+   */
   boolean isOverriddenIn(String owner, Handle call) {
     var type = lowered.get(owner);
     return type != null && Calls.declared(type, call.getName(), call.getDesc()).isPresent();
   }
 
-  /** A class and all its supertypes, the nearest first. */
+  /** Returns a class and all its supertypes, the nearest first. */
   Set<String> withSupertypes(String name) {
     var all = new ArrayList<>(List.of(name));
     for (var i = 0; i < all.size(); i++) {

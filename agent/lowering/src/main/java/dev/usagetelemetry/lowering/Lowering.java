@@ -18,18 +18,18 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Rewrites class files of Java 17 for Java 8: the language's newer constructs, and calls of newer
- * methods, which go to the backports among the same classes. Fails if anything is left that Java 8
- * lacks.
+ * The build step that rewrites the agent's class files from Java 17 to Java 8, which we call
+ * lowering. It replaces records, nestmate access and string concatenation, and redirects calls of
+ * newer JDK methods to our backports. It fails if anything remains that Java 8 lacks.
  */
 public final class Lowering {
 
   private Lowering() {}
 
   /**
-   * Lowers all classes of a folder.
+   * Rewrites all classes of a folder.
    *
-   * @param arguments that folder, and the one to write the {@code .classdata} files into
+   * @param arguments the input folder, and the output folder for the {@code .classdata} files
    */
   public static void main(String[] arguments) throws IOException {
     var classFiles = new ArrayList<byte[]>();
@@ -46,12 +46,13 @@ public final class Lowering {
   }
 
   /**
-   * The new class files, by their internal names.
+   * Returns the rewritten class files, by internal name.
    *
-   * @throws IllegalArgumentException with each place that names something that Java 8 lacks
+   * @throws IllegalArgumentException with each place that uses something that Java 8 lacks
    */
   static Map<String, byte[]> lower(Collection<byte[]> classFiles) throws IOException {
-    // Sorted, since the order decides the names of generated methods.
+    // Sort the classes for a reproducible build, because their order decides the names of generated
+    // methods.
     var classes = new TreeMap<String, ClassNode>();
     for (var classFile : classFiles) {
       var type = new ClassNode();
@@ -92,7 +93,10 @@ public final class Lowering {
     return writer.toByteArray();
   }
 
-  /** Only compilers and debuggers read these, and the jar has each class twice. */
+  /**
+   * Removes generic signatures and variable names from a method. Only compilers and debuggers read
+   * them, and the jar has each class twice, for Java 17 and for Java 8.
+   */
   private static void shrink(MethodNode method) {
     method.signature = null;
     method.parameters = null;

@@ -8,7 +8,10 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Before Java 11, a class cannot use the private members of the classes that it is nested with. */
+/**
+ * Rewrites access to private members of nested classes, which the JVM allows only since Java 11.
+ * Fields and constructors become package-private, and methods get a static accessor.
+ */
 final class Nestmates {
 
   private final Map<String, ClassNode> classes;
@@ -28,7 +31,10 @@ final class Nestmates {
     }
   }
 
-  /** A call of the same method that Java 8 allows this class. */
+  /**
+   * Returns an equivalent of a call that Java 8 allows from this class. Only calls of private
+   * methods and constructors need a change.
+   */
   Handle reachable(ClassNode caller, Handle call) {
     var owner = classes.get(call.getOwner());
     if (owner == null) {
@@ -51,7 +57,10 @@ final class Nestmates {
         : call;
   }
 
-  /** The method stays private: otherwise a subclass could override it by accident. */
+  /**
+   * Returns a static accessor for a private method, and generates it if needed. The method itself
+   * stays private, because a subclass could otherwise override it by accident.
+   */
   private static Handle accessor(ClassNode owner, MethodNode method) {
     var isStatic = (method.access & Opcodes.ACC_STATIC) != 0;
     var name = (isStatic ? "static$" : "access$") + method.name;

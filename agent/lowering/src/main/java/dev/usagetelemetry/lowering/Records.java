@@ -11,8 +11,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Makes a record an ordinary class. It gets a method that lists its components, from which its new
- * superclass computes {@code equals}, {@code hashCode} and {@code toString}.
+ * Rewrites a record into an ordinary class for Java 8. The class gets a method that returns its
+ * components, from which its new superclass {@code RecordBase} computes {@code equals}, {@code
+ * hashCode} and {@code toString}.
  */
 final class Records {
 

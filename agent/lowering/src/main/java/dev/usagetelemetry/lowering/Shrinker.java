@@ -8,18 +8,14 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Removes the names of local variables from libraries. They cost metaspace, and no stack trace
- * shows them.
+ * The build step that removes the names of local variables from the bundled libraries. These names
+ * cost metaspace in the server, and no stack trace shows them.
  */
 public final class Shrinker {
 
   private Shrinker() {}
 
-  /**
-   * Changes the files in place.
-   *
-   * @param folders with {@code .classdata} files at any depth
-   */
+  /** Rewrites all {@code .classdata} files below these folders in place. */
   public static void main(String[] folders) throws IOException {
     for (var folder : folders) {
       try (var files = Files.walk(Path.of(folder))) {

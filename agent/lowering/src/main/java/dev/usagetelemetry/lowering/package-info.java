@@ -1,4 +1,7 @@
-/** The build step that rewrites class files of Java 17 for Java 8. None of it is in the jar. */
+/**
+ * The build step that rewrites the agent's class files from Java 17 to Java 8. These classes are
+ * not in the agent's jar.
+ */
 @NullMarked
 package dev.usagetelemetry.lowering;
 

@@ -55,7 +55,7 @@ public final class BrandMojo extends TelemetryMojo {
     otherProfiles.forEach(other -> brand.option("--profile", idOrFile(other)));
     addClassPath(brand);
     for (var setting : settings.entrySet()) {
-      // Maven also gives null for a property that nobody has defined.
+      // Maven passes null for an empty element, and for one that refers to an undefined property.
       if (setting.getValue() == null) {
         throw new MojoExecutionException("The setting " + setting.getKey() + " has no value");
       }

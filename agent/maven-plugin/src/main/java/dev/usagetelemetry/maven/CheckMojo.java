@@ -44,8 +44,9 @@ public final class CheckMojo extends TelemetryMojo {
   }
 
   /**
-   * Adds what this build calls {@code provided}, since a published POM may not say so: Gradle's
-   * never does. If the server itself is provided, its new classes must not stand in for old ones.
+   * Returns the class path of an older version, plus this build's {@code provided} dependencies. A
+   * published POM may not list those, and Gradle's never does. They are not added if the server
+   * itself is provided, because its new classes would then hide what the old version lacks.
    */
   private List<String> classPath(List<Artifact> older) {
     var places = new ArrayList<>(older.stream().map(each -> each.getFile().getPath()).toList());

@@ -19,7 +19,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
     threadSafe = true)
 public final class DocumentsMojo extends TelemetryMojo {
 
-  /** Where the documents go. */
+  /** The folder into which the documents and the schema are written. */
   @Parameter(defaultValue = "${project.build.directory}/usage-telemetry")
   private File outputDirectory;
 

@@ -12,7 +12,10 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.Nullable;
 
-/** A command of an agent's jar. It runs in a JVM of its own, just as on the command line. */
+/**
+ * Runs one command of the agent's jar, such as {@code check}, in a separate JVM. The plug-in's
+ * goals thus behave exactly like the command line.
+ */
 final class JarCommand {
 
   private final File jar;
@@ -33,11 +36,11 @@ final class JarCommand {
   }
 
   /**
-   * Runs it, and logs what it prints.
+   * Runs the command, and logs its output. The arguments are passed in a file, because a class path
+   * can be too long for a command line, and the locale may garble a company's name.
    *
-   * @param folder for the file of arguments. A class path can be too long for a command line, and
-   *     the locale may not have the letters of a company's name
-   * @throws MojoFailureException if it has found something or has refused its arguments
+   * @param folder the folder for that file
+   * @throws MojoFailureException if the command has a finding, or has refused its arguments
    */
   void run(Path folder, Log log) throws IOException, InterruptedException, MojoFailureException {
     var file = Files.createDirectories(folder).resolve("usage-telemetry-" + name + ".args");

@@ -4,12 +4,15 @@ import java.util.List;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** An earlier version of the server that the profile has to fit, too. */
+/**
+ * An entry of the parameter {@code olderVersions}: an earlier version of the server that the
+ * profile must fit too.
+ */
 public final class OlderVersion {
 
-  /** Its coordinates. */
+  /** The Maven coordinates of this version of the server. */
   @Parameter @Nullable String artifact;
 
-  /** The fields and sections that it is known to lack. */
+  /** The fields and sections of the profile that this version is known to lack. */
   @Parameter List<String> lacks = List.of();
 }

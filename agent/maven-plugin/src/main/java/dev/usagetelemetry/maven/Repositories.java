@@ -44,8 +44,9 @@ final class Repositories {
   }
 
   /**
-   * What a module was compiled against and needs to run: its own jar first. Maven leaves out the
-   * {@code provided} and {@code optional} dependencies of a dependency, so they are asked for here.
+   * Returns a module's own jar, followed by everything that it was compiled against or needs at run
+   * time. Maven does not resolve the {@code provided} and {@code optional} dependencies of a
+   * dependency, so this method resolves them separately.
    */
   List<Artifact> classPath(String coordinates) throws MojoExecutionException {
     var module = new Dependency(artifact(coordinates), "runtime");
@@ -65,7 +66,10 @@ final class Repositories {
     }
   }
 
-  /** A platform's jar may be in no repository any more, and most profiles never read from it. */
+  /**
+   * Resolves a provided or optional dependency, and returns what could be found. A missing jar is
+   * no error, because it may have left the repositories, and most profiles never read from it.
+   */
   private List<Artifact> available(Dependency declared, List<Dependency> managed) {
     try {
       return artifacts(resolve(List.of(declared.setScope("runtime").setOptional(false)), managed));

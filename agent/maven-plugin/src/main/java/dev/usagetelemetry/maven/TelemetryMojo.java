@@ -15,7 +15,10 @@ import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.RepositorySystemSession;
 import org.jspecify.annotations.Nullable;
 
-/** What all goals share. */
+/**
+ * The base class of the plug-in's goals. It has their common parameters, and runs each goal's
+ * command of the agent's jar.
+ */
 public abstract class TelemetryMojo extends AbstractMojo {
 
   /** The profile: a file, or the id of a built-in one. Required unless the goal is skipped. */
@@ -45,10 +48,10 @@ public abstract class TelemetryMojo extends AbstractMojo {
 
   @Inject private RepositorySystem system;
 
-  /** The command of this goal. */
+  /** Returns the command of the agent's jar that this goal runs. */
   abstract JarCommand command() throws MojoExecutionException;
 
-  /** Called when the command has succeeded. */
+  /** Lets a goal do more after its command has succeeded. */
   void finish() {}
 
   @Override
@@ -68,14 +71,18 @@ public abstract class TelemetryMojo extends AbstractMojo {
     finish();
   }
 
-  /** Not from the plug-in's class path: after {@code install-file} it has no dependencies. */
+  /**
+   * Resolves the agent's jar of the plug-in's own version. It is not taken from the plug-in's class
+   * path, because a plug-in that was installed with {@code install-file} has no dependencies.
+   */
   final File agent() throws MojoExecutionException {
     return new Repositories(system, session, project.getRemotePluginRepositories())
         .jar("dev.usagetelemetry:usage-telemetry-agent:" + version);
   }
 
   /**
-   * The module's classes and dependencies. One that only assembles a distribution has no folder.
+   * Returns the module's classes and dependencies as a class path. Missing entries are dropped,
+   * because a module that only assembles a distribution has no folder of classes.
    */
   final String ownClassPath() throws MojoExecutionException {
     var places = new LinkedHashSet<String>();
@@ -90,7 +97,8 @@ public abstract class TelemetryMojo extends AbstractMojo {
   }
 
   /**
-   * Passes them, if there are any, for the lists of subtypes or methods that a profile asks for.
+   * Passes the module's class path to a command, which needs it to expand a profile's lists of
+   * subtypes and methods.
    */
   final void addClassPath(JarCommand command) throws MojoExecutionException {
     var classPath = ownClassPath();
@@ -109,7 +117,10 @@ public abstract class TelemetryMojo extends AbstractMojo {
     return idOrFile(profile);
   }
 
-  /** A file is relative to the module, wherever Maven was started. */
+  /**
+   * Returns a built-in profile's id unchanged, or resolves a file name against the module's folder
+   * instead of Maven's working directory.
+   */
   final String idOrFile(String name) {
     var file = inModule(name);
     return name.matches("[a-z0-9-]+") && !file.isFile() ? name : file.getPath();

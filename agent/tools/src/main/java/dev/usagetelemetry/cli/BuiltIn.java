@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The profiles that come with the agent. */
+/** Gives access to the profiles that are built into the agent's jar, and to the jar's branding. */
 public final class BuiltIn {
 
   private static final int PROFILE = 1;
 
   private BuiltIn() {}
 
-  /** Their ids, in order. */
+  /** Returns the ids of all built-in profiles, sorted. */
   public static List<String> ids() {
     return Objects.requireNonNull(OwnJar.text("/profiles.index"))
         .lines()
@@ -25,7 +25,10 @@ public final class BuiltIn {
         .toList();
   }
 
-  /** The profiles that only add to another profile's message. */
+  /**
+   * Returns the profiles of components, such as connection pools. A component never reports alone,
+   * but adds its fields to the message of the server that contains it.
+   */
   public static List<Profile> components() {
     return ids().stream()
         .map(NamedProfile::read)
@@ -33,26 +36,30 @@ public final class BuiltIn {
         .toList();
   }
 
-  /** The components whose sections this jar sends. */
+  /** Returns the components whose fields this jar adds to its messages. */
   public static List<Profile> includedComponents() {
     return includedComponents(named());
   }
 
   /**
-   * The same for a jar that is made from this one.
-   *
-   * @param named the ids that it is branded for
+   * Returns the components whose fields a jar would send if it were branded for these profile ids.
    */
   public static List<Profile> includedComponents(List<String> named) {
     return components().stream().filter(each -> Brand.includes(named, each.id())).toList();
   }
 
-  /** The ids that this jar is branded for; empty if it is for all. */
+  /**
+   * Returns the ids of the profiles that this jar was branded for, or an empty list if it reports
+   * all products.
+   */
   public static List<String> named() {
     return Brand.productsOf(brand());
   }
 
-  /** Whether this jar sends only after an opt-in, whatever an operator sets. */
+  /**
+   * Returns whether this jar was branded to send only after an opt-in, which operators cannot
+   * override.
+   */
   public static boolean asksFirst() {
     return Brand.asksFirst(brand());
   }

@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command of the command line. Picocli fills its fields from the arguments. */
+/**
+ * The base class of all commands of the agent's jar. Picocli fills a command's fields from the
+ * arguments.
+ */
 @picocli.CommandLine.Command(
     usageHelpWidth = 100,
     sortOptions = false,
@@ -17,13 +20,11 @@ import picocli.CommandLine.Spec;
     exitCodeList = {" 0:success", " 1:something was found, or it failed", " 2:wrong usage"})
 public abstract class Command implements Callable<Integer> {
 
-  /** All is well. */
   public static final int SUCCESS = ExitCode.OK;
 
-  /** The command has found something, or has failed. */
+  /** The exit status of a command that has found a problem, or has failed. */
   public static final int FAILURE = ExitCode.SOFTWARE;
 
-  /** The arguments were wrong. */
   static final int USAGE_ERROR = ExitCode.USAGE;
 
   @Spec CommandSpec spec;
@@ -34,17 +35,19 @@ public abstract class Command implements Callable<Integer> {
       description = "Shows this help.")
   boolean help;
 
-  /** A constant as it is written on the command line: {@code json-schema}. */
+  /**
+   * Returns an enum constant as users type it, such as {@code json-schema} for {@code JSON_SCHEMA}.
+   */
   protected static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Takes the answer. */
+  /** Returns the writer for the command's result. */
   protected final PrintWriter out() {
     return spec.commandLine().getOut();
   }
 
-  /** Takes remarks and errors. */
+  /** Returns the writer for hints and errors. */
   protected final PrintWriter err() {
     return spec.commandLine().getErr();
   }
@@ -53,7 +56,10 @@ public abstract class Command implements Callable<Integer> {
     return new ParameterException(spec.commandLine(), message);
   }
 
-  /** The command failed; the message is one line for the user. */
+  /**
+   * Ends a command that has failed for an expected reason. The message is shown to the user as one
+   * line, without a stack trace.
+   */
   public static final class Failed extends RuntimeException {
     public Failed(String message) {
       super(message);

@@ -25,9 +25,11 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /**
- * {@code java -jar usage-telemetry-agent.jar COMMAND}: the command line of the jar. Shell
- * completion and manual pages are made from all commands, but only one is prepared to run: all of
- * them would take 0.2 s more.
+ * Runs {@code java -jar usage-telemetry-agent.jar COMMAND}.
+ *
+ * <p>The annotation lists all commands for shell completion and the manual pages. At run time,
+ * Picocli gets only the requested command, because preparing all of them would take 0.2 seconds
+ * longer.
  */
 @picocli.CommandLine.Command(
     name = Commands.NAME,
@@ -75,12 +77,9 @@ public final class Commands {
   Commands() {}
 
   /**
-   * Runs the command that the first argument names. Without arguments, prints the help.
+   * Runs the command that the first argument names, or prints the help if there is no argument.
    *
-   * @param args the command, then its options
-   * @param out for answers
-   * @param err for errors
-   * @return the exit status: 0 fine, 1 something was found or could not be done, 2 wrong usage
+   * @return the exit status: 0 for success, 1 for a finding or a failure, 2 for wrong usage
    */
   public static int run(String[] args, PrintStream out, PrintStream err) {
     var status =
@@ -89,7 +88,7 @@ public final class Commands {
           case "--version" -> run("version", args, out, err);
           default -> run(args[0], args, out, err);
         };
-    // A PrintStream throws nothing when its disk is full or when it was closed.
+    // A PrintStream does not throw if its disk is full or it was closed, so we have to ask.
     if (out.checkError()) {
       err.println("Some of the output is lost: standard output is full or closed.");
       return Math.max(status, Command.FAILURE);
@@ -97,7 +96,7 @@ public final class Commands {
     return status;
   }
 
-  /** Prints the help of one command if it is named, and otherwise that of the jar. */
+  /** Prints the help of the command that follows {@code help}, or else the list of all commands. */
   private static int help(String[] args, PrintStream out, PrintStream err) {
     if (args.length > 1 && !args[1].startsWith("-")) {
       return run(args[1], new String[] {args[1], "--help"}, out, err);
@@ -136,7 +135,7 @@ public final class Commands {
     }
   }
 
-  /** The class of each command, by name. */
+  /** Returns the class of each command, by the command's name. */
   static Map<String, Class<?>> all() {
     var all = new LinkedHashMap<String, Class<?>>();
     for (var type : declared(Commands.class).subcommands()) {

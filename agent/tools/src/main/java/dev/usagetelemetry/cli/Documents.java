@@ -12,21 +12,24 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Documents {
 
   /**
-   * Characters that would become markup. An underscore within a word and an ampersand without a
-   * character's name do not, and stay as they are, since they are common in addresses.
+   * Matches the characters that Markdown would read as markup. An underscore inside a word and an
+   * ampersand that starts no entity are harmless. They are not escaped, because they are common in
+   * URLs.
    */
   private static final Pattern MARKUP =
       Pattern.compile("[\\\\`*<>|~\\[\\]]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])|&(?=#?[A-Za-z0-9]+;)");
 
-  /** A heading, a list or a line of equals signs, if it begins a paragraph. */
+  /**
+   * Matches the start of a text that Markdown would read as a heading, a list item or an underline.
+   */
   private static final Pattern BEGINNING = Pattern.compile("^([0-9]*)([#+=.)-])(?=[#=\\s-]|$)");
 
   private Documents() {}
 
   /**
-   * Fills in a template.
+   * Fills in a template, and escapes the values so that they cannot become markup.
    *
-   * @param name of its file, whose ending says how texts are escaped, so that they stay texts
+   * @param name the template's file name, whose extension selects HTML, Markdown or JSON escaping
    * @param values a record or a map
    */
   public static String write(String name, Object values) {
@@ -39,7 +42,10 @@ public final class Documents {
     return fill(read(name), escape, values);
   }
 
-  /** A name that the values lack is an error, also in a section: it is mistyped. */
+  /**
+   * Fills in a template's text. A variable or section that the values lack is an error, so that a
+   * typo in a template does not go unnoticed.
+   */
   static String fill(String template, Mustache.Escaper escape, Object values) {
     return Mustache.compiler()
         .withEscaper(escape)
@@ -50,7 +56,7 @@ public final class Documents {
         .execute(values);
   }
 
-  /** The text of a file in that folder. */
+  /** Returns the text of a file in the resource folder {@code documents}. */
   public static String read(String name) {
     return Objects.requireNonNull(OwnJar.text("/documents/" + name), name);
   }

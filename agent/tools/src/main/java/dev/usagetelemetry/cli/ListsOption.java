@@ -6,7 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option of the commands that need class files only to make the lists of a profile. */
+/**
+ * The {@code --classpath} option of commands that need the server's classes only to expand a
+ * profile's lists, such as {@code subtypes of com.example.Command}.
+ */
 public final class ListsOption {
 
   @Option(
@@ -17,9 +20,9 @@ public final class ListsOption {
   private @Nullable String classPath;
 
   /**
-   * Reads a profile with its lists.
+   * Reads a profile, and expands its lists of subtypes and methods from the class path.
    *
-   * @param remarks is told what the class path and the lists lack
+   * @param remarks receives warnings about the class path and about entries that were left out
    */
   public NamedProfile read(String name, PrintWriter remarks) {
     var named =

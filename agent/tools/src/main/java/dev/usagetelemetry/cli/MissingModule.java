@@ -4,8 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the JDK module that a jlink runtime lacks. Such a runtime reports only the missing class:
- * it knows no modules but its own.
+ * Finds out which JDK module a jlink runtime lacks. Such a runtime can name only the missing class,
+ * because it does not know the modules that it was built without.
  */
 public final class MissingModule {
 
@@ -24,7 +24,10 @@ public final class MissingModule {
 
   private MissingModule() {}
 
-  /** One line for the user. Throws the failure if it is a bug: any other class is missing. */
+  /**
+   * Returns a one-line message that names the missing module. Rethrows the failure if no JDK module
+   * explains it, because it is then a bug.
+   */
   static String message(LinkageError failure) {
     var module = in(failure);
     if (module == null || !isMissing(module)) {
@@ -33,7 +36,10 @@ public final class MissingModule {
     return message(module);
   }
 
-  /** The name of the module whose class is missing; null if the class is not from the JDK. */
+  /**
+   * Returns the JDK module of the class that the failure names, or null if it names no class of a
+   * known module.
+   */
   static @Nullable String in(@Nullable Throwable failure) {
     for (var cause = failure; cause != null; cause = cause.getCause()) {
       var text = String.valueOf(cause.getMessage()).replace('/', '.');
@@ -46,12 +52,10 @@ public final class MissingModule {
     return null;
   }
 
-  /** Whether this runtime lacks it. */
   public static boolean isMissing(String module) {
     return ModuleLayer.boot().findModule(module).isEmpty();
   }
 
-  /** One line for the user. */
   public static String message(String module) {
     return "this Java runtime lacks the module " + module + "; use a full JDK";
   }

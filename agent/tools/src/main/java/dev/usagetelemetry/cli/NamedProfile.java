@@ -21,40 +21,40 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A profile that the user has named, by the id of a built-in one or as a file.
+ * A profile that the user has named on the command line, by a built-in id or as a file.
  *
- * @param text its JSON, with the lists that it asks for
- * @param written its JSON as the author has it, with the lines
- * @param notes what its lists lack
+ * @param text the profile's JSON, with its lists of subtypes and methods expanded
+ * @param written the profile's JSON as its author wrote it, with line numbers
+ * @param notes the entries that were left out of the expanded lists, and why
  */
 public record NamedProfile(
     Profile profile, String text, Jsonc written, List<String> notes, boolean isBuiltIn) {
 
-  /** In bytes; the longest built-in profile has 13 KiB. */
+  /** The largest profile that is read. The largest built-in profile has 13 KiB. */
   private static final int LONGEST = 1024 * 1024;
 
   /**
-   * Reads it.
+   * Reads the profile with this built-in id or file name.
    *
-   * @throws Command.Failed when there is no such profile, or it is invalid
+   * @throws Command.Failed if there is no such profile, or it is invalid
    */
   public static Profile read(String name) {
     return of(name).profile();
   }
 
   /**
-   * Reads it and keeps its text.
+   * Reads the profile with this built-in id or file name, and keeps its JSON too.
    *
-   * @throws Command.Failed when there is no such profile, or it is invalid
+   * @throws Command.Failed if there is no such profile, or it is invalid
    */
   public static NamedProfile of(String name) {
     return of(name, List.of());
   }
 
   /**
-   * Reads it, and makes its lists.
+   * Reads a profile, and expands its lists of subtypes and methods from the server's classes.
    *
-   * @param versions the jars and folders of each version of its server
+   * @param versions the jars and folders of each version of the server
    */
   public static NamedProfile of(String name, Collection<List<Path>> versions) {
     var builtIn = OwnJar.text("/profiles/" + name + ".json");
@@ -74,7 +74,10 @@ public record NamedProfile(
     }
   }
 
-  /** Whether a file is a profile that asks for a list of subtypes or methods. */
+  /**
+   * Returns whether the profile in this file has a list of subtypes or methods, which can be
+   * expanded only with the server's classes.
+   */
   public static boolean asksForLists(String file) {
     var isAsked = new AtomicBoolean();
     var maker =
@@ -86,7 +89,7 @@ public record NamedProfile(
     try {
       maker.withLists(JsoncReader.read(inFile(file)));
     } catch (ProfileException | Command.Failed reportedWhenItIsRead) {
-      // The answer covers the part before the mistake.
+      // The mistake is reported when the profile is read. Until then, the part before it decides.
     }
     return isAsked.get();
   }
@@ -112,7 +115,7 @@ public record NamedProfile(
     }
   }
 
-  /** Suggests a built-in id, but only if the name looks like an id and not like a file. */
+  /** Suggests a similar built-in id, unless the name looks like a file name. */
   private static String hint(String name) {
     return name.matches("[a-z0-9-]+") ? NearestKey.hint(name, BuiltIn.ids()) : "";
   }

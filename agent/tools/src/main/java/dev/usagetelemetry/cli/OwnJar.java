@@ -15,9 +15,9 @@ public final class OwnJar {
   private OwnJar() {}
 
   /**
-   * Its path.
+   * Returns the path of the agent's jar.
    *
-   * @throws IOException if the classes did not come from a jar
+   * @throws IOException if these classes were not loaded from a jar
    */
   public static Path path() throws IOException {
     var origin = OwnJar.class.getProtectionDomain().getCodeSource();
@@ -28,9 +28,10 @@ public final class OwnJar {
   }
 
   /**
-   * The same for a JVM that loads the agent.
+   * Returns the absolute path of the agent's jar, for use in {@code -javaagent}.
    *
-   * @throws Command.Failed if no JVM can: it takes what follows {@code =} for settings
+   * @throws Command.Failed if the path contains {@code =}, because a JVM reads everything after
+   * that character as the agent's arguments
    */
   public static Path loadable() throws IOException {
     var path = path().toAbsolutePath();
@@ -42,14 +43,14 @@ public final class OwnJar {
     return path;
   }
 
-  /** The JVM option that attaches the agent. */
+  /** Returns the JVM option that attaches this jar as an agent. */
   public static String option() throws IOException {
     return "-javaagent:" + loadable();
   }
 
   /**
-   * An option as {@code JAVA_TOOL_OPTIONS} needs it. There, blanks separate options except within
-   * quotes, and nothing escapes a quote but quotes of the other kind.
+   * Quotes a JVM option for {@code JAVA_TOOL_OPTIONS}. In that variable, white space separates
+   * options unless it is quoted, and a quote can be escaped only by quotes of the other kind.
    */
   public static String inVariable(String option) {
     if (option.chars().noneMatch(c -> Character.isWhitespace(c) || c == '"' || c == '\'')) {
@@ -60,7 +61,7 @@ public final class OwnJar {
         .collect(Collectors.joining());
   }
 
-  /** A file in this jar, such as a profile; null if the jar does not have it. */
+  /** Returns the text of a resource in this jar, or null if there is no such resource. */
   public static @Nullable String text(String name) {
     try (var in = OwnJar.class.getResourceAsStream(name)) {
       return in == null ? null : new String(in.readAllBytes(), UTF_8);

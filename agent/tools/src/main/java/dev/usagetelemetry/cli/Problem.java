@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Prints one line if a command was not understood, or if it failed for a reason that can occur. */
+/**
+ * Prints a one-line error for wrong usage of a command, or for an expected failure such as a
+ * missing file.
+ */
 final class Problem {
 
   private Problem() {}
 
-  /** Prints one line, and not the whole help. */
+  /** Prints what was wrong with the arguments. Picocli's default would print the whole help too. */
   static int misused(ParameterException misuse) {
     var message = String.valueOf(misuse.getMessage()).replace("\n", " ");
     var command = misuse.getCommandLine();
@@ -25,7 +28,10 @@ final class Problem {
     return Command.USAGE_ERROR;
   }
 
-  /** Prints one line for an expected failure. Any other is a bug and needs its stack trace. */
+  /**
+   * Prints one line for an expected failure. Rethrows any other exception, because a bug needs its
+   * stack trace.
+   */
   static int failed(Exception failure, CommandLine command) throws Exception {
     var reason = reason(failure);
     if (reason == null) {
@@ -54,7 +60,10 @@ final class Problem {
     return null;
   }
 
-  /** A message may quote a file's name, and somebody else may have chosen that. */
+  /**
+   * Prints a message without control characters. The message may quote a file name that somebody
+   * else has chosen.
+   */
   private static void print(CommandLine command, String message) {
     var shown = message.lines().map(ShownText::printable).collect(Collectors.joining("\n"));
     command.getErr().println(command.getCommandName() + ": " + shown);

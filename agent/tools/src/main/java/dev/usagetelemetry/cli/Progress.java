@@ -9,8 +9,11 @@ public final class Progress {
 
   private Progress() {}
 
-  /** From Java 22 on, there is always a console, which knows whether it is a terminal. */
-  @SuppressWarnings("SystemConsoleNull") // isTerminal is called, too
+  /**
+   * Returns whether the output goes to a terminal. From Java 22 on, a console exists even without a
+   * terminal, so {@code Console.isTerminal} has to be asked.
+   */
+  @SuppressWarnings("SystemConsoleNull") // the method also calls isTerminal
   private static boolean isTerminal() {
     var console = System.console();
     if (console == null) {
@@ -23,7 +26,7 @@ public final class Progress {
     }
   }
 
-  /** Shows the current step in place of the last one. */
+  /** Shows the current step on the progress line, in place of the previous step. */
   public static void show(String what) {
     if (TERMINAL) {
       System.err.print("\r" + what + " ...");
@@ -31,7 +34,7 @@ public final class Progress {
     }
   }
 
-  /** Clears the line. */
+  /** Clears the progress line. */
   public static void done() {
     if (TERMINAL) {
       System.err.print("\r\033[K");

@@ -1,4 +1,4 @@
-/** The command line of the jar. */
+/** The commands of the agent's jar, and the helpers that all of them share. */
 @NullMarked
 package dev.usagetelemetry.cli;
 

@@ -37,14 +37,15 @@ public final class SchemaWriter {
     for (var id : BuiltIn.ids()) {
       var profile = NamedProfile.read(id);
       describe(profile, profiles.putObject(id));
-      // A component adds to the messages of others, and sends none itself.
+      // A component, such as a connection pool, sends no message of its own, so it needs no schema.
       if (profile.rank() != Rank.COMPONENT) {
         Files.writeString(
             folder.resolve(id + ".json"), SchemaHistory.ofBuiltIn(profile, ReleasedFields.all(id)));
         products.add(id);
       }
     }
-    // Its messages have no name: all servers that the setting "product" names are one row.
+    // All servers without a profile that are named by the setting "product" share one schema and
+    // one product id.
     var named = NamedServer.of("Named Java server", "1.0");
     Files.writeString(folder.resolve(named.id() + ".json"), MessageSchema.of(named));
     products.add(named.id());

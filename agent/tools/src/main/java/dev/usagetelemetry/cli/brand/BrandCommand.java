@@ -44,13 +44,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes a vendor's own jar, so that their container image needs one path and no settings. */
+/**
+ * The command {@code brand}, which writes a copy of the agent's jar with a vendor's settings and
+ * profiles inside. The vendor's users then have nothing to configure.
+ */
 @picocli.CommandLine.Command(
     name = "brand",
     description = "Writes a jar of your own, with your settings and profiles baked in.")
 public final class BrandCommand extends Command {
 
-  /** A vendor's jar lists its services in a file, so that scanners do not have to run anything. */
+  /**
+   * The jar entry that lists the network services of a branded jar in CycloneDX format, so that
+   * security scanners can read them without running the jar.
+   */
   private static final String SERVICES = "META-INF/sbom/usage-telemetry.cdx.json";
 
   @Parameters(paramLabel = "JAR", description = "The jar to write.")
@@ -130,7 +136,7 @@ public final class BrandCommand extends Command {
       description = "The environment variable that holds the keystore password.")
   private @Nullable String storePassVariable;
 
-  /** What the shell offers after {@code --set}. */
+  /** The setting keys that a shell's tab completion offers after {@code --set}. */
   static final class Bakeable implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -138,7 +144,10 @@ public final class BrandCommand extends Command {
     }
   }
 
-  /** The settings as the agent would read them: with known keys, and values without quotes. */
+  /**
+   * Normalizes typed settings as the agent does: it corrects the case of keys, and removes quotes
+   * around values.
+   */
   private static Map<String, String> normalized(Map<String, String> typed) {
     var normalized = new LinkedHashMap<String, String>();
     typed.forEach(
@@ -194,7 +203,10 @@ public final class BrandCommand extends Command {
     }
   }
 
-  /** A vendor may not expect that a jar for one product knows no other. */
+  /**
+   * Tells the vendor that the jar reports only the named products, and no longer the other built-in
+   * ones.
+   */
   private void reportSilentServers(Collection<NamedProfile> included) {
     var reporting = products(included).stream().map(Profile::id).toList();
     if (reporting.isEmpty()) {
@@ -221,7 +233,10 @@ public final class BrandCommand extends Command {
         .toList();
   }
 
-  /** Adds documents about the jar, for people and machines. */
+  /**
+   * Adds the vendor's facts, the list of network services, and the fields and schemas of earlier
+   * releases to the jar.
+   */
   private void addDocuments(
       BrandedJar branded, Map<String, String> brand, Collection<NamedProfile> named)
       throws BadSetting, IOException {
@@ -262,7 +277,10 @@ public final class BrandCommand extends Command {
     }
   }
 
-  /** Lists the settings that are now in the jar, so that the vendor can check them. */
+  /**
+   * Returns a summary of the jar's settings, profiles and signature, so that the vendor can check
+   * them.
+   */
   private static String account(
       Set<String> keys, Collection<NamedProfile> profiles, @Nullable JarSigner signer) {
     var words = new ArrayList<String>();
@@ -279,8 +297,8 @@ public final class BrandCommand extends Command {
   }
 
   /**
-   * Writes the jar in a temporary folder and then moves it. So nobody finds half a jar, and no
-   * existing file or link is written to.
+   * Writes the jar into a temporary folder, and then moves it into place. So nobody sees a
+   * half-written jar, and nothing is written through an existing symbolic link.
    */
   private void write(BrandedJar branded, @Nullable JarSigner signer)
       throws IOException, InterruptedException {
@@ -317,7 +335,10 @@ public final class BrandCommand extends Command {
     return new JarSigner(keystore, alias, storePassVariable);
   }
 
-  /** Refuses to overwrite anything but a jar that this command has written. */
+  /**
+   * Fails if the target is a folder, the running jar, or any existing file that {@code brand} has
+   * not written.
+   */
   private void requireFree() throws IOException {
     var folder = jar.toAbsolutePath().getParent();
     if (Files.isDirectory(jar) || folder == null) {
@@ -334,7 +355,10 @@ public final class BrandCommand extends Command {
     }
   }
 
-  /** Refuses a setting that the agent would refuse in premain. */
+  /**
+   * Fails for a setting that a vendor may not set, or that would keep the agent off at the server's
+   * start.
+   */
   private void requireUsable() {
     if (settings.isEmpty() && profiles.isEmpty() && supportEnds == null) {
       throw usageError("nothing to bake in: use --set or --profile");
@@ -346,7 +370,7 @@ public final class BrandCommand extends Command {
     }
     try {
       var read = new HashMap<>(settings);
-      // Without an endpoint, nobody reads what belongs to it.
+      // Settings such as "format" and "headers" are validated only if there is an endpoint.
       read.putIfAbsent("endpoint", "https://localhost/");
       Settings.read(null, Processing.NOTHING_SET, read);
     } catch (BadSetting bad) {
@@ -354,7 +378,10 @@ public final class BrandCommand extends Command {
     }
   }
 
-  /** Leaves out the timestamp that Properties writes. */
+  /**
+   * Returns the settings as a sorted properties file without a timestamp, so that the same input
+   * gives the same jar.
+   */
   private static String properties(Map<String, String> brand) throws IOException {
     var properties = new Properties();
     properties.putAll(brand);

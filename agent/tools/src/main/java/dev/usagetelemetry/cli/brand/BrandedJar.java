@@ -25,7 +25,10 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A vendor's jar: the agent's jar with the vendor's settings and profiles baked in. */
+/**
+ * Builds a branded jar, which is a copy of the agent's jar with a vendor's settings and profiles
+ * inside.
+ */
 final class BrandedJar {
 
   static final String BRAND = "agent/brand.properties";
@@ -33,7 +36,10 @@ final class BrandedJar {
   private static final String HEADERS = "agent/profiles.heads";
   private static final String PROFILES = "agent/profiles/";
 
-  /** The number of the jar's format; a jar without it is older, and has the first one. */
+  /**
+   * The jar entry with the number of the branded jar's format. An older jar without this entry has
+   * format 1.
+   */
   private static final String FORMAT = "agent/brand.format";
 
   private final String properties;
@@ -42,11 +48,12 @@ final class BrandedJar {
   private final Map<String, Profile> addedProfiles;
 
   /**
-   * Writes nothing yet.
+   * Collects the contents of the jar, and writes nothing yet.
    *
-   * @param properties the settings
-   * @param decidesWhatAServerIs whether they do, so that the agent reads them in every JVM
-   * @param files added and replaced ones, by entry
+   * @param properties the vendor's settings, as a properties file
+   * @param decidesWhatAServerIs whether the settings name a product without a profile. The agent
+   * must then read them in every JVM, because no hooked class would wake it.
+   * @param files the entries to add or replace, by name
    */
   BrandedJar(
       String properties,
@@ -63,26 +70,23 @@ final class BrandedJar {
     this(properties, decidesWhatAServerIs, new LinkedHashMap<>(), new LinkedHashMap<>());
   }
 
-  /**
-   * Adds a profile; it replaces a built-in one of the same id.
-   *
-   * @param text its JSON
-   */
+  /** Adds a profile with its JSON text. It replaces a built-in profile with the same id. */
   void add(Profile profile, String text) {
     files.put(PROFILES + profile.id() + ".json", text.getBytes(UTF_8));
     addedProfiles.put(profile.id(), profile);
   }
 
-  /** Adds or replaces a file that is not a profile. */
+  /** Adds or replaces a jar entry that is not a profile. */
   void add(String entry, String text) {
     files.put(entry, text.getBytes(UTF_8));
   }
 
   /**
-   * Writes the jar. Entries keep their order and times, so that the same input gives the same jar.
-   * The agent's own signature would be invalid and is left out.
+   * Writes the branded jar. Entries keep their order and times, so that the same input gives the
+   * same jar. The agent's own signature is left out, because it would no longer be valid.
    *
-   * @param to the file to create; it must not exist yet
+   * @param ours the agent's jar
+   * @param to the file to create, which must not exist yet
    */
   void write(Path ours, Path to) throws IOException {
     add(FORMAT, "1\n");
@@ -136,7 +140,7 @@ final class BrandedJar {
     }
   }
 
-  /** Removes the hash of each entry, which the signer has put into the manifest. */
+  /** Returns the manifest without the digests that a signer has added for each entry. */
   private static byte[] withoutDigests(Manifest manifest, byte[] asItIs) throws IOException {
     if (manifest.getEntries().isEmpty()) {
       return asItIs;
@@ -149,7 +153,10 @@ final class BrandedJar {
     return bytes.toByteArray();
   }
 
-  /** The headers of all profiles, without those of replaced ones. */
+  /**
+   * Returns the index of profile headers, with the added profiles in place of the built-in ones
+   * that they replace.
+   */
   private String headers(String ours) {
     var kept = ours.lines().filter(line -> !addedProfiles.containsKey(line.split("\t", -1)[0]));
     var added =
@@ -157,7 +164,10 @@ final class BrandedJar {
     return Stream.concat(kept, added).map(line -> line + "\n").collect(Collectors.joining());
   }
 
-  /** The index of the agent's jar, with the hooks of the added profiles. */
+  /**
+   * Returns the index of hooks, with the hooks of the added profiles in place of those that they
+   * replace.
+   */
   private List<String> index(JarFile from) throws IOException {
     try (var in = from.getInputStream(from.getEntry(INDEX))) {
       var index = new ArrayList<String>();

@@ -8,14 +8,17 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Recognizes a jar that {@code brand} has written and may overwrite. A build may have merged such a
- * jar into an application's jar, which holds more than {@code brand} could restore.
+ * Recognizes a jar that {@code brand} has written, and may therefore overwrite. An application's
+ * jar into which a build has merged a branded jar does not count, because overwriting it would lose
+ * the application.
  */
 final class EarlierBrand {
 
   private static final String ENTRY = "dev/usagetelemetry/entry/Premain.class";
 
-  /** The folders and files of a branded jar; {@code BuiltJarIT} lists them, too. */
+  /**
+   * The prefixes of all entries that a branded jar can have. {@code BuiltJarIT} has the same list.
+   */
   private static final List<String> OURS =
       List.of(
           JarFile.MANIFEST_NAME,

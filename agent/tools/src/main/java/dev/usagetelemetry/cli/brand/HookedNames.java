@@ -13,27 +13,29 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the constant with the names of hooked classes. It is in the class that looks up each
- * class of a JVM, and is the only constant there that begins with a space.
+ * Patches the list of hooked class names into the class file of {@code entry.Dormant} in a branded
+ * jar. {@code Dormant} looks up every class that the JVM loads in that list. The list is recognized
+ * as the only string constant there that begins with a space.
  */
 final class HookedNames {
 
-  /** The class with the constant. */
+  /** The jar entry of the class that has the list of hooked class names. */
   static final String CLASS_FILE = "dev/usagetelemetry/entry/Dormant.class";
 
   /**
-   * A constant has at most 65,535 bytes, in an encoding that may need half as much again. With more
-   * names, the agent wakes in premain.
+   * The largest list that fits into a string constant. A constant has at most 65,535 bytes of
+   * modified UTF-8, which can be 1.5 times as long as UTF-8. With a longer list, the agent gets an
+   * empty one, and starts fully in every JVM.
    */
   private static final int LONGEST = 43_000;
 
   private HookedNames() {}
 
   /**
-   * Replaces the constant in that class.
+   * Returns the class file of {@code Dormant} with the names of the classes that this index hooks.
    *
-   * @param index its lines; none if the agent has to wake in premain, and read there what a server
-   *     is
+   * @param index the lines of the hook index. An empty index makes the agent start fully in every
+   * JVM.
    */
   static byte[] replaceIn(byte[] classFile, Collection<String> index) {
     var all = HookLineWriter.classNames(index);

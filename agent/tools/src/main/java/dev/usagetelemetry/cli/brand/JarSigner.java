@@ -5,20 +5,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Signs jars with the JDK's jarsigner and one key. */
+/** Signs jars with one key, by running the JDK's {@code jarsigner}. */
 final class JarSigner {
 
   private final Path keystore;
   private final String alias;
   private final String passwordVariable;
 
-  /**
-   * Signs with one key.
-   *
-   * @param keystore that holds the key
-   * @param alias of the key
-   * @param passwordVariable the environment variable with the password of the key store
-   */
   JarSigner(Path keystore, String alias, String passwordVariable) {
     this.keystore = keystore;
     this.alias = alias;
@@ -32,7 +25,7 @@ final class JarSigner {
   /**
    * Signs a jar in place.
    *
-   * @throws Command.Failed with jarsigner's own message
+   * @throws Command.Failed with the output of {@code jarsigner}, if that fails
    */
   void sign(Path jar) throws IOException, InterruptedException {
     var signer = Path.of(System.getProperty("java.home"), "bin", "jarsigner");

@@ -1,4 +1,7 @@
-/** Writes a vendor's own jar. */
+/**
+ * The command {@code brand}, which writes a copy of the agent's jar with a vendor's settings and
+ * profiles inside.
+ */
 @NullMarked
 package dev.usagetelemetry.cli.brand;
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Checks what a profile captures. A hook that no version has is an error, unless another one does
- * its job.
+ * Checks the {@code capture} part of a profile. A hook whose method exists in no version of the
+ * server is an error, unless another hook of the profile can replace it.
  */
 final class CaptureCheck {
 
@@ -27,9 +27,10 @@ final class CaptureCheck {
   }
 
   /**
-   * Finds the captures that a version of the server lacks.
+   * Returns the findings about captures that one or more versions of the server lack.
    *
-   * @param causes collects the captures that no version has, since fields depend on them
+   * @param causes collects the captures that no version has, so that the fields that depend on them
+   * are not reported one by one
    */
   static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
     var check = new CaptureCheck(versions, causes, new ArrayList<>());
@@ -39,7 +40,8 @@ final class CaptureCheck {
         check.alternative(hook, profile.hooks());
         check.findings.addAll(check.misled("capture." + hook.slot(), List.of(hook)));
       } else if (hook.effect() == Hook.Effect.LOWER) {
-        // A peak without its way down is absent, so that is checked like a capture of its own.
+        // A peak counter is useless without its "until" hook, so that hook is checked like a
+        // separate capture.
         bySlot.computeIfAbsent(hook.slot() + ".until", slot -> new ArrayList<>()).add(hook);
       } else {
         bySlot.computeIfAbsent(hook.slot(), slot -> new ArrayList<>()).add(hook);
@@ -52,7 +54,10 @@ final class CaptureCheck {
     return check.findings;
   }
 
-  /** Further ways to start, such as of older versions. One with "after" may never be due. */
+  /**
+   * Returns the hooks of other captures that also signal the server's start, for example in older
+   * versions. Hooks with {@code after} do not count, because they may never fire.
+   */
   private static List<Hook> otherStarts(String slot, Profile profile) {
     return profile.hooks().stream()
         .filter(hook -> hook.meaning() == Hook.Meaning.STARTED && !hook.slot().equals(slot))
@@ -106,7 +111,10 @@ final class CaptureCheck {
     return versions.matching(paths -> hooks.stream().allMatch(hook -> takesNothing(paths, hook)));
   }
 
-  /** A hook that no version has is a note if another place of its capture does its job. */
+  /**
+   * Reports a hook that exists in no version. This is only a note if another hook of the same
+   * capture can replace it.
+   */
   private void alternative(Hook hook, List<Hook> all) {
     if (isNowhere(hook) && versions.matching(paths -> isRefused(paths, hook)).isEmpty()) {
       var isReplaced = all.stream().anyMatch(other -> hasSameJob(hook, other) && !isNowhere(other));
@@ -114,7 +122,10 @@ final class CaptureCheck {
     }
   }
 
-  /** The places of a counter that count as different tokens do not stand in for each other. */
+  /**
+   * Returns whether one hook can replace the other. Two hooks of a counter cannot if they count
+   * under different tokens.
+   */
   private static boolean hasSameJob(Hook one, Hook other) {
     return one.slot().equals(other.slot())
         && isUntil(one) == isUntil(other)
@@ -122,9 +133,9 @@ final class CaptureCheck {
   }
 
   /**
-   * A capture is optional if another one with its meaning does its job, as a start of other
-   * versions does. So is one that a hook waits for, if a hook that does not wait for it does that
-   * hook's job.
+   * Marks this hook's capture as optional if a working hook can replace the hook, as another
+   * version's start hook can. Also marks a capture that the hook waits for as optional, if a
+   * replacement does not wait for that capture.
    */
   private void excuseIfReplaced(Hook hook, List<Hook> all) {
     var replacements =
@@ -146,7 +157,10 @@ final class CaptureCheck {
     }
   }
 
-  /** The captures in its {@code after} and in its {@code if}; an empty name stands for none. */
+  /**
+   * Returns the names of the captures that a hook waits for in {@code after} or compares with in
+   * {@code if}. The list has an empty name if there is no {@code after}.
+   */
   private static List<String> awaitedBy(Hook hook) {
     var condition = hook.condition();
     return condition != null && condition.kind() == Hook.Condition.Kind.CAPTURED

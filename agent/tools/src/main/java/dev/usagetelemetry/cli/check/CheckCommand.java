@@ -24,7 +24,10 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks a profile by itself and against the class files of its server, in several versions. */
+/**
+ * The command {@code check}, which validates a profile, and checks it against the class files of
+ * one or more versions of its server.
+ */
 @picocli.CommandLine.Command(
     name = "check",
     description =
@@ -93,7 +96,10 @@ public final class CheckCommand extends Command {
     return count(findings) == 0 ? SUCCESS : FAILURE;
   }
 
-  /** A part that no built-in profile describes may have one elsewhere, or be mistyped. */
+  /**
+   * Returns a note for each entry of {@code parts} that is not a built-in profile's id. Such an
+   * entry may be a typo, or name another profile of the user.
+   */
   private static List<Finding> unknownParts(Profile profile) {
     var known = BuiltIn.ids();
     return profile.header().parts().stream()
@@ -104,13 +110,14 @@ public final class CheckCommand extends Command {
         .toList();
   }
 
-  /** Notes do not count. */
+  /** Counts the findings that fail the check, which are all except notes. */
   private static long count(List<Finding> findings) {
     return findings.stream().filter(finding -> finding.severity() != Finding.Severity.NOTE).count();
   }
 
   /**
-   * Writes places as compilers do, so that editors can open them. A built-in profile has no file.
+   * Returns a function that gives a finding's prefix {@code FILE:LINE: }, which editors can open. A
+   * built-in profile has no file, so its prefix is empty.
    */
   private Function<Finding, String> places(NamedProfile named) {
     if (named.isBuiltIn()) {
@@ -155,7 +162,10 @@ public final class CheckCommand extends Command {
     out().println(JsonMapper.shared().<JsonNode>valueToTree(answer).toPrettyString());
   }
 
-  /** The path if there is only one; nobody wants to read many. */
+  /**
+   * Names a version after its only jar or folder. A longer class path gets a number, because the
+   * whole path would be unreadable.
+   */
   private static String name(List<Path> places, int number) {
     return places.size() == 1 ? places.get(0).toString() : "class path " + number;
   }

@@ -11,15 +11,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects the captures and the {@code let}s that no version has. Twenty fields may depend on one
- * of them: that is one finding at its place, not twenty at the fields.
+ * Collects the captures and {@code let}s that resolve in no version of the server. If twenty fields
+ * depend on such a capture, the user gets one finding at the capture instead of twenty at the
+ * fields.
  */
 final class CommonCauses {
 
-  /** By the missing step, which is also the reason why a field that depends on it is missing. */
+  /**
+   * The causes by their missing step. A field that depends on a cause resolves to that same step.
+   */
   private final Map<Missing, Cause> causes = new LinkedHashMap<>();
 
-  /** The names of the captures and lets that the profile can do without. */
+  /**
+   * The names of the captures and lets that the profile can do without, because it has an
+   * alternative or tests them with {@code exists}.
+   */
   private final Set<String> optional = new HashSet<>();
 
   private static final class Cause {
@@ -37,15 +43,15 @@ final class CommonCauses {
     }
   }
 
-  /** A let that resolves in no version. */
+  /** Records a let that resolves in no version. */
   void addLet(String name, Missing missing) {
     causes.putIfAbsent(
         missing, new Cause(name, "let." + name, "resolves in no version: " + missing.why(), false));
   }
 
   /**
-   * Notes that an alternative stands in for an expression, or that {@code exists} tests it, and so
-   * for the captures and lets that it uses.
+   * Marks all captures and lets that this expression uses as optional, because the expression has
+   * an alternative or is tested with {@code exists}.
    */
   void excuse(Expr expression, Map<String, List<Expr>> lets) {
     if (expression instanceof Expr.Name name && optional.add(name.name())) {
@@ -54,21 +60,24 @@ final class CommonCauses {
     expression.operands().forEach(operand -> excuse(operand, lets));
   }
 
-  /** Notes that another hook does the job of a capture. */
+  /** Marks a capture as optional, because another hook can replace it. */
   void excuse(String slot) {
     optional.add(slot);
   }
 
   /**
-   * A capture that no version has.
+   * Records a capture that exists in no version.
    *
-   * @param isError whether it is one even if the profile can do without the capture
+   * @param isError whether to report an error even if the capture is optional
    */
   void addCapture(String slot, String what, boolean isError) {
     causes.put(new Missing.NoCapture(slot), new Cause(slot, "capture." + slot, what, isError));
   }
 
-  /** Whether a capture or a let is the reason why a field resolves nowhere. */
+  /**
+   * Returns whether a recorded capture or let explains why a field is missing. If so, counts that
+   * field as depending on the cause.
+   */
   boolean explain(Missing missing) {
     var cause = causes.get(missing);
     if (cause != null) {
@@ -77,12 +86,17 @@ final class CommonCauses {
     return cause != null;
   }
 
-  /** Whether a condition is always false for the same reason. That may be intended. */
+  /**
+   * Returns whether a recorded capture or let explains this missing step, without counting a field.
+   */
   boolean isKnown(Missing missing) {
     return causes.containsKey(missing);
   }
 
-  /** Errors, and notes for those that are needed only where there is an alternative. */
+  /**
+   * Returns one finding for each cause. It is a note if the cause is optional and no field depends
+   * on it, and otherwise an error.
+   */
   List<Finding> findings() {
     var findings = new ArrayList<Finding>();
     for (var cause : causes.values()) {

@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the texts in a tally of uses that the counted value can never have. */
+/**
+ * Checks a tally that splits a counter by a value. It finds the texts in the tally's list that the
+ * counted value can never have, such as a misspelled enum constant.
+ */
 final class CountedTokenCheck {
 
-  /** One mistake may show in each of hundreds of texts. */
+  /** Limits the output, because one wrong {@code take} can make hundreds of texts wrong. */
   private static final int MOST_FINDINGS = 10;
 
   private CountedTokenCheck() {}

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Follows an expression through all versions, and reports what is wrong on its way. */
+/**
+ * Resolves one expression of a profile in all versions of the server, and reports the problems in
+ * its steps.
+ */
 final class ExpressionCheck {
   private final Profile profile;
   private final Versions versions;
@@ -32,15 +35,19 @@ final class ExpressionCheck {
     this.operands = new OperandCheck(causes);
   }
 
-  /** How many expressions could be followed only in part. */
+  /**
+   * Returns how many expressions could be checked only in part, because the class files do not give
+   * the type of a step.
+   */
   int partlyFollowed() {
     return partlyFollowed;
   }
 
   /**
-   * The findings, except that the expression as a whole leads nowhere.
+   * Returns the findings about an expression's steps. The caller reports it if the whole expression
+   * does not resolve.
    *
-   * @param following follows the expression in one version
+   * @param following resolves the expression in one version
    */
   List<Finding> findings(String where, Function<Paths, ResolvedType> following) {
     var all = new ArrayList<PathNotes>();
@@ -70,7 +77,8 @@ final class ExpressionCheck {
         .forEach(
             what ->
                 findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
-    // Each version names a missing member once, so one that all versions name never exists.
+    // Each version lists a missing member once, so a member that is listed by all versions exists
+    // in none.
     var never = noted(all, each -> each.tested).toList();
     never.stream()
         .filter(each -> Collections.frequency(never, each) == versions.size())
@@ -94,7 +102,7 @@ final class ExpressionCheck {
     return findings;
   }
 
-  /** Lets {@code exists} speak for the captures and lets that it tests. */
+  /** Marks the captures and lets that this expression tests with {@code exists} as optional. */
   void excuseWhatIsTested(Expr expression) {
     if (expression instanceof Expr.Unary unary && unary.question() == Expr.Question.EXISTS) {
       causes.excuse(unary.of(), profile.lets());
@@ -102,7 +110,11 @@ final class ExpressionCheck {
     expression.operands().forEach(this::excuseWhatIsTested);
   }
 
-  /** Whoever asks a database opens connections and waits. The profile has said so. */
+  /**
+   * Returns whether the field is in a section that the profile lists as {@code slow}. Such a
+   * section may query a database, so a method that opens a connection or waits is only a note
+   * there.
+   */
   private boolean isSlow(String where) {
     return profile.slow().stream()
         .anyMatch(key -> (where + ".").startsWith("message." + key + "."));

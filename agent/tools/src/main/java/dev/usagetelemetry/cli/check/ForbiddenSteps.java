@@ -10,7 +10,10 @@ import dev.usagetelemetry.profile.MethodNames;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the steps of a profile that do more than read, without the class files of its server. */
+/**
+ * Finds the steps of a profile that might do more than read. It goes by method names alone, for
+ * when the server's class files are not given.
+ */
 final class ForbiddenSteps {
 
   private final List<Finding> findings;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Notes a {@code manifest} without a class in a product that a framework starts: it gives the
- * framework's version, which looks as good as the product's own.
+ * Warns of {@code manifest('...')} without a class in a product that a framework starts. That call
+ * reads the framework's manifest, and the framework's version is easily mistaken for the product's.
  */
 final class ForeignManifest {
 

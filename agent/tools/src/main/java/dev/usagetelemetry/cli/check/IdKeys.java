@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Notes ids that the collector does not count by, since it knows them by their keys alone. */
+/**
+ * Warns if a profile sends ids under keys that the collector does not recognize. The collector
+ * identifies nodes and installations only by a few fixed keys.
+ */
 final class IdKeys {
 
   private static final String NODE = "cluster.nodeId";
   private static final String LEADER = "cluster.leaderId";
 
-  /** The second is EventStoreDB's. */
+  /** The keys that identify an installation. EventStoreDB's message uses the second key. */
   private static final List<String> INSTALLATION =
       List.of("cluster.clusterId", "database.firstEpochId");
 

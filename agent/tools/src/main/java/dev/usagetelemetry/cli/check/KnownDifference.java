@@ -6,10 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field or a section that some versions are known to lack.
+ * A value of the option {@code --accept}: a field or a section that some versions of the server are
+ * known to lack.
  *
- * @param place as a finding names it; {@code message.} may be left out
- * @param version the one that lacks it, or null for any
+ * @param place the field or section, with or without the prefix {@code message.}
+ * @param version the version that lacks it, or null for any version
  */
 record KnownDifference(String place, @Nullable String version) {
 
@@ -19,7 +20,7 @@ record KnownDifference(String place, @Nullable String version) {
     return new KnownDifference(parts[0].strip(), parts.length == 1 ? null : parts[1].strip());
   }
 
-  /** Turns the known differences into notes. An error is never accepted. */
+  /** Turns the findings about known differences between versions into notes. Errors stay errors. */
   static List<Finding> accept(List<KnownDifference> known, List<Finding> findings) {
     var result = new ArrayList<Finding>();
     for (var finding : findings) {

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the operands that the agent would skip. A missing field is left out of the message, but a
- * missing operand leaves a wrong value in it: {@code count(voters, observers)} counts the voters.
+ * Finds operands that the agent would silently skip. A missing field is left out of the message,
+ * but a missing operand gives a wrong value: without {@code observers}, {@code count(voters,
+ * observers)} counts only the voters.
  */
 final class OperandCheck {
-  /** How a profile says that only some versions of a server have a name. */
+  /** The hint that follows an error about a name that no version has. */
   static final String ALTERNATIVES =
       "; if only other versions have it, give the field or a let an array of alternatives, or test it with \"exists\"";
 
@@ -24,9 +25,9 @@ final class OperandCheck {
   }
 
   /**
-   * The findings for one expression.
+   * Returns the findings about the operands of one expression.
    *
-   * @param byVersion what was noticed in each version in which the expression has a value
+   * @param byVersion the notes of each version in which the expression has a value
    */
   List<Finding> findings(String where, Map<String, PathNotes> byVersion) {
     var findings = new ArrayList<Finding>();
@@ -56,7 +57,10 @@ final class OperandCheck {
     return findings;
   }
 
-  /** A version that has other operands in place of those that it lacks has only renamed them. */
+  /**
+   * Returns whether one version skips all operands that the other skips, and more. If two versions
+   * skip different operands, a member was probably just renamed, and the profile names both.
+   */
   private static boolean skipsMore(Map<String, Missing> ofOne, Map<String, Missing> ofOther) {
     return ofOne.size() > ofOther.size() && ofOne.keySet().containsAll(ofOther.keySet());
   }

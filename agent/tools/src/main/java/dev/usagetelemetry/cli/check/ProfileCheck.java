@@ -27,17 +27,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a profile against several versions of its server.
+ * Checks a profile against the class files of one or more versions of its server.
  *
- * <p>A name that no version has is an error, unless the profile says that it may be missing: with
- * another alternative of an array that has a value, or by testing it with {@code exists}. So is a
- * value of the wrong type. The check also reports a name that only some versions have, since a
- * renamed member looks like that; only people know whether it was renamed. If class files do not
- * tell an object's type, any class may have the member, and a note says so.
+ * <p>A name that no version has is an error, unless the profile offers an alternative in an array
+ * or tests the name with {@code exists}. A value of the wrong type is an error too. A name that
+ * only some versions have is also reported, because a renamed member looks like that, and only a
+ * person can tell. If the class files do not give an object's type, the check prints a note.
  */
 public final class ProfileCheck {
 
-  /** Begins the JSON path of a let. */
   private static final String LET = "let.";
 
   private final Profile profile;
@@ -54,8 +52,8 @@ public final class ProfileCheck {
   /**
    * Reads the classes of each version.
    *
-   * @param versions the places of the classes, by version
-   * @throws IOException if a place cannot be read, or has no class in it
+   * @param versions the jars and folders of each version, by the version's name
+   * @throws IOException if a jar or folder cannot be read, or has no classes
    */
   public ProfileCheck(Profile profile, Map<String, List<Path>> versions) throws IOException {
     this(profile, Versions.of(profile, Versions.read(versions)));
@@ -68,12 +66,12 @@ public final class ProfileCheck {
     this.expressions = new ExpressionCheck(profile, versions, causes);
   }
 
-  /** A check against classes that are read already, by version. */
+  /** Creates a check against class files that have already been read, by the version's name. */
   public static ProfileCheck against(Map<String, ClassFiles> versions, Profile profile) {
     return new ProfileCheck(profile, Versions.of(profile, versions));
   }
 
-  /** Everything that was found. */
+  /** Runs the check, and returns all findings. */
   public List<Finding> findings() {
     if (versions.size() == 0) {
       findings.addAll(ForbiddenSteps.in(profile));
@@ -85,7 +83,8 @@ public final class ProfileCheck {
           .lets()
           .forEach(
               (name, let) -> {
-                // An expression with "it" is followed where it is used: there the element is known.
+                // A let that uses "it" is checked where it is used, because only there is the
+                // element's type known.
                 if (!ofEachElement.contains(name)) {
                   checkAlternatives(LET + name, let);
                 } else {
@@ -114,17 +113,23 @@ public final class ProfileCheck {
     return all.stream().distinct().toList();
   }
 
-  /** Notes on the names that only a running server can confirm; call it after the findings. */
+  /**
+   * Returns notes on the names that only a running server can confirm, such as MBean attributes.
+   * Call this after {@link #findings}.
+   */
   List<Finding> uncheckedNames() {
     return unchecked.notes(versions.classes());
   }
 
-  /** How many hooks and expressions were looked at. */
+  /** Returns how many hooks and expressions were checked. */
   public int checked() {
     return checked;
   }
 
-  /** How many of these could be followed only in part: a typo in the rest is not found. */
+  /**
+   * Returns how many expressions could be checked only in part. A typo in their remaining steps is
+   * not found.
+   */
   public int partlyFollowed() {
     return expressions.partlyFollowed();
   }
@@ -140,7 +145,10 @@ public final class ProfileCheck {
             where, wanted, alternatives, (paths, type) -> fits.test(paths.meaningful(), type)));
   }
 
-  /** A switch that cannot be read silences the agent, so each version needs it. */
+  /**
+   * Checks the condition that reads the product's own telemetry switch. Every version needs it,
+   * because the agent sends nothing while it cannot read the switch.
+   */
   private void checkOptOut(List<Expr> alternatives) {
     checkAlternatives("optOut", alternatives);
     alternatives.forEach(
@@ -162,7 +170,10 @@ public final class ProfileCheck {
     }
   }
 
-  /** Checks the table of tokens, and what is read from each element of a container. */
+  /**
+   * Checks what depends on a field's type: its table of tokens, and the expressions that are read
+   * from each element of a container.
+   */
   private void checkByKind(String where, FieldKind kind, List<Expr> written) {
     Element element = paths -> paths.elementsOf(written);
     if (kind instanceof FieldKind.Token token) {
@@ -172,7 +183,7 @@ public final class ProfileCheck {
           where, tally.vocabulary(), written, (paths, each) -> paths.elementsOf(List.of(each)));
     } else if (versions.matching(paths -> element.in(paths) instanceof Missing).size()
         == versions.size()) {
-      return; // The container is reported, and nothing is known of its elements.
+      return; // the missing container has its own finding
     } else if (kind instanceof FieldKind.Versions listed) {
       checkAlternatives(where + ".token", listed.name(), element);
       checkAlternatives(where + ".version", listed.version(), element);
@@ -197,9 +208,14 @@ public final class ProfileCheck {
     findings.addAll(TokenTableCheck.findings(where, table, written, values, versions));
   }
 
-  /** What {@code it} stands for in each version. */
+  /**
+   * Gives the type that the word {@code it} has in an expression, for each version of the server.
+   */
   private interface Element {
-    /** Null outside a container. */
+    /**
+     * Returns the type of the current element, or null if the expression is not about a container's
+     * elements.
+     */
     @Nullable ResolvedType in(Paths paths);
 
     default ResolvedType follow(Paths paths, Expr expression) {
@@ -211,7 +227,10 @@ public final class ProfileCheck {
     checkAlternatives(where, alternatives, paths -> null);
   }
 
-  /** In each version, one of several alternatives is enough. */
+  /**
+   * Checks an array of alternative expressions. It is enough if one of them resolves in each
+   * version.
+   */
   private void checkAlternatives(String where, List<Expr> alternatives, Element element) {
     for (var alternative : alternatives) {
       findings.addAll(expressions.findings(where, paths -> element.follow(paths, alternative)));
@@ -228,7 +247,10 @@ public final class ProfileCheck {
     }
   }
 
-  /** Conditions that choose a token are no alternatives: without one, another token is sent. */
+  /**
+   * Checks the conditions that choose a token. Unlike alternatives, each condition must resolve,
+   * because the agent would otherwise skip it and send a wrong token.
+   */
   private void checkConditions(String where, List<Expr> conditions, Element element) {
     Function<Paths, ResolvedType> all = paths -> paths.anyOf(conditions, element.in(paths));
     findings.addAll(
@@ -249,7 +271,7 @@ public final class ProfileCheck {
     }
   }
 
-  /** Reports the versions in which a place of the profile has no value at all. */
+  /** Reports the versions of the server in which a field or a let has no value at all. */
   private void checkValue(String where, Element element, Function<Paths, ResolvedType> following) {
     var without = new LinkedHashMap<String, Missing>();
     var withElements = versions.matching(paths -> !(element.in(paths) instanceof Missing));
@@ -285,8 +307,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Reports a member that an expression only tests with "exists" and that only some versions have:
-   * a renamed member looks like that.
+   * Reports a member that an expression tests with {@code exists} and that only some versions have,
+   * because the member may have been renamed.
    */
   private void checkExists(String where, Expr expression) {
     if (expression instanceof Expr.Unary unary && unary.question() == Expr.Question.EXISTS) {
@@ -297,7 +319,10 @@ public final class ProfileCheck {
     }
   }
 
-  /** Checks the logger that a profile names; the frameworks are known. */
+  /**
+   * Checks each {@code logger} expression in the profile's {@code log}. The other entries there
+   * name logging frameworks, which need no check.
+   */
   private void checkLoggers() {
     var paths =
         profile.header().log().stream()

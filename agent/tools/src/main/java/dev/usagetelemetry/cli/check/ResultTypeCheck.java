@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
-/** Finds expressions that end in a type that cannot be used. Reports each once. */
+/**
+ * Finds expressions whose result has a type that the profile cannot use there, such as a string for
+ * a flag. Each expression is reported once, for the first version with the problem.
+ */
 final class ResultTypeCheck {
 
   private final Versions versions;
@@ -22,7 +25,7 @@ final class ResultTypeCheck {
     this.versions = versions;
   }
 
-  /** Checks the expression of a value in the message. */
+  /** Checks that an expression's result can become a message field of this kind. */
   List<Finding> value(String where, FieldKind kind, Expr expression) {
     return check(
         where,
@@ -33,9 +36,9 @@ final class ResultTypeCheck {
   }
 
   /**
-   * Checks any other expressions.
+   * Checks that the results of expressions have a type that {@code fits} accepts.
    *
-   * @param wanted what such an expression has to be, to follow "is no"
+   * @param wanted describes that type in the finding, after the word "expected"
    */
   List<Finding> check(
       String where, String wanted, List<Expr> expressions, BiPredicate<Paths, JavaType> fits) {

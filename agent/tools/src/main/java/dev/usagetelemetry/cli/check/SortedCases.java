@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Notes cases whose order a formatter may have changed. Nobody writes a profile with sorted keys,
- * which has {@code capture} before {@code id}, and {@code product} after {@code message}.
+ * Warns if a JSON formatter seems to have sorted the conditions that choose a token. Their order
+ * matters, because the first true condition wins. A profile counts as sorted if its top-level keys
+ * are in alphabetical order, which no author would write by hand.
  */
 final class SortedCases {
 
@@ -42,7 +43,10 @@ final class SortedCases {
             });
   }
 
-  /** A field may be called {@code state} too; its values are not all tokens. */
+  /**
+   * Returns whether an object is a sorted map from conditions to tokens. A field that is merely
+   * named {@code state} is not, because its values do not all look like tokens.
+   */
   private static boolean isCases(Jsonc.Obj object) {
     return object.members().size() > 1
         && isSorted(object)
@@ -50,7 +54,7 @@ final class SortedCases {
             .allMatch(each -> each instanceof Jsonc.Str text && text.text().matches("[A-Z]\\w*"));
   }
 
-  /** Some formatters ignore case. */
+  /** Returns whether an object's keys are in alphabetical order, with or without regard to case. */
   private static boolean isSorted(Jsonc.Obj object) {
     var keys = List.copyOf(object.members().keySet());
     return keys.equals(keys.stream().sorted().toList())

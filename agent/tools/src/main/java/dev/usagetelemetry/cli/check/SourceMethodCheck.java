@@ -8,15 +8,20 @@ import dev.usagetelemetry.model.Hook;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the hooks whose method exists, but would not tell of each call in the source once. */
+/**
+ * Finds hooks whose method exists, but which would not fire exactly once for each call in the
+ * source code. That happens with methods that a compiler generates, and with overloads that call
+ * each other.
+ */
 final class SourceMethodCheck {
 
   private SourceMethodCheck() {}
 
   /**
-   * What one version has against a hook.
+   * Returns the finding about a hook in one version of the server, if there is one.
    *
-   * @param alternatives the hooks with the same job
+   * @param alternatives the other hooks of the same capture, which may already cover the suggested
+   * method
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {
@@ -27,7 +32,7 @@ final class SourceMethodCheck {
     }
     var exact = version.onceForEachCall(hook);
     if (exact instanceof Placement.Refused refused) {
-      // The JVM itself calls "main", so it cannot go past that forwarder.
+      // A generated "main" is fine to hook, because the JVM's own call always goes through it.
       return Optional.of(Finding.note(where, place + refused.advice(hook.point())))
           .filter(any -> !isCovered(refused, alternatives) && !hook.method().equals("main"));
     }

@@ -13,16 +13,17 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Finds the texts in a table of tokens that the value never has, such as a renamed constant of an
- * enum. The server's new text would silently become the token in {@code else}.
+ * Finds texts in a field's {@code of} table that the server's value can never have, such as a
+ * renamed enum constant. Without this check, the new constant would silently be sent as the {@code
+ * else} token.
  */
 final class TokenTableCheck {
   private TokenTableCheck() {}
 
   /**
-   * The findings for one table.
+   * Returns the findings for one {@code of} table.
    *
-   * @param values where an alternative leads that gives the value to look up
+   * @param values resolves an expression to the type of the value that is looked up in the table
    */
   static List<Finding> findings(
       String where,
@@ -52,7 +53,8 @@ final class TokenTableCheck {
             .toList();
     var findings = new ArrayList<Finding>();
     for (var text : whyNever.entrySet()) {
-      // Another text for the token is an alternative, as is an expression for another version.
+      // It is only a note if another text maps to the same token, or if an expression is for a
+      // version that was not given.
       var isMistake =
           knowsAllAlternatives && !reachable.contains(table.tokens().get(text.getKey()));
       text.getValue()

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the names that a server looks up while it runs: MBeans, metrics, keys of maps. No type
- * declares them, so a typo makes a field absent and is no error. A key that is a constant of some
- * class counts as spelled right.
+ * Notes the names in a profile that the server looks up only at run time, such as MBeans, metrics
+ * and map keys. Class files cannot confirm them, so a typo would silently leave a field out. A key
+ * gets no note if some class has it as a string literal.
  */
 final class UncheckedNames {
 

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** The versions of a server that a profile is checked against, in the order they were given. */
+/**
+ * The versions of a server that a profile is checked against, in the order in which the user gave
+ * them.
+ */
 final class Versions {
 
   private final Map<String, Paths> byName;
@@ -28,7 +31,7 @@ final class Versions {
     this.byName = byName;
   }
 
-  /** Follows a profile through the classes of each version. */
+  /** Creates a resolver of the profile's expressions for each version. */
   static Versions of(Profile profile, Map<String, ClassFiles> classes) {
     var byName = new LinkedHashMap<String, Paths>();
     classes.forEach((version, files) -> byName.put(version, new Paths(profile, files)));
@@ -36,9 +39,9 @@ final class Versions {
   }
 
   /**
-   * Reads the classes of each version.
+   * Reads the classes of each version from its jars and folders.
    *
-   * @throws IOException if a place cannot be read, or has no class in it
+   * @throws Command.Failed if a version has no classes
    */
   static Map<String, ClassFiles> read(Map<String, List<Path>> places) throws IOException {
     var read = new LinkedHashMap<String, ClassFiles>();
@@ -68,7 +71,7 @@ final class Versions {
     return byName.size();
   }
 
-  /** The names of the versions for which something is true. */
+  /** Returns the names of the versions that meet a condition. */
   List<String> matching(Predicate<Paths> what) {
     return byName.entrySet().stream()
         .filter(version -> what.test(version.getValue()))
@@ -76,7 +79,7 @@ final class Versions {
         .toList();
   }
 
-  /** The names of the versions in which an expression leads nowhere. */
+  /** Returns the names of the versions in which an expression does not resolve. */
   List<String> without(Expr expr) {
     return matching(paths -> isMissing(paths, expr));
   }
@@ -85,12 +88,12 @@ final class Versions {
     return paths.follow(expr) instanceof Missing;
   }
 
-  /** Why an expression leads nowhere in the first of them. */
+  /** Returns why an expression does not resolve in the first version. */
   String why(Expr expr) {
     return why(all().iterator().next(), expr);
   }
 
-  /** Why an expression leads nowhere in one of them. */
+  /** Returns why an expression does not resolve in the named version. */
   String why(String version, Expr expr) {
     return why(Objects.requireNonNull(byName.get(version)), expr);
   }

@@ -1,6 +1,6 @@
 /**
- * Checks a profile against the class files of the versions of a server, without running any of
- * them.
+ * The command {@code check}, which checks a profile against the class files of its server without
+ * running the server.
  */
 @NullMarked
 package dev.usagetelemetry.cli.check;

@@ -3,14 +3,16 @@ package dev.usagetelemetry.cli.classfile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An argument of a call.
+ * An argument of a method call in a profile.
  *
- * @param literal as the profile writes it; null for any other expression, whose value may be of a
- *     subclass
+ * @param literal the argument's value if it is a literal, and null for any other expression
  */
 public record Argument(JavaType type, @Nullable Object literal) {
 
-  /** Whether {@code capture} can pass it as a parameter of this type. */
+  /**
+   * Returns whether the agent could pass this argument for a parameter of this type. An argument
+   * that is not a literal always fits, because its value may be of a subclass.
+   */
   boolean fits(JavaType parameter, ClassFiles classes) {
     if (literal == null || parameter.isUnknown()) {
       return true;

@@ -12,23 +12,29 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the first instruction of one method's body that does more than read. */
+/**
+ * Scans the bytecode of one method for the first instruction that has a side effect, such as
+ * writing a field or opening a file.
+ */
 final class BodyEffect extends MethodVisitor {
 
-  /** Scala's {@code lazy val}. */
+  /**
+   * The suffix of the method that initializes a Scala {@code lazy val}, which is a harmless cache.
+   */
   private static final String COMPUTED_ONCE = "$lzycompute";
 
   /**
-   * What a method inherits from those that have led to it.
+   * Describes the chain of calls that has led to the scanned method.
    *
-   * @param depth how many they are
-   * @param made the classes of which they have made objects, which nobody else has
+   * @param depth the number of calls in the chain
+   * @param made the classes that these callers have instantiated. Changing such a new object is no
+   * side effect.
    */
   record Caller(int depth, Set<String> made) {
     static final Caller NONE = new Caller(0, Set.of());
   }
 
-  /** Follows a call to another method of the server. */
+  /** Finds the side effect of another method of the server that the scanned method calls. */
   interface Callees {
     Optional<String> effectOf(String owner, String method, String descriptor, Caller caller);
   }
@@ -39,13 +45,18 @@ final class BodyEffect extends MethodVisitor {
   private final Callees callees;
   private final Set<String> made = new HashSet<>();
 
-  /** The fields that were read since the last jump. */
   private final Set<String> read = new HashSet<>();
 
-  /** The fields that were read before a jump, as a getter does that keeps a value. */
+  /**
+   * The fields that were read before a branch. A later write to such a field is taken for lazy
+   * initialization, as in {@code if (cache == null) cache = ...}.
+   */
   private final Set<String> tested = new HashSet<>();
 
-  /** Whether a collection was read from a field, and not only received from the caller. */
+  /**
+   * Whether the method has read a collection from a field. Otherwise, any collection that it
+   * changes has come from its caller.
+   */
   private boolean hasOwnCollection;
 
   private boolean isConstant;
@@ -54,9 +65,9 @@ final class BodyEffect extends MethodVisitor {
   private @Nullable String effect;
 
   /**
-   * For one body.
+   * Creates a scanner for one method.
    *
-   * @param name of the class that declares the method
+   * @param name the class that declares the method
    */
   BodyEffect(ClassFiles classes, String name, Caller caller, Callees callees) {
     super(Opcodes.ASM9);
@@ -66,7 +77,10 @@ final class BodyEffect extends MethodVisitor {
     this.callees = callees;
   }
 
-  /** The effect with its place; empty if the method only reads. */
+  /**
+   * Returns the method's first side effect with its source file and line, or empty if the method
+   * only reads.
+   */
   Optional<String> in(byte[] classFile, String method, String methodDescriptor) {
     var finder =
         new ClassVisitor(Opcodes.ASM9) {
@@ -97,7 +111,10 @@ final class BodyEffect extends MethodVisitor {
     }
   }
 
-  /** A builder, or an object that a caller has made to collect its result in. */
+  /**
+   * Returns whether objects of this class are temporary helpers of a caller: a builder, or an
+   * object that the caller has created to collect its result.
+   */
   private boolean isScratch(String owner) {
     var type = owner.replace('/', '.');
     return caller.depth() > 0
@@ -136,7 +153,7 @@ final class BodyEffect extends MethodVisitor {
       read.add(field);
       hasOwnCollection |= JdkEffects.isCollection(descriptor.substring(1));
     } else if (made.contains(owner) || (opcode == Opcodes.PUTFIELD && isScratch(owner))) {
-      return; // A new object, which nobody else has.
+      return; // writing to a new object is no side effect
     } else if (isConstant || read.contains(field) || !tested.contains(field)) {
       note("writes the field " + field);
     }
@@ -180,7 +197,7 @@ final class BodyEffect extends MethodVisitor {
     isConstant = false;
     var result = Type.getReturnType(descriptor).getInternalName();
     if (opcode == Opcodes.INVOKESTATIC && called.startsWith("new")) {
-      made.add(result); // such as Lists.newArrayList()
+      made.add(result); // a factory such as Lists.newArrayList()
     } else if (owner.equals("java/util/stream/Stream") && called.equals("collect")) {
       made.add("java/util/Collection");
     }

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassReader;
 import org.jspecify.annotations.Nullable;
 
-/** The classes of one version of a server and their hierarchy, including the JDK's classes. */
+/**
+ * Looks up the classes of one version of a server, and their supertypes and subtypes. It also finds
+ * the JDK's classes.
+ */
 public final class ClassFiles {
 
   private final ClassPath path;
@@ -30,7 +33,10 @@ public final class ClassFiles {
   private final Map<String, List<String>> subtypes = new HashMap<>();
   private final Map<String, List<ClassShape>> above = new HashMap<>();
 
-  /** The names of a class's supertypes, cached since each step of each path needs the same few. */
+  /**
+   * Caches the names of each class's supertypes, because every step of every expression asks for
+   * the same few classes.
+   */
   private final Map<String, Set<String>> namesAbove = new HashMap<>();
 
   private ClassFiles(ClassPath path) {
@@ -38,12 +44,12 @@ public final class ClassFiles {
     this.bytes = path.classes();
   }
 
-  /** Reads all classes below some {@linkplain ClassPath#of places}. */
+  /** Reads all classes from these jars and folders. */
   public static ClassFiles in(List<Path> places) throws IOException {
     return new ClassFiles(ClassPath.of(places));
   }
 
-  /** The files that these classes came from, and those beside them. */
+  /** Returns the class path, which also has the manifests and properties files. */
   public ClassPath path() {
     return path;
   }
@@ -52,23 +58,23 @@ public final class ClassFiles {
     return bytes.isEmpty();
   }
 
-  /** The names of the server's own classes. */
+  /** Returns the names of the server's own classes, without the JDK's. */
   public Set<String> names() {
     return bytes.keySet();
   }
 
-  /** The server's own classes. */
+  /** Returns the server's own classes, without the JDK's. */
   public Stream<ClassShape> shapes() {
     return names().stream().flatMap(name -> find(name).stream());
   }
 
-  /** Whether any of the server's own classes has a field of this name. */
+  /** Returns whether any of the server's own classes has a field of this name. */
   public boolean hasField(String name) {
     return anyHasField.computeIfAbsent(
         name, any -> shapes().anyMatch(shape -> shape.fields().containsKey(name)));
   }
 
-  /** Whether any of the server's own classes has a method of this name. */
+  /** Returns whether any of the server's own classes has a method of this name. */
   public boolean hasMethod(String name) {
     return anyHasMethod.computeIfAbsent(
         name,
@@ -78,7 +84,7 @@ public final class ClassFiles {
                 .anyMatch(method -> method.name().equals(name)));
   }
 
-  /** The class file of one of the server's own classes. */
+  /** Returns the bytes of one of the server's own classes. It is empty for a JDK class. */
   public Optional<byte[]> classFile(String name) {
     return Optional.ofNullable(bytes.get(name));
   }
@@ -88,7 +94,7 @@ public final class ClassFiles {
     return shapes.computeIfAbsent(name, any -> read(name, ClassShape::read));
   }
 
-  /** The code of a class of the server or of the JDK. */
+  /** Returns the method bodies of a class of the server or of the JDK. */
   public Optional<ClassCode> code(String name) {
     return codes.computeIfAbsent(
         name, any -> read(name, classFile -> ClassCode.read(new ClassReader(classFile))));
@@ -114,7 +120,10 @@ public final class ClassFiles {
     }
   }
 
-  /** Suggests a class of the same name in another package, or one with a similar name. */
+  /**
+   * Returns a hint such as " (did you mean a.B?)" for a missing class, or an empty string. A class
+   * of the same name in another package is preferred to one with a similar name.
+   */
   public String suggestName(String missing) {
     var simple = missing.substring(missing.lastIndexOf('.') + 1);
     for (var name : bytes.keySet()) {
@@ -126,7 +135,10 @@ public final class ClassFiles {
     return near == null ? "" : " (did you mean " + near + "?)";
   }
 
-  /** {@code a.Outer$Inner} for {@code a.Outer.Inner}; null if there is no such class. */
+  /**
+   * Returns the binary name of a nested class that was written with a dot, such as {@code
+   * a.Outer$Inner} for {@code a.Outer.Inner}. Returns null if there is no such class.
+   */
   public @Nullable String nested(String missing) {
     for (var at = missing.lastIndexOf('.'); at > 0; at = missing.lastIndexOf('.', at - 1)) {
       var name = missing.substring(0, at) + "$" + missing.substring(at + 1).replace('.', '$');
@@ -137,7 +149,10 @@ public final class ClassFiles {
     return null;
   }
 
-  /** Whether a class came with the JDK, and not with the server under a name like the JDK's. */
+  /**
+   * Returns whether a class belongs to the JDK. A class such as {@code javax.servlet.Filter} in the
+   * server's own jars does not.
+   */
   public boolean isJdk(String name) {
     return !bytes.containsKey(name) && JdkReaders.isJdk(name);
   }
@@ -146,12 +161,15 @@ public final class ClassFiles {
     return name.startsWith("java.") || name.startsWith("javax.") || name.startsWith("jdk.");
   }
 
-  /** A class, its superclasses and its interfaces, nearest first; those that can be found. */
+  /**
+   * Returns a class with all its superclasses and interfaces, the nearest first. Supertypes that
+   * are not on the class path are left out.
+   */
   public List<ClassShape> withSupers(String name) {
     return above.computeIfAbsent(name, this::lookUpwards);
   }
 
-  /** The methods that a class declares or inherits. */
+  /** Returns the methods that a class declares or inherits. */
   public Stream<ClassShape.Method> methods(String name) {
     return withSupers(name).stream().flatMap(shape -> shape.methods().stream());
   }
@@ -173,13 +191,13 @@ public final class ClassFiles {
     return found;
   }
 
-  /** Whether a class is another one or a subtype of it, as far as class files tell. */
+  /** Returns whether the class {@code name} is the class {@code wanted} or a subtype of it. */
   public boolean isA(String name, String wanted) {
     return name.equals(wanted)
         || namesAbove.computeIfAbsent(name, this::namesAbove).contains(wanted);
   }
 
-  /** Whether a value of this declared type may be a {@code CompletableFuture}. */
+  /** Returns whether a value of this declared type may be a {@code CompletableFuture}. */
   public boolean mayBeCompletableFuture(String type) {
     return type.equals("java.util.concurrent.Future")
         || type.equals("java.util.concurrent.CompletionStage")
@@ -195,7 +213,7 @@ public final class ClassFiles {
     return names;
   }
 
-  /** All subtypes of a class among the server's own classes. */
+  /** Returns all direct and indirect subtypes of a class among the server's own classes. */
   public Set<String> subtypesOf(String name) {
     if (subtypes.isEmpty()) {
       for (var each : bytes.keySet()) {

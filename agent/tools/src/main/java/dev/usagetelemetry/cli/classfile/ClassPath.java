@@ -22,11 +22,11 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /**
- * The files of one version of a server: class files, properties files, and the manifest of each
- * jar. They come from folders, jars, and jars within jars as Spring Boot packs them.
+ * The class files, properties files and manifests of one version of a server. They are read from
+ * folders, from jars, and from nested jars as Spring Boot packs them.
  *
- * @param classes the class files by the names of their classes
- * @param jars the jar of each class, by the name of the class
+ * @param classes the bytes of each class file, by class name
+ * @param jars the jar that each class came from, by class name
  */
 public record ClassPath(
     Map<String, byte[]> classes, Map<String, byte[]> properties, Map<String, Jar> jars) {
@@ -36,9 +36,8 @@ public record ClassPath(
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
   /**
-   * Reads all files below some places.
-   *
-   * @param places folders of classes, folders of jars (at any depth), or jars
+   * Reads all files from jars, from folders of classes, and from folders that have jars at any
+   * depth.
    */
   static ClassPath of(List<Path> places) throws IOException {
     var path = new ClassPath(new HashMap<>(), new HashMap<>(), new HashMap<>());
@@ -49,11 +48,12 @@ public record ClassPath(
   }
 
   /**
-   * The jars and folders of a class path as people write it; {@code folder/*} stands for all jars
-   * of a folder.
+   * Splits a class path into its jars and folders. {@code folder/*} stands for all jars of a
+   * folder.
    *
-   * @param remarks is told of each one that does not exist, which is skipped as {@code java} does
-   * @throws Command.Failed when none exists
+   * @param remarks receives a line for each entry that does not exist. Such an entry is skipped, as
+   * {@code java} does.
+   * @throws Command.Failed if no entry exists
    */
   public static List<Path> places(String classPath, PrintWriter remarks) {
     var places = new ArrayList<Path>();
@@ -79,12 +79,14 @@ public record ClassPath(
     return places;
   }
 
-  /** The jar that one of these classes is in. */
+  /** Returns the jar that a class came from, or a placeholder if it came from a folder. */
   public Jar jarOf(String className) {
     return jars.getOrDefault(className, Jar.NOT_BUILT_YET);
   }
 
-  /** The entries of a properties file; empty if there is no such file. */
+  /**
+   * Returns the entries of a properties file on the class path, or empty if there is no such file.
+   */
   public Optional<Properties> properties(String path) {
     return Optional.ofNullable(properties.get(path)).map(ClassPath::entriesOf);
   }
@@ -94,14 +96,14 @@ public record ClassPath(
     try {
       entries.load(new ByteArrayInputStream(content));
     } catch (IOException | IllegalArgumentException malformed) {
-      // The server would also read only the entries before the error.
+      // Keep the entries before the error, because the running server would get only those too.
     }
     return entries;
   }
 
   private void add(Path place) throws IOException {
     if (Files.isDirectory(place)) {
-      // A link to a folder would be walked as one file.
+      // Files.walk does not follow a symbolic link to a folder, so resolve the link first.
       var folder = place.toRealPath();
       try (var inside = Files.walk(folder)) {
         for (var file : inside.filter(Files::isRegularFile).toList()) {
@@ -127,8 +129,8 @@ public record ClassPath(
   }
 
   /**
-   * Reads a jar from its end, as the JVM does: an executable one begins with a shell script. Like
-   * the JVM, skips a file that is no jar.
+   * Adds the entries of a jar. It uses {@code ZipFile}, which reads from the end as the JVM does,
+   * because an executable jar can begin with a shell script. A file that is not a jar is skipped.
    */
   private void addArchive(Path file) throws IOException {
     var jar = new Jar(file.getFileName().toString());
@@ -139,7 +141,7 @@ public record ClassPath(
         }
       }
     } catch (ZipException noJar) {
-      // The class that somebody misses is named later.
+      // If the profile needs a class from this file, that class is reported as missing.
     }
   }
 
@@ -151,7 +153,9 @@ public record ClassPath(
     }
   }
 
-  /** Adds an entry of a jar. */
+  /**
+   * Adds one entry of a jar, which may be a manifest, a class, a properties file or a nested jar.
+   */
   private void add(String name, InputStream content, Jar jar) throws IOException {
     if (name.equals(MANIFEST)) {
       jar.addManifest(new Manifest(content).getMainAttributes());
@@ -162,7 +166,10 @@ public record ClassPath(
     }
   }
 
-  /** The first file of a name counts, as in a running server. Skips versions for newer JDKs. */
+  /**
+   * Adds a class or a properties file, unless one of that name was added before, as in a running
+   * server. Classes below {@code META-INF/}, which are for newer JDKs, are skipped.
+   */
   private void add(String file, byte[] content, Jar jar) {
     var path = file.replaceFirst("^(BOOT-INF|WEB-INF)/classes/", "");
     if (path.endsWith(PROPERTIES)) {

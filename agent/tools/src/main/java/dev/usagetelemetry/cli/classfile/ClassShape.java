@@ -17,15 +17,14 @@ import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A class as its class file describes it: its supertypes and its members, including private ones.
+ * The supertypes and members of a class, including the private members, as read from its class
+ * file.
  *
- * @param name with dots
- * @param isInterface whether something else has to implement it
- * @param formals names of its type parameters
- * @param supers names of the superclass and the interfaces
- * @param fields the signature or descriptor, by name
- * @param staticFields the names of the static fields
- * @param constants of an enum, in order; empty for any other class
+ * @param name the class's name, with dots
+ * @param formals the names of its type parameters
+ * @param supers the names of its superclass and its interfaces
+ * @param fields the generic signature or the descriptor of each field, by name
+ * @param constants the constants of an enum in their order, and empty for any other class
  */
 public record ClassShape(
     String name,
@@ -38,11 +37,10 @@ public record ClassShape(
     List<Method> methods) {
 
   /**
-   * A method.
+   * A method as its class file declares it.
    *
-   * @param descriptor as hooks match it
-   * @param signature the generic one if there is one, else the descriptor
-   * @param hasBody whether there is anything to hook: abstract and native methods have none
+   * @param signature the generic signature if there is one, and otherwise the descriptor
+   * @param hasBody false for abstract and native methods, which cannot be hooked
    */
   public record Method(
       String name,
@@ -55,12 +53,14 @@ public record ClassShape(
       return Type.getArgumentTypes(descriptor).length;
     }
 
-    /** The name of the result's type. */
+    /** Returns the name of the return type. */
     public String result() {
       return Type.getReturnType(descriptor).getClassName();
     }
 
-    /** As a hook names it: {@code startup(java.util.Map)}. */
+    /**
+     * Returns the method as a profile writes it in a hook, such as {@code startup(java.util.Map)}.
+     */
     public String written() {
       return Stream.of(Type.getArgumentTypes(descriptor))
           .map(Type::getClassName)

@@ -11,10 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The members of types: those they declare or inherit, and those that only a subclass has. */
+/**
+ * Finds the types of the fields, methods and elements that a profile can read from a value of a
+ * given type. It searches the type and its supertypes first, and then its subtypes, because the
+ * actual object may be of a subclass.
+ */
 public final class DeclaredMembers {
 
-  /** Found by name alone, since Scala is not in the JDK. */
+  /**
+   * Scala's optional types. They are matched by name, because their class files may not be on the
+   * class path.
+   */
   private static final Set<String> SCALAS_BOXES = Set.of("scala.Option", "scala.Some");
 
   private static final String MAP = "java.util.Map";
@@ -22,7 +29,10 @@ public final class DeclaredMembers {
   private static final Set<String> CONTAINERS =
       Set.of("java.lang.Iterable", MAP, "scala.collection.Iterable");
 
-  /** Can be read only once, so only as the result of a method. */
+  /**
+   * Containers that reading uses up. A profile may read them from a method's result, but not from a
+   * field, where the server still needs them.
+   */
   private static final Set<String> READ_ONCE =
       Set.of("java.util.Iterator", "java.util.Enumeration", "java.util.stream.BaseStream");
 
@@ -32,7 +42,10 @@ public final class DeclaredMembers {
     this.classes = classes;
   }
 
-  /** The type of the value in a box, since boxes open automatically. */
+  /**
+   * Returns the type inside a wrapper such as {@code Optional} or {@code AtomicInteger}, because
+   * the agent unwraps these at run time. Returns any other type unchanged.
+   */
   public JavaType unwrapped(JavaType type) {
     if (SCALAS_BOXES.contains(type.name())) {
       return unwrapped(type.lastArgument());
@@ -49,12 +62,12 @@ public final class DeclaredMembers {
     return type;
   }
 
-  /** Whether reading a value uses it up. */
+  /** Returns whether reading a value of this type uses it up, as with an iterator or a stream. */
   public boolean isReadOnce(JavaType type) {
     return READ_ONCE.stream().anyMatch(once -> classes.isA(type.name(), once));
   }
 
-  /** The type of a container's elements; empty for any other type. */
+  /** Returns the type of a container's elements, or empty if the type is not a container. */
   public Optional<JavaType> element(JavaType type) {
     if (type.isUnknown()) {
       return Optional.of(JavaType.UNKNOWN);
@@ -68,8 +81,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * The type of the value at a text key; empty if the type has no keys. For several maps, it is the
-   * value in each.
+   * Returns the type of {@code map['key']}, or empty if the type cannot be a map. For several maps,
+   * the result is several values.
    */
   public Optional<JavaType> keyed(JavaType type) {
     if (type.isMany()) {
@@ -84,15 +97,16 @@ public final class DeclaredMembers {
     return classes.subtypesOf(type.name()).stream().anyMatch(below -> classes.isA(below, MAP));
   }
 
-  /** The types of a field of an object; empty if it has no such field. */
+  /**
+   * Returns the possible types of an instance field, or an empty set if the type has no such field.
+   */
   public Set<JavaType> field(JavaType of, String name) {
     return field(of, name, false);
   }
 
   /**
-   * The types of a field; empty if the type has no such field.
-   *
-   * @param isStatic whether to search the class, not an object
+   * Returns the possible types of a static or an instance field, or an empty set if the type has no
+   * such field.
    */
   public Set<JavaType> field(JavaType of, String name, boolean isStatic) {
     return of.isMany()
@@ -101,9 +115,9 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Whether a method does more than read, as far as its declaration tells: a type of the JDK
-   * declares it, and no such type lists it as a reader, or it is named after an action and is not
-   * the accessor of a field.
+   * Returns whether the agent would refuse to call this method, going by its declaration. It
+   * refuses a JDK method that is not on its list of pure readers. It also refuses a method with a
+   * verb of action in its name, unless a field has the same name.
    */
   public boolean mayHaveSideEffects(JavaType of, String name, int arguments) {
     if (of.isMany()) {
@@ -127,16 +141,18 @@ public final class DeclaredMembers {
         .anyMatch(method -> method.name().equals(name) && method.parameterCount() == arguments);
   }
 
-  /** Whether a result says that something was opened or started. */
+  /**
+   * Returns whether this result type shows that a method has opened or started something, such as a
+   * socket or a process.
+   */
   public boolean isOpened(JavaType result) {
     return classes.withSupers(result.name()).stream()
         .anyMatch(shape -> JdkReaders.isForbiddenResult(shape.name()));
   }
 
   /**
-   * The result types of all methods with this name that take such arguments.
-   *
-   * @param isStatic whether to search the class, not an object
+   * Returns the result types of all static or instance methods with this name that accept these
+   * arguments.
    */
   public Set<JavaType> call(JavaType of, String name, List<Argument> arguments, boolean isStatic) {
     return of.isMany()
@@ -145,20 +161,20 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Whether any class has the field or the method that a step names, or a profile can call the
-   * JDK's.
+   * Returns whether any class of the server has the field or method that this step names, or
+   * whether it is a JDK member that a profile may use.
    */
   public boolean isDeclaredAnywhere(Expr step) {
     if (step instanceof Expr.Call call) {
       return JdkReaders.isReaderOfAnyType(call.method(), call.arguments().size())
           || classes.hasMethod(call.method());
     }
-    // A profile can read one field of the JDK, the source of an event.
+    // The only JDK field that a profile may read is EventObject.source.
     var name = ((Expr.Field) step).name();
     return name.equals("source") || classes.hasField(name);
   }
 
-  /** All methods with this name, as a profile writes them. */
+  /** Returns all methods with this name, written with their parameter types, for use in a hint. */
   public List<String> overloads(JavaType of, String name) {
     return classes
         .methods(of.each().name())
@@ -174,7 +190,7 @@ public final class DeclaredMembers {
     return several;
   }
 
-  /** Searches one class. */
+  /** Looks for a member in one class, and returns its types, or an empty set. */
   private interface Search {
     Set<JavaType> in(ClassShape shape);
   }
@@ -198,7 +214,10 @@ public final class DeclaredMembers {
     return below.isEmpty() && isOpen(of) ? Set.of(JavaType.UNKNOWN) : below;
   }
 
-  /** Anybody may implement an interface of the JDK, such as Executor, even the JDK itself. */
+  /**
+   * Returns whether this is a JDK interface such as {@code Executor}. Its implementation may be any
+   * class, even one of the JDK, so its members cannot be known.
+   */
   private boolean isOpen(JavaType type) {
     return type.name().startsWith("java.")
         && element(type).isEmpty()
@@ -206,7 +225,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * The agent reads no fields of JDK classes, such as the hash of a String, but an event's source.
+   * Returns the type of a field that this class declares. Like the agent, it ignores the fields of
+   * JDK classes, such as the hash of a string, except for {@code EventObject.source}.
    */
   private Set<JavaType> fieldOf(ClassShape shape, JavaType of, String name, boolean isStatic) {
     if (shape.name().equals("java.util.EventObject") && name.equals("source") && !isStatic) {
@@ -247,7 +267,10 @@ public final class DeclaredMembers {
     return true;
   }
 
-  /** Only for the class itself: type arguments are not followed into its supertypes. */
+  /**
+   * Maps a class's type parameters to the type arguments of {@code of}. The map is empty for a
+   * supertype, because type arguments are not followed into supertypes.
+   */
   private static Map<String, JavaType> variables(ClassShape shape, JavaType of) {
     var variables = new HashMap<String, JavaType>();
     if (shape.name().equals(of.name()) && shape.formals().size() == of.arguments().size()) {

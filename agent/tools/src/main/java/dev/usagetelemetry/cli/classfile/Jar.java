@@ -7,16 +7,22 @@ import java.util.Properties;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
 
-/** What a jar on the class path says about itself. Each jar has one such object. */
+/**
+ * The manifest and the Maven coordinates of one jar on the class path. There is one instance for
+ * each jar, so instances can be compared by identity.
+ */
 public final class Jar {
 
-  /** For a class in a folder. The jar that it will be built into may have any entry. */
+  /**
+   * Stands in for the jar of a class that is still in a folder. Its future manifest may have any
+   * entry.
+   */
   static final Jar NOT_BUILT_YET = new Jar("");
 
   /**
-   * A {@code pom.properties}, which Maven writes into each jar that it builds.
+   * The coordinates from a {@code pom.properties}, which Maven writes into each jar that it builds.
    *
-   * @param path of that file in the jar
+   * @param path the path of that file in the jar
    */
   public record MavenArtifact(String path, String group, String name, String version) {}
 
@@ -40,34 +46,41 @@ public final class Jar {
     }
   }
 
-  /** The name of its file. */
+  /** Returns the jar's file name. */
   public String name() {
     return name;
   }
 
-  /** Whether it is a jar, and not a folder of classes. */
+  /** Returns whether this is a real jar, and not the placeholder for a folder of classes. */
   public boolean isBuilt() {
     return !name.isEmpty();
   }
 
-  /** Its own artifact and those of the dependencies that it bundles. */
+  /** Returns the Maven artifacts in this jar. A shaded jar has those of its dependencies too. */
   public List<MavenArtifact> artifacts() {
     return List.copyOf(artifacts);
   }
 
-  /** A main attribute of its manifest. */
+  /** Returns a main attribute of the jar's manifest. */
   public Optional<String> entry(String key) {
     return Optional.ofNullable(manifest.getValue(key));
   }
 
-  /** Whether its manifest has an entry. For a class that is not in a jar yet, the answer is yes. */
+  /**
+   * Returns whether the manifest has this attribute. It is always true for a folder of classes,
+   * whose jar has not been built yet.
+   */
   public boolean mayHave(String key) {
     return !isBuilt() || entry(key).isPresent();
   }
 
-  /** Its name for people; empty if the manifest has none. */
+  /**
+   * Returns the product name from the manifest, or empty if the manifest has no name that people
+   * would use.
+   */
   public Optional<String> title() {
-    // Maven may write the name of an artifact, or a variable that nobody has filled in.
+    // The pattern rejects an artifact id and an unresolved ${variable}, which Maven builds often
+    // write there.
     return Stream.of("Implementation-Title", "Bundle-Name", "Specification-Title")
         .flatMap(key -> entry(key).stream())
         .filter(title -> title.matches("[A-Z][A-Za-z0-9 .:_-]{1,39}"))

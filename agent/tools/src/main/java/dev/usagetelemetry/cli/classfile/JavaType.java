@@ -3,12 +3,11 @@ package dev.usagetelemetry.cli.classfile;
 import java.util.List;
 
 /**
- * A type as a class file declares it.
+ * A Java type as a class file declares it, or one of a few pseudo-types.
  *
- * @param name with dots and {@code $}; a primitive such as {@code int}; {@code []} for an array,
- *     whose only argument is its component; {@code [*]} for several values at once; {@code ?} if
- *     the class file does not tell
- * @param arguments of a generic type, empty for a raw one
+ * @param name a class's binary name or a primitive. It is {@code []} for an array, {@code [*]} for
+ * several values at once, and {@code ?} for an unknown type.
+ * @param arguments the type arguments, or the element type of an array or of several values
  */
 public record JavaType(String name, List<JavaType> arguments) {
 
@@ -17,19 +16,28 @@ public record JavaType(String name, List<JavaType> arguments) {
   public static final JavaType NUMBER = new JavaType("long", List.of());
   public static final JavaType STRING = new JavaType("java.lang.String", List.of());
 
-  /** Not a class, but a mark for a value that was made from a text. */
+  /**
+   * A pseudo-type for a number that was computed from a text, such as a string's length. Such a
+   * number must not be sent.
+   */
   public static final JavaType MADE_OF_TEXT = new JavaType("a value made from text", List.of());
 
   public static JavaType of(String className) {
     return new JavaType(className, List.of());
   }
 
-  /** Several values at once, as {@code [*]} gives them; the next step applies to each. */
+  /**
+   * Returns the type of several values at once, which the step {@code [*]} produces. A following
+   * step applies to each of the values.
+   */
   public static JavaType many(JavaType each) {
     return each.isMany() ? each : new JavaType("[*]", List.of(each));
   }
 
-  /** Each of several values; any other type is itself. */
+  /**
+   * Returns the type of a single value if this type stands for several values, and otherwise this
+   * type.
+   */
   public JavaType each() {
     return isMany() ? lastArgument() : this;
   }
@@ -39,7 +47,7 @@ public record JavaType(String name, List<JavaType> arguments) {
   }
 
   public boolean isUnknown() {
-    // A value declared as an Object is of another type when it is read.
+    // Object counts as unknown, because the actual value is always of some other class.
     return name.equals("?") || name.equals("java.lang.Object");
   }
 
@@ -54,7 +62,10 @@ public record JavaType(String name, List<JavaType> arguments) {
     };
   }
 
-  /** The last type argument: the elements of a list, or the values of a map. */
+  /**
+   * Returns the last type argument, which is the element type of a list or the value type of a map.
+   * It is unknown for a raw type.
+   */
   public JavaType lastArgument() {
     return arguments.isEmpty() ? UNKNOWN : arguments.get(arguments.size() - 1);
   }

@@ -5,10 +5,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.Type;
 
-/** Which calls into the JDK can act. Classes have their internal names, with slashes. */
+/**
+ * Decides which calls into the JDK count as side effects. All class names here are internal names,
+ * with slashes.
+ */
 final class JdkEffects {
 
-  /** JDK classes whose methods can act on more than the values that a method has made itself. */
+  /** Matches the JDK classes that can affect threads, files, the network or the process. */
   private static final Pattern OUTSIDE =
       Pattern.compile(
           "java/(?:lang/(?:Object|Thread|Runtime|Process(?:Builder)?|System)"
@@ -19,12 +22,15 @@ final class JdkEffects {
   private static final Pattern OPENED_BY_CONSTRUCTOR =
       Pattern.compile("java/(?:io/(?:File(?:In|Out|Re|Wr).*|RandomAccessFile)|net/.*Socket)");
 
-  /** What holds a server's state in {@code java.util}: not its values, views and functions. */
+  /**
+   * Matches the classes of {@code java.util} that can hold a server's state, such as maps and
+   * lists. It excludes iterators, streams, functions and immutable values.
+   */
   private static final Pattern COLLECTION =
       Pattern.compile(
           "java/util/(?!(?:List)?Iterator|Enumeration|Optional|Comparator|UUID|regex/|stream/|function/).*");
 
-  /** Calls that getters make to compute a value once, or to read it at one moment. */
+  /** Methods that harmless getters call, to cache a value or to read under a lock. */
   private static final Set<String> ALLOWED =
       Set.of("<init>", "computeIfAbsent", "lock", "tryLock", "unlock");
 
@@ -42,7 +48,10 @@ final class JdkEffects {
     return COLLECTION.matcher(type).matches();
   }
 
-  /** Whether a method of a collection, or of a class that reaches outside, does more than read. */
+  /**
+   * Returns whether a method's name suggests a side effect. The caller has already found that its
+   * class is a collection, or can affect threads, files or the network.
+   */
   static boolean acts(String method, String descriptor) {
     return !ALLOWED.contains(method)
         && MethodNames.acts(method, Type.getArgumentTypes(descriptor).length);

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the values of types that have only a few: enums and booleans. In the server's JVM, a
- * comparison with any other text is always false, without an error.
+ * Lists all possible values of an enum or a boolean. {@code check} needs this to find comparisons
+ * with any other text, which are silently false at run time.
  */
 public final class ListedValues {
 
@@ -17,17 +17,19 @@ public final class ListedValues {
     this.classes = classes;
   }
 
-  /** In their order; empty for a type that may have any value. */
+  /**
+   * Returns the texts of all values of an enum or a boolean, or an empty list for any other type.
+   */
   public List<String> of(JavaType type) {
     return ValueTypes.isFlag(type) ? List.of("true", "false") : constants(type);
   }
 
-  /** The constants of an enum; empty for any other type. */
+  /** Returns the constants of an enum, or an empty list for any other type. */
   public List<String> constants(JavaType type) {
     return classes.find(type.name()).map(ClassShape::constants).orElse(List.of());
   }
 
-  /** Why no value of these types ever equals a literal; null if one may. */
+  /** Returns why no value of these types can equal the literal, or null if one can. */
   public @Nullable String whyNever(Set<JavaType> types, Object literal) {
     var text = String.valueOf(literal);
     @Nullable String why = null;

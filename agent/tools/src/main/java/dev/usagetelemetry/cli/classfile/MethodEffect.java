@@ -12,17 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds out from its body whether a method of the server does more than read: whether it, or a
- * method that it calls, writes a field, or starts, opens, changes or waits for something. A getter
- * that computes a value once and keeps it only reads, and so do those in a server's {@code
- * getters.txt}.
+ * Finds out from its bytecode whether a method of the server has a side effect. That is the case if
+ * the method, or a method that it calls, writes a field or starts, opens, changes or waits for
+ * something. A getter that caches its value is accepted, and so is a getter that a built-in server
+ * lists in its {@code getters.txt}.
  */
 public final class MethodEffect {
 
-  /** Calls within calls; a getter that goes deeper is followed only to here. */
+  /** The number of nested calls that are followed. Side effects below that depth are not found. */
   private static final int DEEPEST = 3;
 
-  /** As {@code CLASS#METHOD}; the servers' folders say why each is harmless. */
+  /**
+   * The getters of built-in servers that are accepted although they write, as {@code CLASS#METHOD}.
+   * Each server's {@code getters.txt} says why they are harmless.
+   */
   private static final Set<String> HOUSEKEEPING =
       Objects.requireNonNull(OwnJar.text("/documents/getters.txt"))
           .lines()
@@ -30,7 +33,10 @@ public final class MethodEffect {
 
   private final ClassFiles classes;
 
-  /** By class, name and descriptor: getters call each other, and expressions repeat each other. */
+  /**
+   * Caches the result for each method, because getters call each other and expressions repeat the
+   * same calls.
+   */
   private final Map<String, Optional<String>> known = new HashMap<>();
 
   public MethodEffect(ClassFiles classes) {
@@ -38,8 +44,8 @@ public final class MethodEffect {
   }
 
   /**
-   * What a method does besides reading, with its place; empty if it only reads, as far as class
-   * files tell.
+   * Returns a side effect of the methods with this name and number of arguments, with its source
+   * line. It is empty if at least one of these methods only reads.
    */
   public Optional<String> of(JavaType type, String method, int arguments) {
     var name = type.each().name();
@@ -47,7 +53,7 @@ public final class MethodEffect {
     if (!declared.isEmpty()) {
       return ofAll(declared.stream().map(descriptor -> of(name, method, descriptor)));
     }
-    // A profile may call what only a subclass has.
+    // The declared type lacks the method, but a profile may call a method that only a subclass has.
     return ofAll(
         classes.subtypesOf(name).stream()
             .sorted()
@@ -57,12 +63,15 @@ public final class MethodEffect {
                         .map(descriptor -> of(below, method, descriptor))));
   }
 
-  /** The same for one method of a class. */
+  /** Returns the first side effect of one specific method, or empty if it only reads. */
   public Optional<String> of(String className, String method, String descriptor) {
     return find(className.replace('.', '/'), method, descriptor, Caller.NONE);
   }
 
-  /** Whether {@code check} lets a profile call this getter, by its name and by its body. */
+  /**
+   * Returns whether {@code check} would accept a call of this getter, going by both its name and
+   * its body.
+   */
   public boolean onlyReads(ClassShape shape, ClassShape.Method getter) {
     return !MethodNames.acts(getter.name(), 0)
         && of(shape.name(), getter.name(), getter.descriptor()).isEmpty();
@@ -76,7 +85,10 @@ public final class MethodEffect {
         .distinct();
   }
 
-  /** Class files do not tell which of several methods runs, so a call acts if all of them do. */
+  /**
+   * Returns the first effect if all candidate methods have one, and otherwise empty. Class files do
+   * not show which implementation runs, so one harmless candidate is enough.
+   */
   private static Optional<String> ofAll(Stream<Optional<String>> effects) {
     Optional<String> first = Optional.empty();
     for (var each = effects.iterator(); each.hasNext(); ) {
@@ -90,7 +102,8 @@ public final class MethodEffect {
   }
 
   private Optional<String> find(String owner, String method, String descriptor, Caller caller) {
-    // With the caller: a search that began deeper has ended earlier.
+    // The caller is part of the key, because a search that starts at a greater depth follows fewer
+    // calls.
     var key = owner + "." + method + descriptor + caller;
     var before = known.get(key);
     if (before != null || caller.depth() > DEEPEST) {

@@ -5,10 +5,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Where an expression leads, as far as class files tell. */
+/**
+ * The result of resolving a profile's expression against class files: either the types that its
+ * value can have, or the reason why it has no value.
+ */
 public sealed interface ResolvedType {
 
-  /** The types of both. Leaves out a missing one; if both are missing, the last reason counts. */
+  /**
+   * Combines two alternatives into the union of their types. A missing alternative is ignored. If
+   * both are missing, the result is {@code other}.
+   */
   default ResolvedType or(ResolvedType other) {
     if (this instanceof Types types && other instanceof Types more) {
       return types.and(more);
@@ -16,32 +22,40 @@ public sealed interface ResolvedType {
     return other instanceof Types || this instanceof Missing ? other : this;
   }
 
-  /** The same with another type in place of each. */
+  /** Applies a function to each possible type. A missing result stays as it is. */
   default ResolvedType map(UnaryOperator<JavaType> other) {
     return this instanceof Types types
         ? new Types(types.stepped(type -> Set.of(other.apply(type))))
         : this;
   }
 
-  /** It leads to one of these types; several if a capture has several places. */
+  /**
+   * The expression resolves to one of these types. There are several if, for example, a capture
+   * hooks several methods.
+   */
   record Types(Set<JavaType> types) implements ResolvedType {
     public static Types of(JavaType type) {
       return new Types(Set.of(type));
     }
 
-    /** The one that a message names. */
+    /** Returns the first type, which error messages name. */
     public JavaType first() {
       return types.iterator().next();
     }
 
-    /** Where a step leads from all of them; empty if it leads nowhere. */
+    /**
+     * Applies a step, such as reading a field, to each type, and returns all resulting types. The
+     * set is empty if the step fits none.
+     */
     public Set<JavaType> stepped(Function<JavaType, Set<JavaType>> step) {
       var found = new LinkedHashSet<JavaType>();
       types.forEach(type -> found.addAll(step.apply(type)));
       return found;
     }
 
-    /** Whether a type is unknown, also as that of several values, so that the check ends here. */
+    /**
+     * Returns whether one of the types is unknown, so that the following steps cannot be checked.
+     */
     public boolean isOpen() {
       return types.stream().anyMatch(type -> type.each().isUnknown());
     }
@@ -54,15 +68,15 @@ public sealed interface ResolvedType {
   }
 
   /**
-   * It leads nowhere. Equal values are the same cause, so {@code check} reports them once. A step
-   * is a part of an expression, as a profile writes it.
+   * The reason why an expression has no value in this version of the server. Equal instances are
+   * the same cause, so {@code check} reports them once.
    */
   sealed interface Missing extends ResolvedType {
 
-    /** The cause in words. */
+    /** Returns the reason as a phrase for the user. */
     String why();
 
-    /** There are no alternatives. */
+    /** The result for an empty list of alternatives. */
     record Nothing() implements Missing {
       @Override
       public String why() {
@@ -70,7 +84,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** No hook that means "started" exists. */
+    /** This version has none of the methods that signal the server's start. */
     record NoStart() implements Missing {
       @Override
       public String why() {
@@ -78,7 +92,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** No hook of a capture exists. */
+    /** This version has none of the methods that the capture {@code slot} hooks. */
     record NoCapture(String slot) implements Missing {
       @Override
       public String why() {
@@ -86,7 +100,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A capture takes {@code this} from a static method. */
+    /** A capture takes {@code this} from a static method, so it never holds an object. */
     record StaticCapture(String slot, String className, String method) implements Missing {
       @Override
       public String why() {
@@ -95,7 +109,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A class that the expression starts from. */
+    /** The class in {@code static(...)} or {@code class(...)} does not exist. */
     record NoClass(String name) implements Missing {
       @Override
       public String why() {
@@ -103,7 +117,9 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A class that a value is tested for; the suggestion may be empty. */
+    /**
+     * The class after {@code is} does not exist. The suggestion of a similar class may be empty.
+     */
     record NoTestedClass(String name, String suggestion) implements Missing {
       @Override
       public String why() {
@@ -111,7 +127,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A resource. */
+    /** The properties file in {@code resource(...)} does not exist. */
     record NoFile(String path) implements Missing {
       @Override
       public String why() {
@@ -119,7 +135,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A key of a resource. */
+    /** The properties file in {@code resource(...)} lacks this key. */
     record NoProperty(String path, String key) implements Missing {
       @Override
       public String why() {
@@ -127,7 +143,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A key of the manifest beside a class. */
+    /** The manifest of the jar that has the class {@code owner} lacks this key. */
     record NoManifestEntry(JavaType owner, String key) implements Missing {
       @Override
       public String why() {
@@ -135,7 +151,10 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A field or a method; the owner is shown with its similar members. */
+    /**
+     * A step names a field or a method that does not exist. {@code owner} is the searched type,
+     * followed by a hint at a similar member.
+     */
     record NoMember(String step, String owner) implements Missing {
       @Override
       public String why() {
@@ -143,7 +162,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A step cannot use the type that it gets. */
+    /** A step is applied to a value of the wrong type, such as {@code [*]} to a number. */
     record WrongType(String step, JavaType found, Needed needed) implements Missing {
       @Override
       public String why() {
@@ -159,7 +178,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** What a step works on. */
+    /** The kind of value that a step needs. */
     enum Needed {
       NUMBER,
       FLAG,

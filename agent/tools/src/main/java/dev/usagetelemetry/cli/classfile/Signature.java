@@ -12,7 +12,7 @@ import net.bytebuddy.jar.asm.Type;
 import net.bytebuddy.jar.asm.signature.SignatureReader;
 import net.bytebuddy.jar.asm.signature.SignatureVisitor;
 
-/** Reads the types in a descriptor or a generic signature. */
+/** Parses a descriptor or a generic signature from a class file into {@link JavaType}s. */
 public final class Signature extends SignatureVisitor {
 
   private final Map<String, JavaType> variables;
@@ -28,9 +28,10 @@ public final class Signature extends SignatureVisitor {
   }
 
   /**
-   * The type of a field.
+   * Returns the type of a field.
    *
-   * @param variables the types that type variables stand for; others are unknown
+   * @param variables the types of the type variables. A variable that is not in the map becomes
+   * unknown.
    */
   public static JavaType ofField(String signature, Map<String, JavaType> variables) {
     var types = new ArrayList<JavaType>();
@@ -38,7 +39,7 @@ public final class Signature extends SignatureVisitor {
     return types.get(0);
   }
 
-  /** The types of a method's parameters, and of its result last. */
+  /** Returns the types of a method's parameters, followed by its return type. */
   public static List<JavaType> ofMethod(String signature, Map<String, JavaType> variables) {
     var types = new ArrayList<JavaType>();
     new SignatureReader(signature)
@@ -57,7 +58,7 @@ public final class Signature extends SignatureVisitor {
     return types;
   }
 
-  /** The names of a class's type parameters. */
+  /** Returns the names of the type parameters that a generic class or method declares. */
   static List<String> parameters(String signature) {
     var names = new ArrayList<String>();
     new SignatureReader(signature)
@@ -72,17 +73,16 @@ public final class Signature extends SignatureVisitor {
   }
 
   /**
-   * The types that the variables of a generic method stand for, as its arguments tell: {@code <T> T
-   * get(Class<T>)} with {@code class(a.B)} returns an {@code a.B}. Leaves out all others.
-   *
-   * @param signature of the method
-   * @param arguments their types, a class with the class that it is of
+   * Infers a generic method's type variables from its {@code Class} arguments. For {@code <T> T
+   * get(Class<T>)} and the argument {@code class(a.B)}, it maps {@code T} to {@code a.B}. Other
+   * type variables are left out.
    */
   static Map<String, JavaType> variables(String signature, List<JavaType> arguments) {
     var variables = new HashMap<String, JavaType>();
     var names = parameters(signature);
     if (!names.isEmpty()) {
-      // Each variable stands for its name, after a character that no class name has.
+      // Parse each variable T as a fake class "^T", so that we can recognize it in the parameter
+      // types.
       var identity = names.stream().collect(toMap(name -> name, name -> JavaType.of("^" + name)));
       var parameters = ofMethod(signature, identity);
       for (var i = 0; i < arguments.size() && i < parameters.size(); i++) {
@@ -143,7 +143,7 @@ public final class Signature extends SignatureVisitor {
 
   @Override
   public void visitEnd() {
-    // An inner class can use the arguments of the class around it.
+    // An inner class without type arguments of its own gets those of its outer class.
     to.accept(new JavaType(name, arguments.isEmpty() ? ofOuterClass : arguments));
   }
 }

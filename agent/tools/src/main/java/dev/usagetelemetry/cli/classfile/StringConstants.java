@@ -7,12 +7,12 @@ import net.bytebuddy.jar.asm.ClassReader;
 /** Searches the string literals of a server's classes. */
 public final class StringConstants {
 
-  /** The tag of {@code CONSTANT_String} in a constant pool. */
+  /** The tag of {@code CONSTANT_String} in a class file's constant pool. */
   private static final int STRING = 8;
 
   private StringConstants() {}
 
-  /** Those of the wanted texts that some class has as a literal. */
+  /** Returns those of the wanted strings that occur as a literal in any class. */
   public static Set<String> among(Set<String> wanted, ClassFiles classes) {
     var found = new HashSet<String>();
     for (var file : classes.path().classes().values()) {
@@ -22,7 +22,7 @@ public final class StringConstants {
       try {
         search(new ClassReader(file), wanted, found);
       } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
-        // It is reported if the profile needs this class.
+        // Skip a damaged class file. It is reported elsewhere if the profile needs that class.
       }
     }
     return found;
@@ -31,7 +31,7 @@ public final class StringConstants {
   private static void search(ClassReader reader, Set<String> wanted, Set<String> found) {
     var buffer = new char[reader.getMaxStringLength()];
     for (var index = 1; index < reader.getItemCount(); index++) {
-      // The second slot of a long or a double has no offset.
+      // The offset is 0 for the unused second slot of a long or a double.
       var offset = reader.getItem(index);
       if (offset > 0 && reader.readByte(offset - 1) == STRING) {
         var text = reader.readUTF8(offset, buffer);

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tells which Java types can become which values of the message, as far as class files tell, and
- * which can be operands: sums and order need numbers, conditions need true or false. With any other
- * type, the expression fails in the server's JVM, so here it leads nowhere.
+ * Decides which Java types can become which kinds of message fields, and which can be operands.
+ * Sums and {@code <} need numbers, and conditions need booleans. Any other type would make the
+ * expression fail at run time, so it is reported as missing here.
  */
 public final class ValueTypes {
 
@@ -54,7 +54,10 @@ public final class ValueTypes {
     this.members = members;
   }
 
-  /** Whether a type can become such a value; an unknown type can. */
+  /**
+   * Returns whether a value of this type can become a message field of this kind. An unknown type
+   * always fits.
+   */
   public boolean fits(FieldKind kind, JavaType type) {
     if (type.isUnknown()) {
       return true;
@@ -126,12 +129,15 @@ public final class ValueTypes {
     }
   }
 
-  /** Whether {@code count} works for this type. */
+  /**
+   * Returns whether a value of this type can be counted, because it may be a container or has its
+   * own {@code size()}.
+   */
   public boolean hasSize(JavaType type) {
     return mayHold(type) || (!classes.isJdk(type.name()) && saysSize(type));
   }
 
-  /** A container, or a supertype of one. */
+  /** Returns whether this type is a container, or a supertype of a container. */
   private boolean mayHold(JavaType type) {
     return members.element(type).isPresent()
         || classes.isA("java.util.ArrayList", type.name())
@@ -139,7 +145,10 @@ public final class ValueTypes {
             .anyMatch(below -> members.element(JavaType.of(below)).isPresent());
   }
 
-  /** A public {@code size()}, of the type itself or of one that implements it. */
+  /**
+   * Returns whether this type or one of its subtypes has a public {@code size()} that a profile may
+   * call.
+   */
   private boolean saysSize(JavaType type) {
     return !members.mayHaveSideEffects(type, "size", 0)
         && (declaresSize(type.name())
@@ -169,12 +178,12 @@ public final class ValueTypes {
     return TEXTS.contains(type.name());
   }
 
-  /** An operand that can be a number, as far as class files tell. */
+  /** Returns {@code found} if the operand can be a number, and otherwise a wrong-type result. */
   public ResolvedType number(Expr operand, ResolvedType found) {
     return only(operand, found, this::mayBeNumber, Missing.Needed.NUMBER);
   }
 
-  /** An operand that can be true or false. */
+  /** Returns {@code found} if the operand can be a boolean, and otherwise a wrong-type result. */
   public ResolvedType condition(Expr operand, ResolvedType found) {
     return only(
         operand,
@@ -197,7 +206,10 @@ public final class ValueTypes {
         || COMPARABLE.stream().anyMatch(number -> isAbove(type, number));
   }
 
-  /** For example, a {@code Comparable} may be a number. */
+  /**
+   * Returns whether {@code type} is a supertype of the named class, as {@code Comparable} is of
+   * {@code Long}.
+   */
   private boolean isAbove(JavaType type, String below) {
     return classes.isA(below, type.name());
   }

@@ -1,6 +1,6 @@
 /**
- * Reads the class files of a server, without running any of them: its types, their members, and
- * what the methods do. {@code check}, {@code init} and {@code members} share it.
+ * Reads the types, members and method bodies of a server from its class files, without running any
+ * of its code. The commands {@code check}, {@code init} and {@code members} share this package.
  */
 @NullMarked
 package dev.usagetelemetry.cli.classfile;

@@ -20,28 +20,31 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Describes every field that a product may send: those of its profile, and those that come with
- * every message.
+ * Describes every field that a product may send: the fields of its profile, and those that the
+ * agent adds to every message. The templates of the generated documents read from this record.
  *
- * @param components what each component adds if it runs inside the server
+ * @param components the fields that each component, such as a connection pool, adds if it runs
+ * inside the server
  */
 public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> components) {
 
   private static final String SAMPLE_ID = "32c1096e-b162-84ee-a15f-275211e0446f";
 
-  /** What the keys that all products share mean, for a profile that does not say it. */
+  /**
+   * The default descriptions of standard keys such as {@code cluster.nodeId}, for fields that have
+   * no {@code about}.
+   */
   private static final JsonNode STANDARD_MEANINGS =
       JsonMapper.shared().readTree(Documents.read("standard-fields.json"));
 
   /**
-   * One field.
+   * The description of one field of a message.
    *
-   * @param key with its section, such as {@code cluster.nodeState}
-   * @param unit of a number
-   * @param sample a value that it might have
-   * @param about what it means
-   * @param why what it is collected for; empty if the profile does not say
-   * @param deprecations of the whole field, or of some tokens
+   * @param key the field's key with its section, such as {@code cluster.nodeState}
+   * @param sample an example value
+   * @param about what the field means
+   * @param why the purpose for which it is collected, or empty if the profile names none
+   * @param deprecations the deprecation of the whole field, or those of single tokens
    */
   public record Entry(
       String key,
@@ -51,14 +54,14 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       String about,
       String why,
       List<Deprecation> deprecations) {
-    /** What it is, in words. */
+    /** Returns the field's type in words, such as "true or false". */
     String type() {
       return hasLongList()
           ? TypeDescriptions.withList(fieldType)
           : TypeDescriptions.of(fieldType, unit);
     }
 
-    /** What it means, and what of it is deprecated. */
+    /** Returns the field's description, followed by a sentence for each deprecation. */
     String meaning() {
       var notes = sentences(each -> each.token().isEmpty() || !hasLongList());
       var text = about.isEmpty() || notes.isEmpty() || about.endsWith(".") ? about : about + ".";
@@ -89,21 +92,21 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       return sentence.endsWith(".") ? sentence : sentence + ".";
     }
 
-    /** For HTML: a narrow page may break it after each dot. */
+    /** Returns the key as HTML that a narrow page may wrap after each dot. */
     String breakableKey() {
       return key.replace(".", ".<wbr>");
     }
   }
 
-  /** A method that the agent watches. */
+  /** A row in the documents' table of the server's methods that the agent instruments. */
   record HookedMethod(String method, String at, String purpose) {}
 
-  /** For a profile in this jar. */
+  /** Returns the dictionary of a profile, with the components that this jar reports. */
   public static Dictionary of(Profile profile) {
     return of(profile, BuiltIn.includedComponents());
   }
 
-  /** For a profile in a jar that sends the sections of these components. */
+  /** Returns the dictionary of a profile, with the fields of these components. */
   static Dictionary of(Profile profile, List<Profile> included) {
     var entries = entries(profile, profile.message());
     var texts = JsonMapper.shared().readTree(Documents.read("common-fields.json"));
@@ -126,7 +129,10 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     return new Dictionary(profile, entries, components);
   }
 
-  /** Keeps only the given fields: a jar may leave out ids or sizes. */
+  /**
+   * Returns a copy with only these fields. A jar's settings may leave out others, such as ids or
+   * sizes.
+   */
   Dictionary limitedTo(Set<String> fields) {
     return new Dictionary(
         profile,
@@ -137,7 +143,10 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
             .toList());
   }
 
-  /** Says of the receipt that each message has one, if the jar turns receipts on. */
+  /**
+   * Returns a copy that describes the field {@code receipt} as always present, if the jar turns
+   * receipts on.
+   */
   Dictionary withReceipts(boolean areOn) {
     var all = new ArrayList<>(entries);
     all.replaceAll(
@@ -159,7 +168,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
         .toList();
   }
 
-  /** How many fields the server itself may send. */
+  /** Returns the number of fields, without those of components. */
   int size() {
     return entries.size();
   }
@@ -216,7 +225,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     }
   }
 
-  /** A value for the sample message. */
+  /** Makes up an example value for a field of each kind. */
   private static final class Sample implements FieldKind.Visitor<String> {
     private final String key;
 

@@ -16,13 +16,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Documents what a product may send: every field of its profile, and which methods it hooks. */
+/**
+ * The command {@code dictionary}, which documents every field that a product may send and every
+ * method that its profile hooks. It also writes the JSON Schema and the privacy documents.
+ */
 @picocli.CommandLine.Command(
     name = "dictionary",
     description = "Lists every field that a product may send, with its type and meaning.")
 public final class DictionaryCommand extends Command {
 
-  /** The output format. */
   enum Format {
     MARKDOWN,
     JSON_SCHEMA,
@@ -32,7 +34,7 @@ public final class DictionaryCommand extends Command {
     REVIEW,
     FIELDS;
 
-    /** As it is written on the command line. */
+    /** Returns the name that users type after {@code --format}. */
     @Override
     public String toString() {
       return word(this);
@@ -134,7 +136,10 @@ public final class DictionaryCommand extends Command {
     }
   }
 
-  /** The collector takes the name of a schema's file for the id of its product. */
+  /**
+   * Writes all documents into a folder. The schema's file is named after the profile's id, because
+   * the collector takes the product's id from that name.
+   */
   private static void writeAll(Path folder, Processing processing, String changes)
       throws IOException {
     var files =

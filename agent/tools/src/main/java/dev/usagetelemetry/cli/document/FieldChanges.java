@@ -12,30 +12,33 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The fields that are new, changed or gone between two releases. */
+/**
+ * Compares the fields that two releases of a product may send, and lists those that were added,
+ * changed or removed.
+ */
 record FieldChanges(FieldSet old, FieldSet now) {
 
   private static final int TOKENS_AT_A_GLANCE = 12;
 
-  /** What has happened to a field. */
+  /** The kinds of change that {@code --fail-on} can name. */
   enum Kind {
     ADDED,
-    /** Any of the next three. */
+    /** The field has grown, has shrunk or was retyped. */
     CHANGED,
-    /** Its list has a new token. */
+    /** The field may send a token that it could not send before. */
     GROWN,
-    /** Its list has lost a token. */
+    /** The field no longer sends one of its tokens. */
     SHRUNK,
-    /** It has another type, or another precision. */
+    /** The field has another type, or another precision. */
     RETYPED,
     REMOVED;
 
-    /** Says that this has happened to a field. */
+    /** Returns a phrase such as "queues.count was removed". */
     String of(String key) {
       return key + (this == GROWN || this == SHRUNK ? " has " : " was ") + this;
     }
 
-    /** As it is written on the command line. */
+    /** Returns the name that users type after {@code --fail-on}. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -43,14 +46,14 @@ record FieldChanges(FieldSet old, FieldSet now) {
   }
 
   /**
-   * One field.
+   * The change of one field.
    *
-   * @param ways in which it has changed, if it has
-   * @param detail follows the key in a document
+   * @param ways for {@link Kind#CHANGED}, whether the field has grown, has shrunk or was retyped
+   * @param detail the text that follows the field's key in a document
    */
   record Change(Kind kind, List<Kind> ways, String key, String detail) {
 
-    /** Its kind, and the finer ones. */
+    /** Returns the kind of this change and its more specific kinds. */
     Stream<Kind> kinds() {
       return Stream.concat(Stream.of(kind), ways.stream());
     }
@@ -83,7 +86,10 @@ record FieldChanges(FieldSet old, FieldSet now) {
     return all;
   }
 
-  /** The fields, each with its old type, that are gone or have changed by more than new tokens. */
+  /**
+   * Returns "key: old type" for each field that was removed, or that has changed in another way
+   * than by gaining tokens.
+   */
   List<String> outdated() {
     var lines = new ArrayList<String>();
     for (var change : all()) {
@@ -112,7 +118,10 @@ record FieldChanges(FieldSet old, FieldSet now) {
     return ways;
   }
 
-  /** Nobody finds the difference between two long lists. */
+  /**
+   * Describes a changed type. For long lists of tokens, it names only the new and the removed
+   * tokens, because a reader could not compare both lists.
+   */
   private static String change(SentType before, SentType now) {
     if (now.differsOnlyInTokensFrom(before)
         && before.type() instanceof FieldType.Listed had

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The tokens of a field that has too many for the cell of a table. Documents list them below it.
+ * The tokens of a field that has too many of them for a table cell. The documents list such tokens
+ * below the table.
  *
- * @param key of the field
- * @param lines the sorted tokens, one line for each initial
- * @param deprecations one sentence or two for each deprecated token
+ * @param lines the sorted tokens, with one line for each initial letter
+ * @param deprecations a remark for each deprecated token
  */
 record LongList(String key, int size, List<String> lines, List<String> deprecations) {
 

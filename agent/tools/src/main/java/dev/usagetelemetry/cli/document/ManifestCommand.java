@@ -11,18 +11,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells scanners and catalogs what this jar can do on the network. */
+/**
+ * The command {@code manifest}, which describes the jar's network connections for security
+ * scanners, or its opt-out for the toptout catalog.
+ */
 @picocli.CommandLine.Command(
     name = "manifest",
     description = "Lists the jar's network services for scanners.")
 public final class ManifestCommand extends Command {
 
-  /** The output format. */
   enum Format {
     CYCLONEDX,
     TOPTOUT;
 
-    /** As it is written on the command line. */
+    /** Returns the name that users type after {@code --format}. */
     @Override
     public String toString() {
       return word(this);
@@ -59,8 +61,8 @@ public final class ManifestCommand extends Command {
   }
 
   /**
-   * The network services of a jar, in a CycloneDX 1.6 bill of materials: one for each product that
-   * has an endpoint.
+   * Returns a CycloneDX 1.6 bill of materials with one network service for each product that has an
+   * endpoint.
    */
   public static String services(List<Processing> processings) {
     var services = processings.stream().filter(each -> !each.endpoint().isEmpty()).toList();

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the JSON Schema of a product's messages (draft 2020-12). Every field is optional and has a
- * fixed type, and no other field can be sent.
+ * Writes the JSON Schema (draft 2020-12) of a product's messages. Every field is optional and has a
+ * fixed type, and the schema allows no other field.
  */
 public final class MessageSchema {
 
@@ -31,7 +31,7 @@ public final class MessageSchema {
 
   private MessageSchema() {}
 
-  /** The schema for a profile, with what components may add. */
+  /** Returns the schema for a profile, including the fields that components may add. */
   public static String of(Profile profile) {
     var components = BuiltIn.includedComponents();
     var dictionary = Dictionary.of(profile, components);
@@ -55,13 +55,16 @@ public final class MessageSchema {
     document.put("title", "Usage telemetry of " + profile.product());
     if (profile.pseudonymKey().isEmpty()
         && schema.properties.at("/cluster/properties").has("nodeId")) {
-      // A node has a new id after each start, which matters to everybody who counts nodes.
+      // Without a pseudonymKey, a node gets a new id at each start. The collector must know that to
+      // count nodes.
       note(document, "ids=process");
     }
-    // A collector may know the schema under another name than the one in the requests.
+    // Name the profile's id, which requests carry, because a collector may load this schema under
+    // another name.
     note(document, "profile=" + profile.id());
-    // Only a jar that asks first sends a list without the tokens that an opt-in does not cover.
-    // The plain jar cannot know whether a vendor's jar will.
+    // An opt-in jar may withhold tokens that the operator's consent does not cover, so the
+    // collector must know the jar's mode. For a profile that is not in this jar, that mode is not
+    // known yet.
     if (BuiltIn.ids().contains(profile.id())) {
       define(document, "consent", BuiltIn.asksFirst() ? "opt-in" : "opt-out");
     }
@@ -71,8 +74,8 @@ public final class MessageSchema {
   }
 
   /**
-   * The schema of an earlier set of fields. A set has no units, so a field has the one that it has
-   * today.
+   * Returns the schema for the fields of an earlier release. A stored field set has no units, so
+   * each field gets its current unit.
    */
   static String of(Profile profile, FieldSet earlier) {
     var dictionary = Dictionary.of(profile);
@@ -142,7 +145,10 @@ public final class MessageSchema {
     }
   }
 
-  /** A token of a list gets an alternative of its own, and the last one accepts all others. */
+  /**
+   * Marks a field or some of its tokens as deprecated. An enum gets an {@code anyOf} entry for each
+   * deprecated token, and a final empty entry that accepts the other tokens.
+   */
   private static void deprecate(ObjectNode field, List<Deprecation> deprecations) {
     for (var each : deprecations) {
       var marked = field;
@@ -211,9 +217,9 @@ public final class MessageSchema {
   }
 
   /**
-   * Adds a {@code key=value} pair for the collector, as a constant in {@code $defs}: strict
-   * validators refuse keywords of our own, and tools may strip a {@code $comment}. Collectors up to
-   * 1.0.0-rc.2 read only the comment, so it stays.
+   * Adds a {@code key=value} annotation for the collector. It becomes a constant in {@code $defs},
+   * because strict validators refuse custom keywords, and tools may strip comments. It is also
+   * added to {@code $comment}, which is all that collectors up to 1.0.0-rc.2 read.
    */
   private static ObjectNode note(ObjectNode schema, String pair) {
     var parts = pair.split("=", 2);

@@ -29,12 +29,12 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
 /**
- * Finds the fields that an older jar or an older profile file could send. It runs the old jar to
- * ask, since only that jar knows how it reads its profiles.
+ * Finds the fields that an older jar or an older profile file could send. For a jar, it runs that
+ * jar's own {@code dictionary} command, because only that release knows how it reads its profiles.
  */
 public final class OldFields {
 
-  /** The file in a jar with the field sets of earlier jars. */
+  /** The jar entry that lists the field sets of earlier releases, one in each line. */
   public static final String HISTORY = "agent/fields.history";
 
   private static final Pattern PROFILE = Pattern.compile("agent/profiles/[^/]+\\.json");
@@ -42,9 +42,9 @@ public final class OldFields {
   private OldFields() {}
 
   /**
-   * Reads them.
+   * Returns the fields of an older jar or profile file.
    *
-   * @param id of the profile, if the file is a jar
+   * @param id the profile's id, which is needed only for a jar
    */
   static FieldSet in(File file, String id) {
     if (!file.getName().endsWith(".jar")) {
@@ -54,9 +54,9 @@ public final class OldFields {
   }
 
   /**
-   * The keys that components add without a vendor's asking, if this jar or the old one is a
-   * vendor's. The stock jar has them, and vendors' jars had them up to 1.0.0-rc.2, so they come and
-   * go although the vendor has changed nothing.
+   * Returns the keys that come from components which the vendor has not named. The unbranded jar
+   * sends these keys, and branded jars did so up to 1.0.0-rc.2. So they can appear or disappear
+   * without any change by the vendor, and must not fail {@code --fail-on}.
    */
   static Set<String> unasked(File old, Profile profile) throws IOException {
     var named = new ArrayList<>(BuiltIn.named());
@@ -65,7 +65,7 @@ public final class OldFields {
     others.removeIf(component -> Brand.includes(named, component.id()));
     var keys = new HashSet<>(exact(profile, others).fields().keySet());
     keys.removeAll(exact(profile, List.of()).fields().keySet());
-    // The profile itself may have had it.
+    // The old profile may have had counters of its own, so a change of countedFor is the vendor's.
     keys.remove(Profile.COUNTED_FOR);
     return keys;
   }
@@ -78,7 +78,7 @@ public final class OldFields {
     return Brand.productsOf(Map.of(key, brand(file).getProperty(key, "")));
   }
 
-  /** The settings that are baked into a jar. */
+  /** Returns the settings inside a branded jar, or no settings for an unbranded jar. */
   static Properties brand(File file) throws IOException {
     var brand = new Properties();
     try (var jar = new JarFile(file, false)) {
@@ -95,9 +95,10 @@ public final class OldFields {
   }
 
   /**
-   * The field sets of a jar and of those before it, since an opt-in may name an older set.
+   * Returns the history of field sets for a new jar: the old jar's history, followed by the old
+   * jar's own sets. The agent needs them because an operator's opt-in may name an older set.
    *
-   * @param own the {@link #line} of each of its products
+   * @param own the old jar's {@link #line} for each of its products
    */
   public static String history(File file, Collection<String> own) throws IOException {
     var lines = new StringBuilder(text(file, HISTORY));
@@ -107,7 +108,7 @@ public final class OldFields {
     return lines.toString();
   }
 
-  /** A file in a jar; empty if the jar does not have it. */
+  /** Returns the text of a jar entry, or an empty string if the jar lacks that entry. */
   static String text(File file, String name) throws IOException {
     try (var jar = new JarFile(file, false)) {
       var entry = jar.getEntry(name);
@@ -115,12 +116,15 @@ public final class OldFields {
     }
   }
 
-  /** The fields that a jar may send for a product, as a line of the history. */
+  /** Returns the fields that a jar may send for a product, encoded as one line of the history. */
   public static String line(File jar, String id) {
     return dictionary(jar, id, "fields").orElseGet(() -> ofProfilesIn(jar, id).line());
   }
 
-  /** What a jar's own command prints; empty if it does not know the profile or the format. */
+  /**
+   * Runs a jar's {@code dictionary} command and returns its output. It is empty if that jar does
+   * not know the profile or the format.
+   */
   static Optional<String> dictionary(File jar, String id, String format) {
     if (!jar.isFile()) {
       throw new Command.Failed("no such jar: " + jar);
@@ -143,7 +147,10 @@ public final class OldFields {
     return Optional.empty();
   }
 
-  /** The first jars did not list their fields, but have their profiles as plain files. */
+  /**
+   * Derives the fields from the profiles in a jar. This is for the earliest releases, whose {@code
+   * dictionary} has no format {@code fields}.
+   */
   private static FieldSet ofProfilesIn(File jar, String id) {
     try (var file = new JarFile(jar, false)) {
       var profiles = new TreeMap<String, Profile>();

@@ -26,13 +26,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Everything about the usage data that this jar collects for one product. The templates of its
- * documents are filled in with it.
+ * Describes the data processing for one product: what this jar collects, who receives it, and on
+ * what terms. The templates of the privacy documents read from this record.
  *
- * @param dictionary the fields
- * @param settings what is baked into the jar
- * @param identity who collects, as in the disclosure
- * @param fields the set of all fields
+ * @param dictionary the descriptions of the fields
+ * @param settings the settings inside the jar
+ * @param identity the names in the disclosure
+ * @param fields the set of fields that the jar may send
  */
 public record Processing(
     Dictionary dictionary,
@@ -41,30 +41,36 @@ public record Processing(
     FieldSet fields,
     VendorFacts vendorFacts) {
 
-  /** Header fields that hold a key: {@code Authorization}, {@code X-Api-Key} and their like. */
+  /**
+   * Matches the names of HTTP header fields that carry credentials, such as {@code Authorization}
+   * and {@code X-Api-Key}.
+   */
   private static final Pattern CREDENTIALS = Pattern.compile("(?i)auth|key|token|secret|password");
 
-  /** What the vendor has said about one point. */
+  /** A row in a document's table of the vendor's facts, such as who is responsible for the data. */
   record Answer(String question, String answer) {}
 
-  /** For a profile in this jar. */
+  /** Describes the processing for a profile with the settings of the running jar. */
   public static Processing of(Profile profile, VendorFacts facts) throws BadSetting {
     return of(profile, Brand.read(), facts);
   }
 
-  /** For a profile in a jar with these settings baked in. */
+  /** Describes the processing for a profile with these settings of a branded jar. */
   public static Processing of(Profile read, Map<String, String> brand, VendorFacts facts)
       throws BadSetting {
     return of(read, BuiltIn.includedComponents(Brand.productsOf(brand)), brand, facts);
   }
 
-  /** The same for a jar that sends the sections of these components. */
+  /**
+   * Describes the processing for a profile with these settings, in a jar that also sends the fields
+   * of these components.
+   */
   public static Processing of(
       Profile read, List<Profile> components, Map<String, String> brand, VendorFacts facts)
       throws BadSetting {
     var settings = Settings.read(null, NOTHING_SET, brand);
     var profile = read.withVersion(settings.version());
-    // The documents are about the product itself, and not about a program that embeds it.
+    // The documents describe the product itself, and not a program that embeds it.
     var identity = Identity.of(profile.header(), settings, /* isStandalone= */ true);
     var fields = FieldSet.of(profile, components, settings.precision(), settings.ids());
     return new Processing(
@@ -77,29 +83,32 @@ public record Processing(
         facts);
   }
 
-  /** The settings of the vendor's machine are not part of the jar. */
+  /**
+   * An empty environment. Documents must describe the jar, and not the variables of the machine on
+   * which they are generated.
+   */
   public static final ProcessValues NOTHING_SET = new ProcessValues() {};
 
   public String product() {
     return identity.product();
   }
 
-  /** Whether nothing is sent until somebody opts in. */
+  /** Returns whether the jar sends nothing until an operator opts in. */
   boolean requiresOptIn() {
     return Consent.isAsked(settings.statements().all(Key.CONSENT), settings);
   }
 
-  /** The variable with which an operator opts in. */
+  /** Returns the environment variable with which an operator opts in. */
   String optInVariable() {
     return identity.optInVariable(dictionary.profile().id());
   }
 
-  /** Whether messages are coarse and without ids. */
+  /** Returns whether messages have only rounded values and no ids. */
   boolean isStrict() {
     return settings.precision() == Precision.STRICT;
   }
 
-  /** Where messages go; empty if nowhere, until an operator sets an endpoint. */
+  /** Returns the URL that receives the messages, or an empty string if the jar has none. */
   String endpoint() {
     return settings.endpoint().map(Object::toString).orElse("");
   }
@@ -108,17 +117,22 @@ public record Processing(
     return settings.headers().stream().anyMatch(each -> CREDENTIALS.matcher(each.name()).find());
   }
 
-  /** Whether the endpoint is one without TLS, which only the server's own machine may be. */
+  /**
+   * Returns whether the endpoint uses HTTP without TLS, which is allowed only for a loopback
+   * address.
+   */
   boolean isPlainHttp() {
     return settings.endpoint().isPresent() && !settings.endpoint().get().isEncrypted();
   }
 
-  /** The time from the start to the first message, in words. */
+  /** Returns the time from the server's start to the first message in words, such as "one hour". */
   String firstReport() {
     return words(settings.firstReport().orElse(Schedule.FIRST));
   }
 
-  /** Follows "one message". */
+  /**
+   * Returns the words that follow "one message" in a document, such as "a day" or "every 6 hours".
+   */
   String frequency() {
     var interval = settings.interval().orElse(Schedule.INTERVAL);
     return interval.equals(Duration.ofDays(1))
@@ -138,14 +152,20 @@ public record Processing(
     return time.toMillis() + " milliseconds";
   }
 
-  /** Whether messages have each kind of ids, so that a template can ask for it. */
+  /**
+   * Returns a flag for each lifetime of ids, of which exactly one is true. Mustache templates
+   * cannot compare values, but they can test these flags.
+   */
   Map<String, Boolean> ids() {
     var sent = sentIds();
     return Map.of(
         "NONE", sent == Ids.NONE, "PROCESS", sent == Ids.PROCESS, "PERIOD", sent == Ids.PERIOD);
   }
 
-  /** For a server whose key, if its profile names one, is used. */
+  /**
+   * Returns how long the ids in messages last, assuming that the profile's {@code pseudonymKey} is
+   * usable.
+   */
   private Ids sentIds() {
     var ofProfile = dictionary.profile().pseudonymKey().isEmpty() ? Ids.PROCESS : Ids.PERIOD;
     return fields.hasIds() ? ofProfile.limitedTo(settings.ids()) : Ids.NONE;
@@ -155,7 +175,10 @@ public record Processing(
     return SchemaHistory.release(dictionary.profile().id());
   }
 
-  /** What earlier releases send in another form, or this one not at all. */
+  /**
+   * Returns the fields that earlier releases still send, but that this release has removed or
+   * changed.
+   */
   Set<String> earlierFields() {
     var lines = new TreeSet<String>();
     for (var changes : SchemaHistory.changes(dictionary.profile().id(), fields)) {
@@ -164,7 +187,7 @@ public record Processing(
     return lines;
   }
 
-  /** The day on which the collection ends; empty if it does not. */
+  /** Returns the day on which the collection ends, or an empty string if it has no end. */
   String until() {
     return settings.until().map(Object::toString).orElse("");
   }
@@ -186,7 +209,8 @@ public record Processing(
   }
 
   /**
-   * What begins and ends a block in Markdown with the disclosure, whatever a vendor wrote there.
+   * Returns a Markdown code fence that is longer than any run of backticks in the disclosure, so
+   * that a vendor's text cannot end the block.
    */
   String fence() {
     var fence = "```";
@@ -196,7 +220,7 @@ public record Processing(
     return fence;
   }
 
-  /** The disclosure that an operator sees before anybody has set anything. */
+  /** Returns the disclosure that an operator sees with the jar's default settings. */
   String disclosure() {
     var profile = dictionary.profile();
     var question = new OptIn(optInVariable(), fields::name);

@@ -19,9 +19,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets a schema name its release and carry those before it, so that a collector needs only the
- * newest one. Each earlier release is a JSON Merge Patch (RFC 7396) for the one after it. They are
- * constants in {@code $defs}, which a validator ignores.
+ * Adds a release's version and all earlier schemas to a JSON Schema, so that a collector needs only
+ * the newest file. Each earlier schema is stored as a JSON Merge Patch (RFC 7396) against the
+ * release after it. These additions are constants in {@code $defs}, which validators ignore.
  */
 public final class SchemaHistory {
   private static final String RELEASE = "release";
@@ -32,7 +32,7 @@ public final class SchemaHistory {
 
   private SchemaHistory() {}
 
-  /** The file in a vendor's jar with what {@link #toBake} returns. */
+  /** Returns the name of the entry in a branded jar that holds the result of {@link #toBake}. */
   public static String entry(String id) {
     return "agent" + resource(id);
   }
@@ -42,23 +42,26 @@ public final class SchemaHistory {
   }
 
   /**
-   * What a new jar has to know to write its schema and its documents.
+   * Returns the JSON that a branded jar needs to write its schema and documents later: its release,
+   * the last release's schema, and the fields of all earlier releases.
    *
-   * @param release its version; empty if it is not known
+   * @param release the version, or empty if it is not known
    * @param since the jar of the last release
-   * @param lastFields what that jar may send, as {@link OldFields#line} returns it
+   * @param lastFields that jar's fields, as {@link OldFields#line} returns them
    */
   public static String toBake(
       String id, String release, @Nullable File since, @Nullable String lastFields)
       throws IOException {
     var baked = JsonNodeFactory.instance.objectNode().put(RELEASE, release);
     if (since != null) {
-      // A jar up to 1.0.0 names no release in its schema, but may have the setting.
+      // The schema of a jar up to 1.0.0 names no release, but the jar may have the setting
+      // "version".
       var version = OldFields.brand(since).getProperty("version", "");
       OldFields.dictionary(since, id, "json-schema")
           .map(JsonMapper.shared()::readTree)
           .ifPresent(last -> baked.set(LAST, named(last, version)));
-      // The history for opt-ins does not say which product a set belongs to.
+      // Keep the field sets for each product here, because OldFields.HISTORY does not say which
+      // product a set is of.
       var sets = baked.putArray(FIELDS).add(lastFields);
       JsonMapper.shared()
           .readTree(OldFields.text(since, entry(id)))
@@ -73,12 +76,15 @@ public final class SchemaHistory {
         .readTree(Objects.requireNonNullElse(OwnJar.text(resource(id)), "{}"));
   }
 
-  /** The version of a product that this jar is for; empty if it is not known. */
+  /** Returns the product's version that this jar was branded for, or an empty string. */
   static String release(String id) {
     return baked(id).path(RELEASE).asString("");
   }
 
-  /** The changes since each earlier release that this jar knows of, the newest first. */
+  /**
+   * Returns the changes of fields since each earlier release that this jar knows, the newest
+   * release first.
+   */
   static List<FieldChanges> changes(String id, FieldSet now) {
     var changes = new ArrayList<FieldChanges>();
     for (var line : baked(id).path(FIELDS)) {
@@ -87,7 +93,7 @@ public final class SchemaHistory {
     return changes;
   }
 
-  /** The schema of a profile, with the releases that this jar knows of. */
+  /** Returns a profile's schema, including the earlier releases that this jar knows. */
   static String ofThisJar(Profile profile) {
     var baked = baked(profile.id());
     return of(
@@ -97,10 +103,10 @@ public final class SchemaHistory {
   }
 
   /**
-   * Adds to a schema.
+   * Adds a release's version and the earlier schemas to a schema.
    *
-   * @param release its version; empty if it is not known
-   * @param last the schema of the release before, as this method has returned it
+   * @param release the version, or empty if it is not known
+   * @param last the previous release's schema, as this method has returned it
    */
   public static String of(String schema, String release, Optional<String> last) {
     var document = named(JsonMapper.shared().readTree(schema), release);
@@ -118,10 +124,10 @@ public final class SchemaHistory {
   }
 
   /**
-   * The schema of a built-in profile.
+   * Returns the schema of a built-in profile, including the fields of the agent's earlier releases.
    *
-   * @param released its earlier sets of fields, the oldest first. One that has only fewer fields
-   *     tells a collector nothing
+   * @param released the earlier field sets, the oldest first. A set that is a subset of today's is
+   * skipped, because it would add nothing.
    */
   public static String ofBuiltIn(Profile profile, List<FieldSet> released) {
     var today =

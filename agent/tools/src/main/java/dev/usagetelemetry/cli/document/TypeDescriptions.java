@@ -7,7 +7,9 @@ import dev.usagetelemetry.report.SentType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Describes the types of fields to people, with the words in {@code types.json}. */
+/**
+ * Describes the types of fields in words for the documents. The words come from {@code types.json}.
+ */
 final class TypeDescriptions {
 
   private static final JsonNode WORDS = JsonMapper.shared().readTree(Documents.read("types.json"));
@@ -29,7 +31,7 @@ final class TypeDescriptions {
         FieldType.Foreign::code);
   }
 
-  /** For a document that has the {@link LongList}. */
+  /** Describes a type whose tokens the document lists separately, in a {@link LongList}. */
   static String withList(FieldType type) {
     return words("LISTED_BELOW").formatted(of(type));
   }

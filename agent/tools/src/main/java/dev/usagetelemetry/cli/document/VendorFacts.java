@@ -18,27 +18,32 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Facts about the collected data that only the vendor knows: who is responsible for it, what it is
- * for, where it goes and when it is deleted. Every document takes them from one file, {@code
- * facts.json}.
+ * The facts about the collected data that only the vendor knows, such as who is responsible for it
+ * and when it is deleted. They come from the vendor's {@code facts.json}, and appear in the privacy
+ * documents.
  *
- * @param text the file's text, to bake into a jar; empty without a file
+ * @param text the file's text, for copying into a branded jar, or empty without a file
  */
 public record VendorFacts(Map<String, String> values, String text) {
 
-  /** Their place in a vendor's jar. */
+  /** The entry of a branded jar that holds the vendor's facts. */
   public static final String ENTRY = "agent/facts.json";
 
-  /** Every key with its meaning, in the order of a record of processing. */
+  /**
+   * The description of each key of {@code facts.json}, in the order in which a record of processing
+   * lists them.
+   */
   static final Map<String, String> KEYS = keys();
 
-  /** Without these, nobody knows whom to ask or when the data is deleted. */
+  /**
+   * The keys that a facts file must have. Without them, users would not know whom to ask, or when
+   * their data is deleted.
+   */
   private static final List<String> REQUIRED =
       List.of("controller", "contact", "purpose", "retention");
 
   private static final int LONGEST = 64 * 1024;
 
-  /** For a jar without facts. */
   public static final VendorFacts NONE = new VendorFacts(Map.of(), "");
 
   private static Map<String, String> keys() {
@@ -56,7 +61,7 @@ public record VendorFacts(Map<String, String> values, String text) {
     return keys;
   }
 
-  /** Reads them from a file: JSON with comments, like a profile. */
+  /** Reads the facts from a JSON file, which may have comments. */
   public static VendorFacts of(File file) {
     try {
       return of(NamedFile.text(file, LONGEST), file.getName());
@@ -65,7 +70,7 @@ public record VendorFacts(Map<String, String> values, String text) {
     }
   }
 
-  /** Reads them from the jar that this command runs from. */
+  /** Reads the facts from the running jar, or returns {@link #NONE} if it has none. */
   public static VendorFacts ofThisJar() {
     var facts = OwnJar.text("/facts.json");
     return facts == null ? NONE : of(facts, "in the jar");
@@ -103,7 +108,10 @@ public record VendorFacts(Map<String, String> values, String text) {
     return value.isEmpty() ? "must be a non-empty string" : ShownText.fault(value);
   }
 
-  /** Every fact, or "not specified": a document shows its gaps. */
+  /**
+   * Returns a value for every key. A missing fact reads "not specified", so that a document shows
+   * the gap.
+   */
   Map<String, String> withGaps() {
     var all = new HashMap<String, String>();
     KEYS.keySet().forEach(key -> all.put(key, values.getOrDefault(key, "not specified")));

@@ -1,4 +1,7 @@
-/** Documents what a product sends, for people and for scanners. */
+/**
+ * Generates the documents that say what a product sends: the dictionary of fields, the JSON Schema,
+ * the privacy documents, and the manifest for scanners.
+ */
 @NullMarked
 package dev.usagetelemetry.cli.document;
 

@@ -10,10 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the version that a build has written into the jar of a class. */
+/**
+ * Finds the version that Maven or another build tool has written into the jar of a server's class.
+ */
 final class BuildVersion {
 
-  /** The likeliest first. */
+  /** The manifest attributes that may hold the version, the most likely one first. */
   private static final List<String> MANIFEST_ENTRIES =
       List.of(
           "Implementation-Version",
@@ -23,7 +25,10 @@ final class BuildVersion {
           "Build-Version",
           "Version");
 
-  /** Mostly the version of a standard, or the first two numbers of the release. */
+  /**
+   * This attribute often has the version of a standard, or only the first two numbers of the
+   * release. So it is used only if the jar's file name has the same version.
+   */
   private static final String SPECIFICATION = "Specification-Version";
 
   private final String className;
@@ -37,12 +42,13 @@ final class BuildVersion {
   }
 
   /**
-   * The Maven artifact that the class belongs to. A jar that bundles its dependencies has their
-   * {@code pom.properties} too, and may have none of its own, so a single one proves nothing.
+   * Returns the Maven artifact that the server's class belongs to. A shaded jar also has the {@code
+   * pom.properties} of its dependencies, and may have none of its own. So even a jar's only
+   * artifact must fit the class in some way.
    */
   Optional<MavenArtifact> artifact() {
     var artifacts = jar.artifacts().stream().filter(each -> isVersion(each.version())).toList();
-    // A resemblance of names is weaker evidence than the jar's own manifest.
+    // Guess from similar names only if the manifest has no version, which would be better evidence.
     var guessable = manifestEntry().isPresent() ? List.<MavenArtifact>of() : artifacts;
     return Stream.of(
             artifacts.stream().filter(each -> isInGroupOf(each) && hasNameOf(each)),
@@ -54,7 +60,7 @@ final class BuildVersion {
         .findFirst();
   }
 
-  /** The entry of the manifest that has the version. */
+  /** Returns the name of the manifest attribute that holds the version. */
   Optional<String> manifestEntry() {
     var isInFileName =
         jar.entry(SPECIFICATION).filter(it -> jar.name().endsWith("-" + it + ".jar"));
@@ -72,7 +78,8 @@ final class BuildVersion {
   }
 
   /**
-   * As {@code nanohttpd} for the class {@code NanoHTTPD}, or {@code acme-server} for {@code acme}.
+   * Returns whether the artifact's name, or its first word, is a part of the class's full name. An
+   * example is {@code nanohttpd} for the class {@code NanoHTTPD}.
    */
   private boolean isNamedAfterTheClass(MavenArtifact artifact) {
     var parts = Stream.of(className.split("\\.", -1)).map(BuildVersion::letters).toList();
@@ -80,27 +87,39 @@ final class BuildVersion {
         || wordsOf(artifact).limit(1).anyMatch(parts::contains);
   }
 
-  /** Whether other classes of the jar than the server's seem to belong to an artifact. */
+  /**
+   * Returns whether the artifact seems to be a bundled dependency, because its name or group fits
+   * other packages of the jar than the server's.
+   */
   private boolean isBundled(MavenArtifact artifact) {
     return isOfOtherPackages(artifact)
         || (!isInGroupOf(artifact)
             && classesOfTheJar().anyMatch(name -> name.startsWith(artifact.group() + ".")));
   }
 
-  /** As in {@code server-1.2.jar}, {@code server-1.2-all.jar} and {@code server.jar}. */
+  /**
+   * Returns whether the jar's file is named after the artifact, as in {@code server-1.2-all.jar} or
+   * {@code server.jar}.
+   */
   private boolean hasNameOf(MavenArtifact artifact) {
     return jar.name().startsWith(artifact.name() + "-" + artifact.version())
         || jar.name().equals(artifact.name() + ".jar");
   }
 
-  /** Whether a word of the artifact's name is a package of the jar that the class is not in. */
+  /**
+   * Returns whether a word of the artifact's name is a package in the jar, but not a part of the
+   * server's class name.
+   */
   private boolean isOfOtherPackages(MavenArtifact artifact) {
     return wordsOf(artifact)
         .filter(word -> !isInClassName(word))
         .anyMatch(word -> classesOfTheJar().anyMatch(name -> name.contains("." + word + ".")));
   }
 
-  /** A jar with the classes of a single product bundles nothing. */
+  /**
+   * Returns whether all classes of the jar are in the product's own packages, so that the jar
+   * bundles no dependency.
+   */
   private boolean hasOneRootPackage() {
     var product = new Product(className, classes);
     return jar.artifacts().stream().noneMatch(this::isOfOtherPackages)

@@ -10,15 +10,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tells what a method does by following its calls through the server's class files. Calls into the
- * JDK are not followed, so neither is the code that a method hands to another thread.
+ * Finds out what a method does, such as opening a port, by following its calls through the server's
+ * class files. It does not follow calls into the JDK, so it misses code that runs on another
+ * thread.
  */
 final class CallGraph {
 
-  /** Deep enough for a server that opens its port through a framework. */
+  /**
+   * The number of nested calls to follow. It is enough for a server that opens its port through a
+   * framework.
+   */
   private static final int MAX_DEPTH = 7;
 
-  /** A type with more implementations is so general that they tell nothing about one call. */
+  /**
+   * A call of an abstract method with more implementations than this is not followed, because most
+   * of them would be irrelevant.
+   */
   private static final int MAX_IMPLEMENTATIONS = 8;
 
   private final ClassFiles classes;
@@ -27,19 +34,25 @@ final class CallGraph {
     this.classes = classes;
   }
 
-  /** Whether a method opens a port on which clients can reach the server. */
+  /** Returns whether a method, directly or through its calls, opens a server socket. */
   boolean listens(MethodCode method) {
     return reaches(method, CallGraph::opensPort, MAX_DEPTH);
   }
 
-  /** Whether a method, or one that it calls directly, starts a thread or another service. */
+  /**
+   * Returns whether a method, or a method that it calls directly, calls any method named {@code
+   * start}.
+   */
   boolean startsSomething(MethodCode method) {
     return reaches(method, call -> call.name().equals("start"), 2);
   }
 
-  /** Whether a method waits for clients itself, and so returns only when the server stops. */
+  /**
+   * Returns whether a method runs an accept loop itself, and so returns only when the server stops.
+   */
   boolean acceptsClients(MethodCode method) {
-    // A channel often accepts without waiting, so it counts only in a method that is named for it.
+    // A channel's accept() is often non-blocking, so it counts only in a method named serve, run or
+    // listen.
     var sockets =
         isNamed(method.name(), "serve|run|listen")
             ? "javax?\\..*\\.(SSL)?ServerSocket(Channel)?"
@@ -54,7 +67,8 @@ final class CallGraph {
       return isNamed(call, "bind|createServerSocket")
           || (call.isConstructor() && !call.parameters().equals("()"));
     }
-    // Netty's ServerBootstrap and MINA's IoAcceptor open the port on a thread of their own.
+    // Netty and MINA open the port on a thread of their own, which we cannot follow, so their
+    // bind() counts.
     return (isNamed(call, "bind") && type.matches(".*(ServerBootstrap|Acceptor|Datagram\\w+)"))
         || (isNamed(call, "start") && type.startsWith("com.sun.net.httpserver."));
   }
@@ -76,7 +90,10 @@ final class CallGraph {
     return false;
   }
 
-  /** The method that a call runs, or the implementations of an abstract one. */
+  /**
+   * Returns the method that a call runs. For an abstract method, returns its implementations,
+   * unless there are too many.
+   */
   Stream<MethodCode> targetsOf(MethodName call) {
     if (classes.classFile(call.className()).isEmpty()) {
       return Stream.empty();
@@ -94,12 +111,18 @@ final class CallGraph {
     return implementations.size() > MAX_IMPLEMENTATIONS ? Stream.empty() : implementations.stream();
   }
 
-  /** The body that an object of this class runs for a call. */
+  /**
+   * Returns the declared or inherited method that runs if this call is made on an object of the
+   * named class.
+   */
   Optional<MethodCode> resolve(String className, MethodName call) {
     return methodsOf(className).filter(each -> hasSameSignature(each.name(), call)).findFirst();
   }
 
-  /** The methods with a body that a class declares or inherits, nearest first; none of the JDK. */
+  /**
+   * Returns the methods with a body that a class declares or inherits from the server's own
+   * classes, the nearest class first.
+   */
   Stream<MethodCode> methodsOf(String className) {
     return classes.withSupers(className).stream()
         .filter(shape -> classes.classFile(shape.name()).isPresent())

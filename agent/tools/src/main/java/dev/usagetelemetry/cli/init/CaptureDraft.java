@@ -10,10 +10,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Writes the captures of a first profile: the server's start and its stop, with comments. */
+/**
+ * Writes the {@code capture} part of the profile that {@code init} drafts: the hooks for the
+ * server's start and stop, with comments that explain each guess.
+ */
 final class CaptureDraft {
 
-  /** {@code finishInitialization}, {@code onStarted}. */
+  /**
+   * Matches the names of methods that probably run when the server is up, such as {@code
+   * finishInitialization} and {@code onStarted}.
+   */
   private static final Pattern RUNS_WHEN_UP =
       Pattern.compile("(finish|complete|after|on|notify).*(Init|Start|Ready|Online|Up).*");
 
@@ -29,7 +35,10 @@ final class CaptureDraft {
     this.classes = classes;
   }
 
-  /** The captures up to the one that means "started", separated by commas. */
+  /**
+   * Returns the JSON of the capture that signals the start, preceded by any captures that it
+   * depends on.
+   */
   String start() {
     var text = new StringBuilder();
     var keys = new StringBuilder(start.isReturned() ? "\"take\": \"return\", " : "");
@@ -65,7 +74,8 @@ final class CaptureDraft {
   private String startAt(MethodCode method, CharSequence keys) {
     var places =
         start.starts().stream()
-            // A method that merely opens a port is worth a mention only if nothing else is found.
+            // Suggest a method that opens a port but has no telling name only if it is the best
+            // candidate.
             .filter(each -> each.method().equals(method) || each.evidence() != Evidence.LISTENS)
             .map(each -> withOverloads(each.method()))
             .distinct()
@@ -104,7 +114,10 @@ final class CaptureDraft {
     return "\"server\": { \"on\": \"%s\", %s\"means\": \"started\" }".formatted(on, keys);
   }
 
-  /** The capture that means "stopping"; empty if the server has no such method. */
+  /**
+   * Returns the JSON of the capture that signals the stop, or empty if the server has no stop
+   * method.
+   */
   Optional<String> stop() {
     var methods = start.isReturned() ? new ServerMethods(start.server(), classes) : starter;
     var stops = new StopSearch(methods, start.methodName()).stops();
@@ -124,14 +137,20 @@ final class CaptureDraft {
                 isShared ? "\"if\": \"this = server\", " : ""));
   }
 
-  /** One overload calls the other, and a program may call either. */
+  /**
+   * Returns the method as a hook names it. An overloaded method gets {@code (..)}, because a
+   * program may call any of the overloads.
+   */
   private String withOverloads(MethodCode method) {
     return starter.overloadsOf(method).size() == 1
         ? ServerMethods.place(method)
         : method.name().className() + "." + method.name().name() + "(..)";
   }
 
-  /** Overloads count as one place, so each has to return a future. */
+  /**
+   * Returns whether all overloads of a method return a future. One hook covers them all, so a
+   * single overload is not enough.
+   */
   private boolean returnsFuture(MethodCode method) {
     return starter.overloadsOf(method).stream()
         .allMatch(each -> classes.mayBeCompletableFuture(ServerMethods.resultOf(each)));
@@ -144,7 +163,11 @@ final class CaptureDraft {
     return isThreadBody || starter.graph().acceptsClients(method);
   }
 
-  /** An object is captured when its constructor returns, which is too late if that starts it. */
+  /**
+   * Returns whether the draft must track the server's instances, because other classes inherit the
+   * same start method. That does not work if a constructor calls the start method, because an
+   * instance is captured only when its constructor returns.
+   */
   private boolean needsInstances(MethodCode method) {
     return starter.isShared(method)
         && !method.is(Opcodes.ACC_STATIC)

@@ -11,15 +11,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Guesses the flags, sizes and enums of a server, and of the objects that hold its configuration.
+ * Drafts message fields for the booleans, sizes and enums of a server and of its configuration
+ * objects.
  */
 final class ConfigurationDraft {
 
   static final String SECTION = "configuration";
 
   /**
-   * Words in the name of a number that tell where a server is, who uses it or when it started. Such
-   * a number can tell one server from another. Matched against lowercase words with spaces.
+   * Matches the names of numbers that must not be drafted, such as ports, ids, times and secrets,
+   * because they could identify a server. It is applied to lowercase words with spaces between
+   * them.
    */
   private static final Pattern NO_SIZE =
       Pattern.compile(
@@ -27,16 +29,25 @@ final class ConfigurationDraft {
               + "|.*(hash|code|state|status|timeout|time|millis|nanos|date)"
               + "|.*(passw|secret|seed|salt|token).*");
 
-  /** Other numbers in fields may be a point in time or an address. */
+  /**
+   * Matches the names of fields that hold a size or a limit. A numeric field with any other name is
+   * not drafted, because it may be a time or an address.
+   */
   private static final Pattern AMOUNT =
       Pattern.compile("_?(max|min|num)[A-Z].*|(?i:.*(size|limit|count|threads|capacity))");
 
-  /** A server sends messages only while it runs, so these flags never change. */
+  /**
+   * Matches the names of lifecycle flags such as {@code running}. They are useless in a message,
+   * because a server reports only while it runs.
+   */
   private static final Pattern LIFE_CYCLE =
       Pattern.compile(
           "open|terminate|(.* )?(running|alive|serving|start(ed|ing)|stopp(ed|ing)|clos(ed|ing)|shutdown)_?");
 
-  /** A longer list needs a choice by the author. */
+  /**
+   * An enum with more constants is not drafted, because the author should choose which ones to
+   * send.
+   */
   private static final int MAX_TOKENS = 20;
 
   private final ClassFiles classes;
@@ -45,7 +56,10 @@ final class ConfigurationDraft {
     this.classes = classes;
   }
 
-  /** Getters come first, since they change less often between versions. Keys may repeat. */
+  /**
+   * Returns the drafted fields, which may have duplicate keys. Getters come before fields and so
+   * win, because they change less often between versions.
+   */
   List<DraftedField> fields(List<ValueSource> sources) {
     var found = new ArrayList<DraftedField>();
     for (var source : sources) {

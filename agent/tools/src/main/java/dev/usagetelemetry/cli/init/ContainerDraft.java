@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Guesses a count for each collection, map and array of a server, each in its own section. */
+/**
+ * Drafts a count for each collection, map and array of a server. Each count gets its own section of
+ * the message.
+ */
 final class ContainerDraft {
 
   private final DeclaredMembers members;
@@ -29,12 +32,13 @@ final class ContainerDraft {
           .forEach(
               (name, signature) -> {
                 var type = Signature.ofField(signature, Map.of());
-                // Counting an iterator in a field would use it up.
+                // Skip an iterator or a stream in a field, because counting would use it up.
                 if (isContainer(type) && !members.isReadOnce(type)) {
                   found.add(count(source, name, name, "the field " + name + " is a " + type));
                 }
               });
-      // The getter of a part is often an operation that gathers its result anew each time.
+      // Use only the server's own getters. Those of its parts often compute their result anew at
+      // each call.
       var isServer = source.kind() == ValueSource.Kind.SERVER;
       for (var getter : isServer ? source.getters() : List.<ClassShape.Method>of()) {
         var name = getter.name();

@@ -7,7 +7,10 @@ import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ProfileReader;
 import java.util.Map;
 
-/** Runs {@code check} on each guess, so that a draft has only what {@code check} accepts. */
+/**
+ * Runs the command {@code check} on each guess of {@code init}, so that the draft contains nothing
+ * that {@code check} would reject.
+ */
 record DraftCheck(String captures, ClassFiles classes) {
 
   boolean acceptsCaptures() {

@@ -1,20 +1,23 @@
 package dev.usagetelemetry.cli.init;
 
 /**
- * One field of a first message.
+ * One field of the profile that {@code init} drafts.
  *
- * @param section the section that it belongs to; empty for a field at the top of the message
- * @param json its value in the profile
- * @param comment what the guess is based on; may be empty
+ * @param section the section of the message, or empty for a field at the top level
+ * @param json the field's definition in the profile
+ * @param comment what the guess is based on, or empty
  */
 record DraftedField(String section, String key, String json, String comment) {
 
-  /** As a member of its section. */
+  /** Returns the field as a JSON member, for use inside its section. */
   String member() {
     return "\"" + key + "\": " + json;
   }
 
-  /** As a member of the message, in a section that has nothing else. */
+  /**
+   * Returns the field as a top-level JSON member of {@code message}, wrapped in its section if it
+   * has one.
+   */
   String entry() {
     return section.isEmpty() ? member() : "\"" + section + "\": { " + member() + " }";
   }

@@ -6,7 +6,7 @@ import dev.usagetelemetry.cli.classfile.ClassPath;
 import java.io.IOException;
 import picocli.CommandLine.Option;
 
-/** Writes a first profile for a vendor's own server. */
+/** The command {@code init}, which drafts a first profile from a server's class files. */
 @picocli.CommandLine.Command(
     name = "init",
     description = "Drafts a profile for a server from its class files.")

@@ -13,25 +13,22 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method such as {@code startInstance} that a server's start method calls, and that another class
- * calls in its place. An embedded server starts that way, and a hook on the outer method misses it.
+ * A method such as {@code startInstance} that the server's start method calls, and that another
+ * class also calls directly. An embedded server often starts that way, so a hook on the outer start
+ * method would miss it.
  *
- * @param place as a profile names it
- * @param caller the other class
+ * @param place the inner method, as a hook names it
+ * @param caller the other class that calls it
  */
 record InnerStart(String place, String caller) {
 
-  /**
-   * Finds it.
-   *
-   * @param outer the name of the likeliest start method
-   */
+  /** Finds the inner start method that the method named {@code outer} calls, if there is one. */
   static Optional<InnerStart> of(String outer, ClassShape server, ClassFiles classes) {
     var inner =
         calls(server.name(), outer::equals, server, classes).stream()
             .filter(name -> name.matches("(start|boot|launch)[A-Z].*") && !name.equals(outer))
             .toList();
-    // A start that calls several of them starts one part with each.
+    // If the start method calls several start...() methods, each of them starts only one subsystem.
     if (inner.size() != 1) {
       return Optional.empty();
     }
@@ -48,7 +45,9 @@ record InnerStart(String place, String caller) {
         .map(caller -> new InnerStart(server.name() + "." + inner.get(0) + "(..)", caller));
   }
 
-  /** The names of the server's methods that some methods of a class call. */
+  /**
+   * Returns the names of the server's instance methods that the selected methods of a class call.
+   */
   private static List<String> calls(
       String className, Predicate<String> methods, ClassShape server, ClassFiles classes) {
     var target = server.name().replace('.', '/');

@@ -13,15 +13,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Follows the {@code main} method of a launcher to the server that it starts. */
+/** Follows a launcher's {@code main} method to the server object that it starts. */
 final class MainMethod {
 
-  /** Launchers often pass through a few methods that parse arguments and build the server. */
+  /**
+   * The number of nested calls to follow. Launchers often go through a few methods that parse
+   * arguments and build the server.
+   */
   private static final int MAX_DEPTH = 4;
 
   private MainMethod() {}
 
-  /** The likeliest start among the calls of {@code main}; empty if there is none, or no main. */
+  /**
+   * Returns the most likely server start among the calls of {@code main}. It is empty if there is
+   * no such call, or no {@code main}.
+   */
   static Optional<ServerStart> startCalledBy(ClassShape launcher, ClassFiles classes) {
     var graph = new CallGraph(classes);
     return calls(launcher, classes).stream()
@@ -33,7 +39,7 @@ final class MainMethod {
                 .thenComparing(start -> likeliest(start).evidence()));
   }
 
-  /** The classes whose methods {@code main} calls, the nearest first. */
+  /** Returns the classes whose methods {@code main} calls, directly called ones first. */
   static Stream<String> classesUsedBy(ClassShape launcher, ClassFiles classes) {
     return calls(launcher, classes).stream().map(MethodName::className).distinct();
   }
@@ -42,7 +48,9 @@ final class MainMethod {
     return start.starts().get(0);
   }
 
-  /** The calls of {@code main}, and of the product's own methods that it calls. */
+  /**
+   * Returns the calls that {@code main} makes, directly or through other methods of the product.
+   */
   private static List<MethodName> calls(ClassShape launcher, ClassFiles classes) {
     var graph = new CallGraph(classes);
     var product = new Product(launcher.name(), classes);
@@ -53,7 +61,8 @@ final class MainMethod {
       level =
           called.toList().stream()
               .filter(call -> product.has(call.className()))
-              // What a server's start calls are the starts of its parts.
+              // Do not look inside another class's start(): the calls there start subsystems, not
+              // the server.
               .filter(call -> call.className().equals(launcher.name()) || !isUsualStart(call))
               .flatMap(graph::targetsOf)
               .toList();

@@ -9,23 +9,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Guesses a first message of a server from its class: a version, flags, sizes, and the number of
- * elements in each container.
+ * Writes the {@code message} part of the profile that {@code init} drafts: the version, flags,
+ * sizes, and the number of elements in each container.
  */
 final class MessageDraft {
 
   private static final String NO_VERSION =
       "// the jar states no version: use \"members\" to find it, or \"brand --set version=\"\n";
 
-  /** A server that shows fewer values is only a handle, and its parts have the state. */
+  /**
+   * If the server's class offers fewer values than this, it is probably just a facade, and the
+   * objects that it refers to are searched too.
+   */
   private static final int ENOUGH_VALUES = 4;
 
-  /** People have to read and describe each one. */
+  /** Limits the draft, because its author has to review and describe every field. */
   private static final int MAX_SETTINGS = 40;
 
   private static final int MAX_CONTAINERS = 20;
 
-  /** Keys with a meaning for the collector, which a container of the same name does not have. */
+  /**
+   * Top-level keys that have a fixed meaning in a message. A container with such a name is not
+   * drafted.
+   */
   private static final Set<String> TAKEN_KEYS =
       Set.of("version", "tag", "cluster", "gossip", ConfigurationDraft.SECTION);
 
@@ -39,7 +45,9 @@ final class MessageDraft {
     this.check = check;
   }
 
-  /** The sections as a profile has them, each with its comment; without a final line break. */
+  /**
+   * Returns the JSON members of {@code message}, each with its comment, without a final line break.
+   */
   String sections() {
     var search = new ValueSources(start.server(), classes);
     var sources = search.serverAndSettings();

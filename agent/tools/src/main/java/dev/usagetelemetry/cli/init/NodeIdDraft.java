@@ -5,8 +5,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Points to the id of a node. It is only a remark: a wrong guess would merge different nodes, and
- * no check could notice that.
+ * Writes a comment into the drafted profile that suggests where the node's id may be. It drafts no
+ * field, because a wrong id would merge different nodes in the statistics, and no check could
+ * notice that.
  */
 final class NodeIdDraft {
 

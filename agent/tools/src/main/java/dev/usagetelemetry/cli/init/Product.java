@@ -5,15 +5,18 @@ import dev.usagetelemetry.cli.classfile.ClassShape;
 import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Tells a product's own classes from those of its dependencies, by their packages. */
+/** Distinguishes a product's own classes from those of its dependencies, by their root package. */
 final class Product {
 
-  /** Two parts of a package name, or three below an organization that hosts many projects. */
+  /**
+   * Captures the root package of a class: its first two parts, or its first three below an
+   * organization with many projects, such as {@code org.apache}.
+   */
   private static final Pattern ROOT_PACKAGE =
       Pattern.compile(
           "([^.]+\\.(apache|eclipse|github|gitlab|google)\\.[^.]+\\.|([^.]+\\.){0,2}).*");
 
-  /** Where builds put the copies of libraries that they bundle. */
+  /** Matches the packages into which builds relocate bundled libraries. */
   private static final Pattern RELOCATED =
       Pattern.compile(
           "(?i).*\\.(shade|shaded|shadow|repackaged|relocated|third_?party|vendor)\\..*");
@@ -21,9 +24,7 @@ final class Product {
   private final String root;
   private final ClassFiles classes;
 
-  /**
-   * @param className any class of the product
-   */
+  /** Identifies the product by any one of its classes. */
   Product(String className, ClassFiles classes) {
     this.root = ROOT_PACKAGE.matcher(className).replaceFirst("$1");
     this.classes = classes;
@@ -35,7 +36,10 @@ final class Product {
         && classes.classFile(className).isPresent();
   }
 
-  /** The one class that implements an interface; the type itself if it is a class, or has more. */
+  /**
+   * Returns the only concrete class that implements an interface. Returns the type itself if it is
+   * a class, or does not have exactly one implementation.
+   */
   static ClassShape onlyImplementationOf(ClassShape type, ClassFiles classes) {
     if (!type.isInterface()) {
       return type;

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Guesses a first profile of a server from its class: where it starts and stops, its version, its
- * flags and its containers. A comment on each guess says what it is based on. The profile passes
- * {@code check} as it is, but only people know whether it makes sense.
+ * Drafts a first profile from a server's class: where the server starts and stops, its version, its
+ * flags and its containers. A comment on each guess says what it is based on. The draft always
+ * passes {@code check}, but its author must still decide whether it makes sense.
  */
 public final class ProfileDraft {
 
@@ -38,12 +38,12 @@ public final class ProfileDraft {
   private ProfileDraft() {}
 
   /**
-   * Writes the profile.
+   * Returns the text of the drafted profile.
    *
    * @param className the server's class, or a main class that starts the server
-   * @param places its jars
+   * @param places the server's jars and folders
    * @throws Command.Failed if the class does not exist, or has no method that could start the
-   *     server
+   * server
    */
   public static String of(String className, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);
@@ -66,7 +66,10 @@ public final class ProfileDraft {
         new MessageDraft(classes, start, new DraftCheck(captures, classes)).sections());
   }
 
-  /** Passes over a start that {@code check} refuses, such as Scala's static forwarder. */
+  /**
+   * Returns the most likely start that {@code check} accepts as a hook. It skips, for example, the
+   * static forwarder of a Scala object.
+   */
   private static Optional<ServerStart> hookableStart(ClassShape named, ClassFiles classes) {
     var ofScalaObject = classes.find(named.name() + "$");
     return Stream.concat(Stream.of(named), ofScalaObject.stream())
@@ -77,7 +80,10 @@ public final class ProfileDraft {
         .findFirst();
   }
 
-  /** Does without a stop that {@code check} refuses, such as a method that a compiler has made. */
+  /**
+   * Returns the captures for the start and the stop. It leaves out the stop if {@code check}
+   * rejects its hook, as it does for a generated method.
+   */
   private static String captures(CaptureDraft draft, ClassFiles classes) {
     var start = draft.start();
     return draft
@@ -96,8 +102,8 @@ public final class ProfileDraft {
   }
 
   /**
-   * An interface has no start to hook, but a class that implements it does. A main class may use
-   * one that has a start.
+   * Returns a hint at a better class to name: a subtype of the named class, or a class that its
+   * {@code main} uses, which has a start method.
    */
   private static String candidate(ClassShape named, ClassFiles classes) {
     return Stream.concat(

@@ -4,36 +4,46 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Turns names from a program into names for a profile. */
+/**
+ * Converts the names of classes and members into the ids, keys, tokens and descriptions of a
+ * drafted profile.
+ */
 final class ProfileNames {
 
   private static final int LONGEST = 40;
 
-  /** Where a word begins: {@code tls|Mode}, {@code SSL|Mode}, but {@code HBase}. */
+  /**
+   * Matches the gap between two words in camel case, as in {@code tls|Mode} and {@code SSL|Mode}.
+   * It does not split {@code HBase}.
+   */
   private static final String BEGIN = "(?<=[a-z])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z])";
 
-  /** The beginning of a key, which becomes lowercase: a letter, or an abbreviation. */
+  /** Matches the leading capital or abbreviation of a name, which becomes lowercase in a key. */
   private static final Pattern CAPITALS =
       Pattern.compile("^[A-Z]+(?=[A-Z][a-z])|^[A-Z]+(?![a-z])|^[A-Z]");
 
   private static final Set<String> ANY_SERVER =
       Set.of("Server", "Broker", "Main", "Launcher", "Node", "Application", "Bootstrap");
 
-  /** Parts of packages that many projects share. */
+  /** Parts of package names that many projects share, and that therefore name no product. */
   private static final Set<String> OF_MANY =
       Set.of("com", "org", "net", "io", "dev", "de", "github", "apache", "eclipse");
 
   private ProfileNames() {}
 
   /**
-   * Whether a compiler has made a member, as for Kotlin's data classes and Scala's case classes.
+   * Returns whether a compiler has generated this member, as for Kotlin's data classes and Scala's
+   * case classes.
    */
   static boolean isGenerated(String member) {
     return member.contains("$")
         || member.matches("(component|_)[0-9]+|product(Arity|Iterator|ElementNames)");
   }
 
-  /** {@code h2-database-engine} for {@code H2 Database Engine} and for {@code H2DatabaseEngine}. */
+  /**
+   * Returns a profile id, such as {@code h2-database-engine} for {@code H2 Database Engine} or
+   * {@code H2DatabaseEngine}.
+   */
   static String id(String name) {
     var id = name.replaceAll(BEGIN, "-").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     var trimmed = cut(id.replaceAll("^[-0-9]+", "")).replaceAll("-+$", "");
@@ -41,8 +51,9 @@ final class ProfileNames {
   }
 
   /**
-   * A likely name for a server, from its class: {@code BrokerService}. If many servers have a class
-   * of that name, takes the package: {@code Moquette} for {@code io.moquette.broker.Server}.
+   * Guesses a product's name from its class. That is the simple name, unless it is as generic as
+   * {@code Server}. The package is used then, so {@code io.moquette.broker.Server} gives {@code
+   * Moquette}.
    */
   static String product(String className) {
     var simple = className.replaceFirst(".*[.$]", "");
@@ -57,14 +68,14 @@ final class ProfileNames {
     return simple;
   }
 
-  /** {@code isTlsEnabled} as a key: {@code tlsEnabled}. */
+  /** Returns the message key for a getter, such as {@code tlsEnabled} for {@code isTlsEnabled}. */
   static String property(String method) {
     return key(withoutPrefix(method));
   }
 
   /**
-   * {@code maxUsers} for {@code MaxUsers} and for {@code _max_Users}, {@code sslMode} for {@code
-   * SSLMode}.
+   * Returns a message key in lower camel case, such as {@code maxUsers} for {@code _max_Users}, or
+   * {@code sslMode} for {@code SSLMode}.
    */
   static String key(String name) {
     var letters = name.replaceAll("[^A-Za-z0-9]", "").replaceFirst("^[0-9]+", "");
@@ -73,14 +84,16 @@ final class ProfileNames {
         : cut(CAPITALS.matcher(letters).replaceFirst(run -> run.group().toLowerCase(Locale.ROOT)));
   }
 
-  /** {@code ReadOnly} for {@code READ_ONLY} and for {@code readOnly}. */
+  /** Returns the token for an enum constant, such as {@code ReadOnly} for {@code READ_ONLY}. */
   static String token(String constant) {
     return Pattern.compile("(?:^|-)(.)")
         .matcher(id(constant))
         .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
   }
 
-  /** {@code isTlsEnabled} for people: {@code tls enabled}. */
+  /**
+   * Returns a member's name as plain words, such as {@code tls enabled} for {@code isTlsEnabled}.
+   */
   static String words(String method) {
     return withoutPrefix(method).replaceAll(BEGIN, " ").toLowerCase(Locale.ROOT);
   }

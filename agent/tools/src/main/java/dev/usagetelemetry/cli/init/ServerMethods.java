@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** The methods that an object of a server's class has, whether declared or inherited. */
+/**
+ * The declared and inherited methods of a server's class, and the calls among them. {@code init}
+ * searches these methods for the server's start and stop.
+ */
 final class ServerMethods {
 
   private final ClassShape server;
@@ -44,7 +47,10 @@ final class ServerMethods {
     return graph;
   }
 
-  /** The nearest class first, without overridden methods and without those that compilers add. */
+  /**
+   * Returns the methods, those of the nearest class first. Overridden and synthetic methods are
+   * left out.
+   */
   List<MethodCode> all() {
     return methods;
   }
@@ -56,12 +62,12 @@ final class ServerMethods {
         .toList();
   }
 
-  /** The methods of the same object that a method may call directly. */
+  /** Returns the server's own methods that a method may call directly. */
   Stream<MethodCode> calledBy(MethodCode caller) {
     return ownAmong(caller.calls(), caller);
   }
 
-  /** The methods of the same object that a method calls directly in every run. */
+  /** Returns the server's own methods that a method calls directly and unconditionally. */
   Stream<MethodCode> alwaysCalledBy(MethodCode caller) {
     return ownAmong(caller.certainCalls(), caller);
   }
@@ -73,7 +79,7 @@ final class ServerMethods {
             call -> methods.stream().filter(each -> CallGraph.hasSameSignature(each.name(), call)));
   }
 
-  /** The methods of the same name in the same class, including this one. */
+  /** Returns a method and its overloads in the same class. */
   List<MethodCode> overloadsOf(MethodCode method) {
     var name = method.name();
     return methods.stream()
@@ -83,8 +89,8 @@ final class ServerMethods {
   }
 
   /**
-   * Whether a method is inherited from a class that other kinds of objects extend too, such as a
-   * framework's base class of all components. A hook there fires for all of them.
+   * Returns whether a method is inherited from a class that unrelated classes extend too, such as a
+   * framework's base class for all components. A hook in that method would fire for all of them.
    */
   boolean isShared(MethodCode method) {
     return classes.subtypesOf(method.name().className()).stream()
@@ -92,7 +98,7 @@ final class ServerMethods {
             other -> !classes.isA(other, server.name()) && !classes.isA(server.name(), other));
   }
 
-  /** A method as a hook names it: {@code a.Server.stop(int)}. */
+  /** Returns a method as a hook names it, such as {@code a.Server.stop(int)}. */
   static String place(MethodCode method) {
     var name = method.name();
     return parametersOf(name).stream()

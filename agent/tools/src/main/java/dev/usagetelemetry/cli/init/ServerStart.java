@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * How a program begins to serve: through a method of the class that the user has named, or of
- * another class that its {@code main} starts.
+ * Describes how {@code init} thinks that a server starts: through a method of the class that the
+ * user has named, through a method of another class that its {@code main} calls, or through a
+ * constructor.
  *
  * @param named the class that the user has named
  * @param starter the methods of the class that has the start method
- * @param starts the methods that may start the server, the likeliest first; empty if the
- *     constructor does
- * @param server the class of the object to capture: the starter's, or the one that its start method
- *     returns
- * @param isReturned whether the start method returns that object
+ * @param starts the candidates for the start method, the most likely one first. It is empty if a
+ * constructor starts the server.
+ * @param server the class of the object to capture
+ * @param isReturned whether the start method returns that object, instead of being called on it
  */
 record ServerStart(
     ClassShape named,
@@ -30,7 +30,10 @@ record ServerStart(
     ClassShape server,
     boolean isReturned) {
 
-  /** Finds the start; empty if neither a method nor the constructor looks like one. */
+  /**
+   * Finds the start in the named class, or among the calls of its {@code main}. It is empty if no
+   * method or constructor looks like a start.
+   */
   static Optional<ServerStart> of(ClassShape named, ClassFiles classes) {
     var own = inClass(named, classes);
     if (own.filter(ServerStart::isClearlyItsOwn).isPresent()) {
@@ -43,7 +46,10 @@ record ServerStart(
         .or(() -> own);
   }
 
-  /** The start that a class declares or inherits, without a look at its {@code main}. */
+  /**
+   * Finds the start among the methods and constructors of this class, without following its {@code
+   * main}.
+   */
   static Optional<ServerStart> inClass(ClassShape shape, ClassFiles classes) {
     var methods = new ServerMethods(shape, classes);
     var search = new StartSearch(methods);
@@ -58,7 +64,7 @@ record ServerStart(
       return Optional.of(
           new ServerStart(shape, methods, starts, returned.orElse(shape), returned.isPresent()));
     }
-    // What can be stopped has been started.
+    // A class with a stop method but no start method is probably started by its constructor.
     var isServer =
         !shape.isInterface()
             && (search.constructorStartsSomething()
@@ -68,7 +74,10 @@ record ServerStart(
         : Optional.empty();
   }
 
-  /** The class of the object that a method returns, unless that is the JDK's or a future. */
+  /**
+   * Returns the class of the object that a method returns. It is empty for a JDK class or a future,
+   * which cannot be the server.
+   */
   static Optional<ClassShape> resultOf(MethodCode method, ClassFiles classes) {
     var result = ServerMethods.resultOf(method);
     return classes.classFile(result).isEmpty() || classes.isA(result, "java.util.concurrent.Future")
@@ -76,7 +85,11 @@ record ServerStart(
         : classes.find(result).map(shape -> Product.onlyImplementationOf(shape, classes));
   }
 
-  /** A launcher has methods such as {@code run} too, but the server is another object. */
+  /**
+   * Returns whether the named class has a method called {@code start} or similar, and an object to
+   * capture. A vaguer name is not enough, because a mere launcher also has methods such as {@code
+   * run}.
+   */
   private boolean isClearlyItsOwn() {
     return isAtLeast(Evidence.USUAL_NAME) && hasObject();
   }
@@ -89,24 +102,26 @@ record ServerStart(
     return !isConstruction() && starts.get(0).evidence().compareTo(evidence) <= 0;
   }
 
-  /** Whether another class than the named one starts the server. */
+  /** Returns whether the start method is in another class than the one that the user has named. */
   boolean isElsewhere() {
     return !named.name().equals(starter.server().name());
   }
 
-  /** This start, and then the same without its likeliest method, and so on. */
+  /**
+   * Returns this start, followed by fallbacks that each drop the most likely remaining candidate.
+   */
   Stream<ServerStart> withEachCandidateFirst() {
     return IntStream.range(0, isReturned ? 1 : Math.max(starts.size(), 1))
         .mapToObj(first -> starts.subList(first, starts.size()))
         .map(rest -> new ServerStart(named, starter, rest, server, isReturned));
   }
 
-  /** The name of the likeliest start method, or of a constructor. */
+  /** Returns the name of the most likely start method, or {@code <init>} for a constructor. */
   String methodName() {
     return isConstruction() ? "<init>" : starts.get(0).method().name().name();
   }
 
-  /** Whether no method starts the server, but its constructor. */
+  /** Returns whether the server is started by its constructor, and not by a method. */
   boolean isConstruction() {
     return starts.isEmpty();
   }

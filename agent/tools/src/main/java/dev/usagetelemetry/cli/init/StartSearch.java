@@ -9,28 +9,33 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Finds the methods that may start a server, from their names and from what they do. */
+/**
+ * Finds the methods that may start a server, going by their names and by whether they open a port.
+ */
 final class StartSearch {
 
-  /** Why a method may be the start, the strongest reason first. */
+  /** The reasons to think that a method starts the server, from the strongest to the weakest. */
   enum Evidence {
-    /** It is called {@code start}, {@code startup} or {@code startServer}. */
+    /** The method is called {@code start}, {@code startup} or {@code startServer}. */
     USUAL_NAME,
-    /** It opens a port, and has a name such as {@code startListening} or {@code bind}. */
+    /** The method opens a port, and has a name such as {@code startListening} or {@code bind}. */
     LISTENS_AND_SAYS_SO,
-    /** It opens a port, and has a name such as {@code run} or {@code init}. */
+    /** The method opens a port, and has a name such as {@code run} or {@code init}. */
     LISTENS_WITH_VAGUE_NAME,
-    /** It has a name such as {@code doStart}, or starts a thread and has a name that fits. */
+    /**
+     * The method has a name such as {@code doStart}, or its name begins like a start and it starts
+     * a thread or a service.
+     */
     TELLING_NAME,
-    /** It is public and opens a port, whatever it is called. */
+    /** The method is public and opens a port, whatever its name is. */
     LISTENS,
     VAGUE_NAME
   }
 
-  /** A method that may start the server. */
+  /** A method that may start the server, and the reason to think so. */
   record Candidate(MethodCode method, Evidence evidence) {}
 
-  /** In lowercase, the likeliest first. */
+  /** The most common names of start methods, in lowercase and in the order of preference. */
   private static final List<String> USUAL = List.of("start", "startup", "startserver");
 
   private static final List<String> TELLING =
@@ -51,7 +56,10 @@ final class StartSearch {
   private static final Pattern BEGINS_LIKE_A_START =
       Pattern.compile("(start|bind|listen|boot|launch)([A-Z].*)?");
 
-  /** A method that takes only these is told where to listen, and is given no request. */
+  /**
+   * Matches the parameter types that describe an address. A {@code bind} or {@code serve} with only
+   * such parameters starts listening, and does not handle a request.
+   */
   private static final Pattern ADDRESS =
       Pattern.compile("int|boolean|java\\.lang\\.String(\\[])?|java\\.net\\.\\w*Address");
 
@@ -63,12 +71,12 @@ final class StartSearch {
     this.graph = methods.graph();
   }
 
-  /** Whether a call of this name is worth a closer look. */
+  /** Returns whether a method with this name could be a server's start. */
   static boolean hasNameOfAStart(String method) {
     return rankOfName(method) < Integer.MAX_VALUE || BEGINS_LIKE_A_START.matcher(method).matches();
   }
 
-  /** The likeliest first. */
+  /** Returns the methods that may start the server, the most likely one first. */
   List<Candidate> candidates() {
     var found = new ArrayList<Candidate>();
     for (var method : methods.all()) {
@@ -91,8 +99,9 @@ final class StartSearch {
   }
 
   /**
-   * A framework's {@code start()} runs for all its components. If it calls a method such as {@code
-   * doStart()} that the server overrides, that method runs for the server alone.
+   * Returns the server's own override, such as {@code doStart()}, that a framework's shared {@code
+   * start()} calls. That override is the better hook, because {@code start()} runs for all
+   * components of the framework.
    */
   private Optional<Candidate> ownPartOf(MethodCode start, List<Candidate> all) {
     var called = methods.isShared(start) ? methods.calledBy(start).toList() : List.<MethodCode>of();
@@ -127,7 +136,10 @@ final class StartSearch {
     return Optional.of(Evidence.LISTENS).filter(any -> isAction && graph.listens(method));
   }
 
-  /** As in HTTP's {@code serve(Request)} and in LDAP's {@code bind(BindRequest)}. */
+  /**
+   * Returns whether a method named {@code serve} or {@code bind} seems to handle a request, as
+   * HTTP's {@code serve(Request)} and LDAP's {@code bind(BindRequest)} do.
+   */
   private static boolean mayHandleRequest(MethodCode method) {
     return method.name().name().matches("serve|bind")
         && !ServerMethods.parametersOf(method.name()).stream().allMatch(ADDRESS.asMatchPredicate());
@@ -141,12 +153,15 @@ final class StartSearch {
     return rank < 0 ? Integer.MAX_VALUE : rank;
   }
 
-  /** Whether a constructor opens a port. */
+  /** Returns whether any constructor of the server opens a port. */
   boolean constructorListens() {
     return methods.constructors().stream().anyMatch(graph::listens);
   }
 
-  /** Whether a constructor starts a thread or another service. */
+  /**
+   * Returns whether any constructor of the server directly calls a method such as {@code start} or
+   * {@code listen}.
+   */
   boolean constructorStartsSomething() {
     return methods.constructors().stream()
         .flatMap(constructor -> constructor.calls().stream())

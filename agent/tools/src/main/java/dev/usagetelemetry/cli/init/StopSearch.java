@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Finds the methods that every way of stopping a server passes through. A method that stops only a
- * part, such as one connection, must not be among them: its hook would end the messages of a server
- * that still runs.
+ * Finds the methods to hook for a server's stop. Every way of stopping the server must pass through
+ * one of them. A method that closes only a part, such as one connection, must not be chosen,
+ * because its hook would end the messages of a running server.
  */
 final class StopSearch {
 
@@ -19,11 +19,17 @@ final class StopSearch {
   private static final Pattern STOPS_THE_SERVER =
       Pattern.compile("(?i)(" + VERBS + ")(Server|Now|Async|Gracefully|Immediately|AndWait)?");
 
-  /** Such as {@code doStop}, {@code stopInternal} and {@code finalizeShutdown}. */
+  /**
+   * Matches the names of internal methods that do the actual stopping, such as {@code doStop} and
+   * {@code stopInternal}.
+   */
   private static final Pattern DOES_THE_WORK =
       Pattern.compile("(?i)(do|finalize|internal|service)?(" + VERBS + ")(Internal|Impl|0)?");
 
-  /** Parameters that say how to stop. Any other first parameter may say which part to stop. */
+  /**
+   * Matches the parameter types that say how to stop, such as a timeout. A first parameter of any
+   * other type may name a single part to stop.
+   */
   private static final Pattern OPTION =
       Pattern.compile("boolean|int|long|java\\.time\\.Duration|java\\.lang\\.Throwable|.*Mode");
 
@@ -31,14 +37,19 @@ final class StopSearch {
   private final String start;
 
   /**
-   * @param start the name of the method that is hooked as the start
+   * Creates the search.
+   *
+   * @param start the name of the method that is hooked as the server's start
    */
   StopSearch(ServerMethods methods, String start) {
     this.methods = methods;
     this.start = start;
   }
 
-  /** One method if all ways share it, several if they do not, and none if nothing stops it. */
+  /**
+   * Returns one method if all ways of stopping pass through it, several methods if they do not, and
+   * an empty list if the server has no stop method.
+   */
   List<MethodCode> stops() {
     var named =
         methods.all().stream()
@@ -47,7 +58,7 @@ final class StopSearch {
             .toList();
     var ways = named.stream().filter(StopSearch::takesOnlyOptions).toList();
     if (ways.isEmpty()) {
-      // Some servers can be stopped only with a reason or a callback.
+      // Some servers have only a stop method that takes a reason or a callback.
       return named.stream()
           .filter(method -> method.name().name().matches("(?i)stop|shutdown"))
           .limit(1)
@@ -66,8 +77,8 @@ final class StopSearch {
   }
 
   /**
-   * Whether a method such as {@code bind} calls this one to close the previous port. A program may
-   * call that method after the start.
+   * Returns whether a public method such as {@code bind} calls this stop method to close the
+   * previous port. A hook there would signal a stop while the server is still running.
    */
   private boolean isPartOfListening(MethodCode stop) {
     return methods.all().stream()
@@ -83,7 +94,9 @@ final class StopSearch {
     return parameters.isEmpty() || OPTION.matcher(parameters.get(0)).matches();
   }
 
-  /** A method that all these ways call, and that nothing but a stop calls. */
+  /**
+   * Returns an internal method that all these stop methods call, and that no other method calls.
+   */
   private Optional<MethodCode> sharedBy(List<MethodCode> innermost, List<MethodCode> ways) {
     var stopping = new ArrayList<>(ways);
     ways.forEach(way -> stopping.addAll(reachedFrom(way)));
@@ -99,7 +112,10 @@ final class StopSearch {
         .findFirst();
   }
 
-  /** The other methods of the server that a method always calls, directly or not, nearest first. */
+  /**
+   * Returns the server's methods that a method calls unconditionally, directly or through other
+   * methods, the nearest first.
+   */
   private List<MethodCode> reachedFrom(MethodCode way) {
     var reached = new ArrayList<>(List.of(way));
     for (var i = 0; i < reached.size(); i++) {

@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * An object from which a first message may read values.
+ * An object from which the drafted profile may read values: the server, one of its configuration
+ * objects, or one of its parts.
  *
- * @param path the expression that leads to it, such as {@code server.getConfig()}
- * @param name of the member that holds it; empty for the server
- * @param getters its methods without parameters that only read
- * @param fields the signatures of its fields, by their names
+ * @param path the expression that gives the object, such as {@code server.getConfig()}
+ * @param name the name of the member that holds the object, or empty for the server
+ * @param getters its methods without parameters and without side effects
+ * @param fields the signature of each of its fields, by name
  */
 record ValueSource(
     Kind kind,
@@ -19,16 +20,22 @@ record ValueSource(
     List<ClassShape.Method> getters,
     SortedMap<String, String> fields) {
 
-  /** What the object is to the server. */
+  /** The role of the object within the server. */
   enum Kind {
     SERVER,
-    /** Its class has a name such as {@code ServerConfig}. Its getters often have no prefix. */
+    /**
+     * A configuration object, whose class has a name such as {@code ServerConfig}. Its getters
+     * often lack the prefix {@code get}.
+     */
     SETTINGS,
-    /** Any other object of the product's own classes. */
+    /** Any other object of the product's own classes that the server refers to. */
     PART
   }
 
-  /** The name for one of its members in the message; that of a part begins with the part's. */
+  /**
+   * Returns the message key for a member of this object. The key of a part's member begins with the
+   * part's name, as in {@code poolMaxSize}.
+   */
   String nameFor(String member) {
     var own = ProfileNames.property(member);
     return kind == Kind.PART

@@ -13,14 +13,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Finds the objects that a first message reads: the server, its settings and its parts. */
+/**
+ * Finds the objects from which a drafted profile reads its values: the server, its configuration
+ * objects, and its parts.
+ */
 final class ValueSources {
 
-  /** The simple name of a class that holds settings. */
+  /** Matches the name of a class that holds configuration, such as {@code ServerConfig}. */
   private static final Pattern HOLDS_SETTINGS =
       Pattern.compile(".*[.$][^.$]*(Config|Conf$|Setting|Options)[^.$]*");
 
-  /** A service that hands out the configuration of each part is two steps from the server. */
+  /**
+   * The number of references to follow from the server. A second step is needed if a service object
+   * hands out the configuration.
+   */
   private static final int MAX_DEPTH = 2;
 
   private final ClassShape server;
@@ -39,12 +45,15 @@ final class ValueSources {
     return search(false);
   }
 
-  /** Also the product's own objects that the server refers to. */
+  /**
+   * Returns the server, its configuration objects, and the other objects of the product that the
+   * server refers to directly.
+   */
   List<ValueSource> withParts() {
     return search(true);
   }
 
-  /** A getter or a field that leads to another object. */
+  /** A getter or a field that refers to another object. {@code step} is how a profile writes it. */
   private record Reference(String step, String name, String type) {}
 
   private List<ValueSource> search(boolean takesParts) {
@@ -74,7 +83,10 @@ final class ValueSources {
     return found;
   }
 
-  /** Getters come first, since they change less often between versions. */
+  /**
+   * Returns the references from an object to others. Getters come before fields and so win, because
+   * they change less often between versions.
+   */
   private static List<Reference> referencesIn(ValueSource source) {
     var references = new ArrayList<Reference>();
     for (var getter : source.getters()) {
@@ -94,7 +106,8 @@ final class ValueSources {
     var getters = new ArrayList<ClassShape.Method>();
     var fields = new TreeMap<String, String>();
     for (var declaring : classes.withSupers(shape.name())) {
-      // What a server inherits from a framework describes the framework.
+      // Skip members that are inherited from a framework, because they say nothing about the
+      // product.
       if (declaring.equals(shape)
           || product.has(declaring.name())
           || (kind == Kind.SETTINGS && !classes.isJdk(declaring.name()))) {

@@ -12,15 +12,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Guesses where a server tells its version. What its build has written into the jar comes first: a
- * getter or a constant may just as well give the version of a protocol or a dependency.
+ * Drafts the field {@code version} of a profile. It prefers the version that the build has written
+ * into the jar, because a getter or a constant may just as well give the version of a protocol or a
+ * dependency.
  */
 final class VersionDraft {
 
   private static final List<String> VERSIONS =
       List.of("getVersion", "version", "getProductVersion", "getServerVersion");
 
-  /** {@code Constants}, {@code Version}, {@code KafkaVersion}, {@code BuildInfo}. */
+  /**
+   * Matches the names of classes that usually hold a version, such as {@code Constants}, {@code
+   * KafkaVersion} and {@code BuildInfo}.
+   */
   private static final Pattern TELLS_VERSION =
       Pattern.compile(".*\\.(Constants|\\w*Version(Info)?|Build(Info)?)");
 
@@ -31,7 +35,7 @@ final class VersionDraft {
   private final ServerStart start;
   private final Product product;
 
-  /** The class whose version is the product's. */
+  /** The class that the user has named, whose jar has the product's version. */
   private final ClassShape own;
 
   VersionDraft(ClassFiles classes, ServerStart start) {
@@ -42,7 +46,7 @@ final class VersionDraft {
     this.own = start.named();
   }
 
-  /** Empty if nothing tells the version. */
+  /** Returns the drafted field, or empty if no source of the version was found. */
   Optional<DraftedField> field() {
     var build = new BuildVersion(own.name(), classes);
     var artifact = build.artifact();
@@ -78,7 +82,11 @@ final class VersionDraft {
             new DraftedField("", "version", json.formatted(String.join("\", \"", ways)), comment));
   }
 
-  /** Without a class, the manifest is that of the hooked class, which may be a framework's. */
+  /**
+   * Returns the expression that reads the product's manifest. It names the product's class if the
+   * start hook is in another class, because {@code manifest('...')} alone would read that other
+   * class's jar.
+   */
   private String manifest(String entry) {
     var hooked =
         start.isConstruction()
@@ -89,7 +97,10 @@ final class VersionDraft {
         : "manifest(class(" + own.name() + "), '" + entry + "')";
   }
 
-  /** A getter or a field of the server, unless a framework declares it. */
+  /**
+   * Returns an expression for a version getter or field of the server's class. Members that are
+   * inherited from a framework are ignored.
+   */
   private Optional<String> inServer() {
     var server = start.server();
     var declaring =
@@ -113,7 +124,10 @@ final class VersionDraft {
     return Stream.concat(getters, fields).findFirst();
   }
 
-  /** Such as {@code MOQUETTE_VERSION}. */
+  /**
+   * Returns an expression for each string constant of a class with a name such as {@code VERSION}
+   * or {@code MOQUETTE_VERSION}.
+   */
   private static List<String> constants(ClassShape shape) {
     return shape.fields().entrySet().stream()
         .filter(field -> field.getValue().equals("Ljava/lang/String;"))
@@ -125,8 +139,8 @@ final class VersionDraft {
   }
 
   /**
-   * Whether a way leads to another product: to a class that is neither above nor below the server's
-   * package, such as a library that was copied into the jar, or to a constant that is named after
+   * Returns whether an expression seems to give the version of other software. That is so if its
+   * class is in an unrelated package, as a copied library is, or if its constant is named after
    * something else.
    */
   private boolean isOfSomethingElse(String way) {
@@ -136,16 +150,19 @@ final class VersionDraft {
   }
 
   /**
-   * Whether a constant may be the version of a protocol or a dependency, such as {@code
-   * PG_COMPATIBLE_VERSION} in a server that is not Postgres. Words from the name of the server's
-   * class mean the server itself.
+   * Returns whether a constant may be the version of a protocol or a dependency, such as {@code
+   * PG_COMPATIBLE_VERSION}. A constant is the server's own if its prefix occurs in the name of the
+   * server's class.
    */
   private boolean isNamedOtherwise(String way) {
     var words = way.replaceFirst(".*\\.", "").replaceFirst("_?VERSION$", "").replace("_", "");
     return !way.endsWith(")") && !own.name().toUpperCase(Locale.ROOT).contains(words);
   }
 
-  /** Static members of classes that exist to tell the version, in packages near the server's. */
+  /**
+   * Returns expressions for the static version members of the product's classes with names such as
+   * {@code Version} or {@code BuildInfo}.
+   */
   private List<String> versionsInOtherClasses() {
     return classes.names().stream()
         .filter(name -> product.has(name) && TELLS_VERSION.matcher(name).matches())

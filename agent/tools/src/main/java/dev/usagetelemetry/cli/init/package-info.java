@@ -1,4 +1,4 @@
-/** The command {@code init}: drafts a first profile from the class files of a server. */
+/** The command {@code init}, which drafts a first profile from the class files of a server. */
 @NullMarked
 package dev.usagetelemetry.cli.init;
 

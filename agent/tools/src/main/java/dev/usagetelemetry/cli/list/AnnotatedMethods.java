@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Lists the methods with an annotation, each with the places at which its calls arrive. */
+/**
+ * Expands {@code methods with @ANNOTATION in PACKAGE} in a profile. It lists each annotated method
+ * together with its overrides, because a call may arrive at any of them.
+ */
 final class AnnotatedMethods {
 
   private static final Set<String> DEPRECATED = Set.of("Deprecated", "java.lang.Deprecated");
@@ -34,7 +37,9 @@ final class AnnotatedMethods {
   private final Consumer<String> notes;
 
   /**
-   * @param notes is told of each method that cannot be counted
+   * Creates the search.
+   *
+   * @param notes receives a line for each method whose calls cannot be counted correctly
    */
   AnnotatedMethods(ClassFiles classes, Scope scope, Hook.Point point, Consumer<String> notes) {
     this.classes = classes;
@@ -48,7 +53,10 @@ final class AnnotatedMethods {
     this.notes = notes;
   }
 
-  /** Overloads are one entry, so that a new one renames nothing. */
+  /**
+   * Returns one entry for each method name. Overloads share an entry, so that adding an overload
+   * does not change any token.
+   */
   List<Listed> list() {
     var byName = new LinkedHashMap<String, List<MethodCode>>();
     classes.names().stream()
@@ -74,7 +82,10 @@ final class AnnotatedMethods {
         && refused.obstacle() == Obstacle.FORWARDER;
   }
 
-  /** Compilers copy annotations to what they add, and mark it by a flag or by its name. */
+  /**
+   * Returns whether a method has one of the wanted annotations. Bridges and synthetic methods do
+   * not count, although compilers copy annotations to them.
+   */
   private boolean isAnnotated(MethodCode method) {
     if (method.is(Opcodes.ACC_BRIDGE)
         || (method.is(Opcodes.ACC_SYNTHETIC) && method.name().name().contains("$"))) {
@@ -88,13 +99,19 @@ final class AnnotatedMethods {
                     : includes(method.annotations(), wanted, new HashSet<>()));
   }
 
-  /** Kotlin and Scala have annotations of their own for that, but set the same flag as Java. */
+  /**
+   * Returns whether a method is deprecated. Kotlin and Scala have their own annotations for that,
+   * but they set the same flag in the class file as Java does.
+   */
   private static boolean isDeprecated(MethodCode method) {
     return method.is(Opcodes.ACC_DEPRECATED)
         || method.annotations().contains("java.lang.Deprecated");
   }
 
-  /** An annotation stands for those on it too, as {@code GetMapping} for {@code RequestMapping}. */
+  /**
+   * Returns whether the wanted annotation is among the present ones, or is a meta-annotation of
+   * one. For example, {@code GetMapping} includes {@code RequestMapping}.
+   */
   private boolean includes(Collection<String> present, String wanted, Set<String> seen) {
     for (var name : present) {
       if (isWrittenAs(name, wanted)
@@ -107,7 +124,10 @@ final class AnnotatedMethods {
     return false;
   }
 
-  /** As in a source file, the package and the classes around it may be left out. */
+  /**
+   * Returns whether the profile's text names this class. As in a source file, the package and the
+   * outer classes may be left out.
+   */
   private static boolean isWrittenAs(String className, String written) {
     return ("." + className).replace('$', '.').endsWith("." + written.replace('$', '.'));
   }
@@ -129,7 +149,10 @@ final class AnnotatedMethods {
         .filter(any -> !places.isEmpty());
   }
 
-  /** False if its count would be wrong. An override with the annotation has its own entry. */
+  /**
+   * Adds the hooks that count a method and its overrides, except overrides that have their own
+   * entry. Returns false if the calls of this method cannot be counted correctly.
+   */
   private boolean addPlaces(MethodCode method, List<MethodCode> overloads, Set<String> places) {
     var name = method.name();
     var found = overrides.of(method);
@@ -152,7 +175,7 @@ final class AnnotatedMethods {
     return isAnnotated(method) && scope.has(owner) && !classes.code(owner).orElseThrow().isLocal();
   }
 
-  /** False if calls arrive there that no hook can count. */
+  /** Adds the hook for one method. Returns false if that method cannot be hooked. */
   private boolean addPlace(MethodName method, Set<String> places) {
     var placement = placement(method);
     if (placement instanceof Placement.Refused refused) {

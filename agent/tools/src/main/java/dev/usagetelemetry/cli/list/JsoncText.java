@@ -5,7 +5,10 @@ import java.io.StringWriter;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a profile as JSON, for the jar that has to hold its lists. */
+/**
+ * Writes a parsed profile back as JSON text. A branded jar needs that for a profile whose lists
+ * were expanded.
+ */
 public final class JsoncText {
 
   private JsoncText() {}

@@ -19,13 +19,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces each request for a list in a profile by the list. The result is a profile that somebody
- * could have written by hand, so the agent, the documents and the schema need nothing else. What is
- * not a request stays as it is, also if it is wrong: the profile's reader says so.
+ * Expands the phrases {@code subtypes of ...} and {@code methods with ...} in a profile into
+ * explicit lists, taken from the server's classes.
+ *
+ * <p>The result is an ordinary profile, so the agent, the documents and the schema need not know
+ * about these phrases. Everything else in the profile is left as it is, even mistakes, which the
+ * profile reader reports later.
  */
 public final class ListMaker {
 
-  /** Each entry may be in each message, and has its row in the documents. */
+  /**
+   * Limits a list, because each entry can appear in every message and has a row in the documents.
+   */
   static final int MAX_ENTRIES = 1000;
 
   private static final String OTHER = "Other";
@@ -33,26 +38,34 @@ public final class ListMaker {
   private final Supplier<List<ClassFiles>> loader;
   private final Set<String> notes = new LinkedHashSet<>();
 
-  /** The methods of each counter that asks for a list, with their tokens. */
+  /**
+   * For each counter with {@code methods with ...}, the methods that were found, and their tokens.
+   */
   private final Map<String, Map<Listed, String>> methods = new HashMap<>();
 
   private final Set<String> countersByClass = new LinkedHashSet<>();
   private @Nullable List<ClassFiles> versions;
 
   /**
-   * @param loader reads the classes of each version of the server, if a list needs them. A list has
-   *     the entries of all. Without any version, requests stay
+   * Creates the expander.
+   *
+   * @param loader reads the classes of each version of the server, and is called only if the
+   * profile has a list. A list gets the entries of all versions. If there is no version, the
+   * phrases stay unexpanded.
    */
   public ListMaker(Supplier<List<ClassFiles>> loader) {
     this.loader = loader;
   }
 
-  /** What the lists lack, and why. */
+  /** Returns a note for each method or class that was left out of a list, with the reason. */
   public List<String> notes() {
     return notes.stream().map(ShownText::printable).toList();
   }
 
-  /** The profile with its lists; an equal one if it asks for none. */
+  /**
+   * Returns the profile with its lists expanded. A profile without lists is returned as an equal
+   * copy.
+   */
   public Jsonc withLists(Jsonc profile) throws ProfileException {
     var captured = withEach(profile, "capture", this::capture);
     return withEach(captured, "message", (key, entry) -> entry(entry));
@@ -148,7 +161,10 @@ public final class ListMaker {
     return tokens == null || member(tally, "of") != null ? tally : marked(tally, tokens);
   }
 
-  /** A sum of calls is deprecated if each of them is. */
+  /**
+   * Marks a field that counts the calls of listed methods as deprecated if all these methods are
+   * deprecated.
+   */
   private Jsonc count(Jsonc field) {
     var tokens = methods.get(text(field, "count"));
     return tokens != null
@@ -158,7 +174,10 @@ public final class ListMaker {
         : field;
   }
 
-  /** The author's own marks come first: one of the whole tally, or those of some tokens. */
+  /**
+   * Marks a tally's tokens as deprecated where their class or method is. The author's own {@code
+   * deprecated} entries win, whether they are for the whole tally or for single tokens.
+   */
   private static Jsonc marked(Jsonc tally, Map<Listed, String> tokens) {
     var marks = new LinkedHashMap<String, Jsonc>();
     var own = member(tally, "deprecated");
@@ -196,7 +215,10 @@ public final class ListMaker {
     return ListTokens.of(byName.values(), reserved);
   }
 
-  /** A method that overrides several listed ones counts for the first. */
+  /**
+   * Builds the JSON table from class names or hooks to tokens. A method that overrides several
+   * listed methods counts under the first one.
+   */
   private static Jsonc table(Jsonc request, Map<Listed, String> tokens) {
     var table = new LinkedHashMap<String, Jsonc>();
     tokens.forEach(
@@ -218,7 +240,10 @@ public final class ListMaker {
     return json instanceof Jsonc.Obj object ? object.members().get(key) : null;
   }
 
-  /** Empty unless there is such a string. */
+  /**
+   * Returns the string under this key, or an empty string if the key is missing or has another
+   * type.
+   */
   private static String text(Jsonc json, String key) {
     return member(json, key) instanceof Jsonc.Str string ? string.text() : "";
   }

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Gives each entry of a list a token that people recognize: {@code StartCmd}, {@code PdfMerge}. One
- * that is too long, or that two entries would share, ends in six digits made of the full name. So a
- * token never passes from one entry to another.
+ * Makes a readable token for each class or method of a generated list, such as {@code StartCmd} or
+ * {@code PdfMerge}. A token that would be too long or ambiguous ends in six digits of a hash of the
+ * full name, so that a token never moves to another entry in a later release.
  */
 final class ListTokens {
 
@@ -22,12 +22,12 @@ final class ListTokens {
   private ListTokens() {}
 
   /**
-   * The token of each entry, in their order.
+   * Returns the token of each entry, in the order of the entries.
    *
-   * @param reserved a token that has another meaning
+   * @param reserved a token that no entry may get, such as {@code Other}
    */
   static Map<Listed, String> of(Collection<Listed> entries, String reserved) {
-    // To the collector's columns, GetUrl and GetURL are the same.
+    // Ignore case, because the collector's column names do: GetUrl and GetURL would collide.
     var wanted = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
     wanted.put(reserved, 1);
     entries.forEach(entry -> wanted.merge(camelCase(entry.words()), 1, Integer::sum));

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A class or a method that gets a token.
+ * A class or a method in a generated list, before it gets its token.
  *
- * @param name tells it from all others
- * @param words what its token is made of
- * @param keys what the profile has for it: the class's name, or the places of hooks
+ * @param name the full name, which is unique
+ * @param words the words from which the token is made
+ * @param keys what the profile lists for this entry: the class's name, or the hooks of the method
  */
 record Listed(String name, String words, List<String> keys, boolean isDeprecated) {
 
-  /** The same entry in two versions. */
+  /** Merges this entry with the same entry from another version of the server. */
   Listed with(Listed other) {
     var all = Stream.concat(keys.stream(), other.keys.stream()).distinct().toList();
     return new Listed(name, words, all, isDeprecated || other.isDeprecated);

@@ -15,14 +15,18 @@ import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the other methods that can run when somebody calls one. */
+/**
+ * Finds the overrides of a method, so that a counter can hook every method at which a call may
+ * arrive.
+ */
 final class Overrides {
 
   /**
-   * What there is to count besides a method itself.
+   * The overrides that have to be counted along with a method.
    *
-   * @param methods each call of the method reaches just one of these, or the method itself
-   * @param doubt why that is not certain; null if it is
+   * @param methods the overrides. Each call reaches exactly one of them, or the method itself.
+   * @param doubt the reason why some calls would be missed or counted twice, or null if the count
+   * is exact
    */
   record Found(List<MethodCode> methods, @Nullable String doubt) {}
 
@@ -58,7 +62,10 @@ final class Overrides {
     return new Found(found, null);
   }
 
-  /** An override with narrower parameters is behind a bridge. */
+  /**
+   * Returns the override that the author wrote in this class. If it has narrower parameter types,
+   * it is found through the compiler's bridge method.
+   */
   private static Optional<MethodCode> writtenFor(MethodName overridden, ClassCode code) {
     var same = withParametersOf(overridden, code).toList();
     return Stream.concat(
@@ -78,7 +85,10 @@ final class Overrides {
         .filter(each -> each.name().parameters().equals(wanted.parameters()));
   }
 
-  /** Its calls of the same method of another class, also those that a compiler has moved. */
+  /**
+   * Returns the calls with which an override delegates to the same method of another class. This
+   * includes calls that a compiler has moved into synthetic methods.
+   */
   private Stream<MethodName> callsAgain(
       MethodName overridden, MethodCode override, ClassCode code) {
     var moved =
@@ -96,7 +106,11 @@ final class Overrides {
     return Stream.concat(direct, throughGroovy);
   }
 
-  /** Traits and coroutines have static twins, whose names have a dollar sign. */
+  /**
+   * Returns whether a call goes to the overridden method or to a static helper that a compiler has
+   * generated for it. Scala traits and Kotlin coroutines have such helpers, with a dollar sign in
+   * their names.
+   */
   private boolean isCallOf(MethodName overridden, MethodName override, MethodName call) {
     var owner = call.className().replaceFirst("\\$(DefaultImpls|Trait\\$Helper)$", "");
     var isSame =
@@ -107,7 +121,10 @@ final class Overrides {
     return (isSame || isTwin) && classes.isA(owner, overridden.className());
   }
 
-  /** Calls on objects of that other class are no calls of this method. */
+  /**
+   * Returns whether a subtype implements the method by inheriting it from an unrelated superclass.
+   * A hook in that superclass would also count calls on objects that are not of the method's type.
+   */
   private boolean isInheritedFromElsewhere(MethodName method, String subtype) {
     var isBridgedAway =
         classes.code(subtype).stream()

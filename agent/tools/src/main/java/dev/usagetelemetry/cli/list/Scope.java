@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What follows the words of a list: {@code a.Command in com.example, org.example.Server}.
+ * The rest of a phrase such as {@code subtypes of a.Command in com.example, org.example.Server}.
  *
- * @param subject the supertype, or annotations
- * @param within packages, with those below them, and classes; empty for all
+ * @param subject the supertype or the annotations, before {@code in}
+ * @param within the packages (with their subpackages) and classes after {@code in}, or empty to
+ * search everywhere
  */
 record Scope(String subject, List<String> within) {
 

@@ -7,7 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Lists the classes that an object of some type can have, as far as an author has named them. */
+/**
+ * Expands {@code subtypes of TYPE} in a profile into the concrete, named classes of that type.
+ * Anonymous, local and synthetic classes are left out.
+ */
 final class Subtypes {
 
   private Subtypes() {}

@@ -1,4 +1,7 @@
-/** Makes the closed lists of classes and methods that a profile asks a build for. */
+/**
+ * Expands the phrases {@code subtypes of ...} and {@code methods with ...} in a profile into fixed
+ * lists, taken from the server's class files.
+ */
 @NullMarked
 package dev.usagetelemetry.cli.list;
 

@@ -24,30 +24,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists what a profile can read next from a class or an expression: its fields, and its methods
- * that only read. Replaces {@code javap}, which took most of the time of writing a profile.
+ * The fields and side-effect-free methods of one class, as the command {@code members} lists them
+ * for a profile's author.
  *
- * @param from the class that declares them
- * @param steps each next step as a profile writes it, with its type
+ * @param from the class that declares the members
+ * @param steps each member as a profile writes it, such as {@code .getPort()}, with its type
  */
 public record NextSteps(String from, Map<String, String> steps) {
 
-  /** A profile calls no methods with more arguments. */
+  /** Methods with more arguments are not listed, because they are hardly ever getters. */
   private static final int MAX_ARGUMENTS = 2;
 
-  /** Constants come last: a class may have a hundred, and a profile reads one of them at most. */
+  /**
+   * Sorts constants last, because a class may have a hundred of them and a profile rarely needs
+   * one.
+   */
   private static final Comparator<String> ORDER =
       Comparator.<String, Boolean>comparing(step -> step.matches(".*\\.[A-Z0-9_]+"))
           .thenComparing(Comparator.naturalOrder());
 
-  /** Copies the steps. */
   public NextSteps {
     var sorted = new TreeMap<String, String>(ORDER);
     sorted.putAll(steps);
     steps = sorted;
   }
 
-  /** From a class, by its full name. */
+  /** Returns the members that a profile can read from the class with this full name. */
   public static List<NextSteps> fromClass(String name, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);
     if (classes.find(name).isEmpty()) {
@@ -57,9 +59,10 @@ public record NextSteps(String from, Map<String, String> steps) {
   }
 
   /**
-   * For the types that an expression of a profile leads to.
+   * Returns the members that a profile can read from the result of an expression.
    *
-   * @throws Command.Failed if it leads nowhere, or the class files do not tell where
+   * @throws Command.Failed if the expression does not resolve, or the class files do not give its
+   * type
    */
   public static List<NextSteps> from(Profile profile, String expression, List<Path> places)
       throws IOException, ProfileException {
@@ -79,7 +82,10 @@ public record NextSteps(String from, Map<String, String> steps) {
     return all;
   }
 
-  /** For a container, lists the members of its elements. */
+  /**
+   * Returns the readable members of a type, grouped by the class that declares them. For a
+   * container, it returns the members of the element type.
+   */
   private static List<NextSteps> of(JavaType type, ClassFiles classes) {
     var members = new DeclaredMembers(classes);
     var element = members.element(type);
@@ -128,12 +134,15 @@ public record NextSteps(String from, Map<String, String> steps) {
     return steps;
   }
 
-  /** A static member belongs to the class, not to the object that was reached. */
+  /**
+   * Returns what a profile writes before a member's name: {@code static(CLASS).} for a static
+   * member, and otherwise a dot.
+   */
   private static String from(ClassShape shape, boolean isStatic) {
     return isStatic ? "static(" + shape.name() + ")." : ".";
   }
 
-  /** Constructors, lambdas and accessors of private members. */
+  /** Returns whether this is a constructor or a synthetic method, such as a lambda's body. */
   private static boolean isOfTheCompiler(String method) {
     return method.startsWith("<") || method.contains("$");
   }

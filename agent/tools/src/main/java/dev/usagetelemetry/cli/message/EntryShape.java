@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tells a ledger entry from a forged line that begins and ends like one. In an entry, each part has
- * the type that the agent writes, and no text can control a terminal.
+ * Validates the JSON of a ledger entry, because somebody may have forged the line. Each member must
+ * have the type that the agent writes, and no string may have characters that control a terminal.
  */
 final class EntryShape {
 
@@ -46,7 +46,10 @@ final class EntryShape {
     return list.isArray() && list.valueStream().allMatch(JsonNode::isString);
   }
 
-  /** A message has objects and values, and no lists. */
+  /**
+   * Returns whether a message has only objects and scalars. The agent never sends an array or a
+   * null.
+   */
   private static boolean hasValues(JsonNode part) {
     return part.isObject()
         ? part.valueStream().allMatch(EntryShape::hasValues)

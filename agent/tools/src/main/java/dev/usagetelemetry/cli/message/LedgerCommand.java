@@ -16,20 +16,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Verifies, shows or sends the messages in a ledger. */
+/**
+ * The command {@code ledger}, which verifies, shows or sends the messages that the agent has
+ * recorded in a ledger file.
+ */
 @picocli.CommandLine.Command(
     name = "ledger",
     description = "Verifies, shows or sends the messages in a ledger.")
 public final class LedgerCommand extends Command {
 
-  /** The action. */
   enum Action {
     VERIFY,
     SHOW,
     VIEW,
     SEND;
 
-    /** As it is written on the command line. */
+    /** Returns the name that users type after {@code ledger}. */
     @Override
     public String toString() {
       return word(this);

@@ -13,14 +13,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One message of a ledger, combined from its two lines: one written before sending, and one with
- * the outcome. An outcome is final: the agent never writes a second one.
+ * One message in a ledger, combined from its two lines. The agent writes one line before sending,
+ * and one line with the outcome. It never writes a second outcome.
  *
- * @param outcome empty if the JVM ended first
- * @param fields name of the message's set of fields; empty in older ledgers
- * @param optOuts names of the opt-out variables that applied where it was made; empty in older
- *     ledgers
- * @param contradiction how its lines contradict each other; empty if they agree
+ * @param outcome empty if the JVM ended before the outcome was known
+ * @param fields the name of the message's set of fields, or empty in older ledgers
+ * @param optOuts the opt-out variables of the product that made the message, or empty in older
+ * ledgers
+ * @param contradiction how the message's lines contradict each other, or empty if they agree
  */
 record LedgerMessage(
     String time,
@@ -36,9 +36,9 @@ record LedgerMessage(
       Set.of(CycleOutcome.Kind.FAILED, CycleOutcome.Kind.NO_ENDPOINT, CycleOutcome.Kind.STOPPED);
 
   /**
-   * All messages of a ledger, in order. Skips lines that were cut short.
+   * Returns all messages of a ledger in order. Lines that a power loss has truncated are skipped.
    *
-   * @throws Command.Failed when a line is not a ledger entry
+   * @throws Command.Failed if a line is not a ledger entry
    */
   static List<LedgerMessage> in(List<LedgerLine> lines) {
     Map<String, LedgerMessage> messages = new LinkedHashMap<>();
@@ -80,7 +80,10 @@ record LedgerMessage(
         "");
   }
 
-  /** The first line has the message and no outcome, the second an outcome and no message. */
+  /**
+   * Merges a later line with the same id into this message. That line must have only the outcome,
+   * and anything else is recorded as a contradiction.
+   */
   private LedgerMessage merge(LedgerMessage second) {
     var says =
         !outcome.isEmpty()
@@ -102,7 +105,9 @@ record LedgerMessage(
   }
 
   /**
-   * Whether it failed to go out, and was not stopped by an opt-out, a missing opt-in or a policy.
+   * Returns whether {@code ledger send} may send this message. That is so if it failed, was
+   * interrupted or had no endpoint, but not if an opt-out, a missing opt-in or a policy held it
+   * back.
    */
   boolean mayBeSent() {
     return outcome.isEmpty()

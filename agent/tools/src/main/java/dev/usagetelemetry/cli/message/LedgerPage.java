@@ -14,21 +14,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ledger as one HTML file that makes no requests. It shows what this machine has sent each day,
- * what changed between messages, and what the fields mean.
+ * Renders a ledger as one self-contained HTML page. The page shows each day's messages, what has
+ * changed between them, and what the fields mean.
  *
- * @param problem what is wrong with the chain of lines; empty if nothing is
- * @param dictionaries only of built-in profiles: a custom profile may be anywhere
+ * @param problem why the ledger's hash chain is broken, or empty if it is intact
+ * @param dictionaries the field descriptions of the built-in profiles. Other profiles are not
+ * available here.
  */
 record LedgerPage(String problem, List<Day> days, List<Dictionary> dictionaries) {
 
-  /** Changes with each message, so the page does not mention it. */
+  /** The page does not list a change of this field, because it changes with every message. */
   private static final String UPTIME = "uptime";
 
   private static final String ABSENT = "absent";
   private static final int DATE = "2026-11-25".length();
 
-  /** The messages of a day. */
   record Day(String date, List<Message> messages) {
     long sent() {
       return messages.stream().filter(each -> each.kept().outcome().equals("sent")).count();
@@ -39,7 +39,7 @@ record LedgerPage(String problem, List<Day> days, List<Dictionary> dictionaries)
     }
   }
 
-  /** A message, and what is different in it from the one before of the same server. */
+  /** A message, and how it differs from the previous message of the same server. */
   record Message(LedgerMessage kept, boolean isFirst, List<Change> changes) {
     String time() {
       return kept.time().substring(DATE).replaceAll("[TZ]", "");
@@ -50,14 +50,14 @@ record LedgerPage(String problem, List<Day> days, List<Dictionary> dictionaries)
     }
   }
 
-  /** A field with another value than before. */
+  /** A field whose value differs from that in the previous message. */
   record Change(String field, String was, String is) {}
 
-  /** Writes the page. */
+  /** Returns the HTML of the page. */
   static String of(List<LedgerMessage> messages, String problem) {
     var days = new TreeMap<String, List<Message>>();
     var products = new TreeSet<String>();
-    // By server: several may share a ledger.
+    // The previous message of each server, because several servers may share a ledger.
     var previous = new HashMap<String, Map<String, String>>();
     for (var kept : messages) {
       var fields = MessageSink.fields(kept.message());

@@ -27,8 +27,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Posts the messages of a ledger from a machine that can reach the endpoint. A file beside the
- * ledger makes sure that each is sent once. This machine's settings and policy apply.
+ * Sends the unsent messages of a ledger, for {@code ledger send}. A file next to the ledger records
+ * the sent ids, so that no message is sent twice. The opt-outs and the policy of the machine that
+ * runs the command apply.
  */
 final class LedgerSending {
 
@@ -40,14 +41,16 @@ final class LedgerSending {
   private int sent;
   private int failed;
 
-  /** Why no further message is tried now; null while the endpoint takes them. */
+  /**
+   * The failure that has made us stop sending for now, or null while the endpoint accepts messages.
+   */
   private Outcome.@Nullable Failed pause;
 
   /**
-   * Sends nothing yet.
+   * Prepares the sending.
    *
-   * @param process the settings of this machine
-   * @param err for progress and for failures
+   * @param process the environment variables and system properties of this machine
+   * @param err receives a line for each failure
    */
   LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err)
       throws IOException {
@@ -65,8 +68,8 @@ final class LedgerSending {
   }
 
   /**
-   * Sends each message that may be sent and has not been yet. Stops when the endpoint asks for a
-   * pause or cannot be reached, since all others would fail too.
+   * Sends each message that may be sent and has not been sent before. It stops if the endpoint is
+   * unreachable or asks for a pause, because the remaining messages would fail too.
    */
   void send(List<LedgerMessage> messages) throws IOException {
     var left = 0;
@@ -99,7 +102,7 @@ final class LedgerSending {
   }
 
   private void send(LedgerMessage kept) throws IOException {
-    // If this machine requires an opt-in, it may name the message's set of fields.
+    // Pass the message's field set, because an opt-in on this machine may cover only a named set.
     var consent = consentState.decideForRecorded(kept.profile(), kept.optOuts(), kept::fields);
     if (!(consent instanceof Consent.Granted granted)) {
       throw new Command.Failed("not sent, " + consent.because() + " on this machine");
@@ -132,7 +135,9 @@ final class LedgerSending {
     err.println(kept.id() + ": " + why);
   }
 
-  /** Removes the sections that a policy does not let out. */
+  /**
+   * Returns the message without the sections that this machine's policy or opt-in does not cover.
+   */
   private static JsonNode permittedSections(JsonNode message, Consent.Granted granted) {
     var leaving = JsonNodeFactory.instance.objectNode();
     for (var part : message.properties()) {
@@ -151,7 +156,10 @@ final class LedgerSending {
     return failed;
   }
 
-  /** Whether each message was tried. */
+  /**
+   * Returns whether every message was tried, which is not the case after the endpoint has asked for
+   * a pause.
+   */
   boolean isComplete() {
     return pause == null;
   }

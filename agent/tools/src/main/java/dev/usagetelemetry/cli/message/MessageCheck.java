@@ -9,10 +9,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells a telemetry message from anything else.
+ * Validates that a request body or a ledger entry is a telemetry message.
  *
- * <p>A message is an object of values and of objects of values. A value is a number, a boolean or a
- * string of one of the four shapes that the agent sends.
+ * <p>A message is a JSON object of values and of sections, which are objects of values. A value is
+ * a number, a boolean, or a string that is a version, a token, a UUID or a time span.
  */
 final class MessageCheck {
 
@@ -22,9 +22,9 @@ final class MessageCheck {
   private MessageCheck() {}
 
   /**
-   * Parses a message, and shortens its versions as the agent does.
+   * Parses and validates a message, and removes free text from its versions as the agent does.
    *
-   * @throws NotAMessage if the bytes are not a message; says why, but repeats no value
+   * @throws NotAMessage if the bytes are not a message. The reason quotes no value.
    */
   static JsonNode read(byte[] body) throws NotAMessage {
     if (!(parse(body) instanceof ObjectNode message)) {
@@ -46,7 +46,10 @@ final class MessageCheck {
     return message;
   }
 
-  /** Early agents sent versions whole, such as {@code 2.4.1-custom}. */
+  /**
+   * Removes unknown suffixes from versions, because early agents sent versions such as {@code
+   * 2.4.1-custom}.
+   */
   private static void shortenVersions(ObjectNode object) {
     for (var field : object.properties()) {
       if (field.getValue().isString()
@@ -62,7 +65,7 @@ final class MessageCheck {
       return STRICT.readTree(body);
     } catch (JacksonException malformed) {
       var where = malformed.getLocation();
-      // Not the parser's own words, which quote the text.
+      // Do not use the parser's message, because it quotes the sender's text.
       throw new NotAMessage(
           where == null
               ? "not JSON"
@@ -100,7 +103,10 @@ final class MessageCheck {
     }
   }
 
-  /** Why something is not a message, in one line for its sender. */
+  /**
+   * Thrown for a body that is not a telemetry message. Its text is one line that can be shown to
+   * the sender.
+   */
   static final class NotAMessage extends Exception {
 
     private static final long serialVersionUID = 1L;

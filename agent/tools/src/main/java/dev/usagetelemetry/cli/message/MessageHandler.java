@@ -14,16 +14,15 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Receives one message with each POST. It reads nothing about the sender but its Origin header, and
- * keeps nothing.
+ * Handles the HTTP requests of the command {@code receive}. It stores nothing about the sender.
  *
- * <p>Answers 204 for a message, 400 with the reason for anything else, 403 for a browser that posts
- * from another site's page, 405 for other methods, 413 for a body over 64 KiB, and 500 if the
- * message could not be written.
+ * <p>It answers 204 to a message, 400 with the reason to any other body, 403 to a browser that
+ * posts from another site's page, 405 to other methods than POST, 413 to a body of more than 64
+ * KiB, and 500 if the message could not be written.
  */
 final class MessageHandler implements HttpHandler {
 
-  /** In bytes; a typical message has about one thousand. */
+  /** The largest accepted body. A typical message has about 1,000 bytes. */
   static final int LONGEST = 64 * 1024;
 
   private final MessageSink sink;
@@ -46,7 +45,10 @@ final class MessageHandler implements HttpHandler {
     }
   }
 
-  /** An agent sends no Origin header. A browser does, with the site of the page that posts. */
+  /**
+   * Returns whether a web page of another site has made this request. Browsers send the header
+   * {@code Origin} with a POST, and agents do not.
+   */
   private static boolean isFromAnotherSite(HttpExchange exchange) {
     var port = exchange.getLocalAddress().getPort();
     var own = List.of("http://127.0.0.1:" + port, "http://localhost:" + port);
@@ -73,7 +75,7 @@ final class MessageHandler implements HttpHandler {
     if (bytes.length > 0) {
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
     }
-    // The JDK's server takes -1 for no body.
+    // The JDK's HTTP server takes the length -1 to mean "no body".
     exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
     exchange.getResponseBody().write(bytes);
   }

@@ -11,15 +11,17 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Listens for messages, on the loopback address only. It is for trying things out: a receiver that
- * a network can reach is a service that somebody has to maintain.
+ * The HTTP server of the command {@code receive}. It listens on the loopback address only, because
+ * it is meant for trials and is not hardened for a network.
  */
 final class MessageReceiver implements AutoCloseable {
 
-  /** Senders at a time. Each has its own thread, so a slow one holds up nobody. */
+  /**
+   * The most requests that are handled at once. Each has its own thread, so a slow sender does not
+   * block the others.
+   */
   private static final int MAX_WORKERS = 256;
 
-  /** Seconds until the JDK's server drops a sender whose request does not end. */
   private static final String REQUEST_TIMEOUT_SECONDS = "20";
 
   private final HttpServer server;
@@ -31,13 +33,13 @@ final class MessageReceiver implements AutoCloseable {
   }
 
   /**
-   * Starts to listen.
+   * Starts the server.
    *
-   * @param port 0 for any free one
+   * @param port 0 for any free port
    * @throws IOException if the port is taken
    */
   static MessageReceiver start(int port, MessageSink sink) throws IOException {
-    // Only the first server of a JVM reads this, and the command line starts no other.
+    // The JDK reads this property only for the first HTTP server of a JVM, which this one is.
     System.setProperty("sun.net.httpserver.maxReqTime", REQUEST_TIMEOUT_SECONDS);
     var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     var server = HttpServer.create(new InetSocketAddress(loopback, port), 0);
@@ -49,7 +51,7 @@ final class MessageReceiver implements AutoCloseable {
     return new MessageReceiver(server, workers);
   }
 
-  /** The value for an agent's {@code endpoint}. */
+  /** Returns the URL to give an agent as its {@code endpoint}. */
   URI address() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
   }

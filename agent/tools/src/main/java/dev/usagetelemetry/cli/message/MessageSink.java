@@ -14,17 +14,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Prints messages, indented, and appends them to a file, one per line. */
+/**
+ * Prints each received message with indentation, and optionally appends it to a file as one line of
+ * JSON.
+ */
 public final class MessageSink {
 
   private final PrintWriter out;
   private final @Nullable Path file;
 
   /**
-   * Does not keep the file open: it may be moved away or emptied between two messages.
+   * Creates the sink. It opens the file anew for each message, so the file can be moved or emptied
+   * at any time.
    *
-   * @param file null for the console only
-   * @throws IOException if the file cannot be written, better now than at the first message
+   * @param file the file to append to, or null to print only
+   * @throws IOException if the file cannot be written, so that the user learns of it before the
+   * first message
    */
   MessageSink(PrintWriter out, @Nullable Path file) throws IOException {
     this.out = out;
@@ -33,9 +38,9 @@ public final class MessageSink {
   }
 
   /**
-   * Writes one message. Thread-safe.
+   * Appends a message to the file, and then prints it.
    *
-   * @throws IOException if it could not be appended to the file; then it is not printed either
+   * @throws IOException if the file cannot be written. The message is then not printed either.
    */
   synchronized void accept(JsonNode message) throws IOException {
     append(message + "\n");
@@ -49,12 +54,12 @@ public final class MessageSink {
     }
   }
 
-  /** A message as the agent's log shows it. */
+  /** Returns a message indented in the same way as in the agent's log. */
   public static String indented(JsonNode message) {
     return MessageJson.indented(message.toString());
   }
 
-  /** The value of each field, by its key with its section. */
+  /** Flattens a message into the value of each field, by a key such as {@code cluster.nodeId}. */
   public static Map<String, String> fields(JsonNode message) {
     var fields = new LinkedHashMap<String, String>();
     for (var part : message.properties()) {

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Fetches the notices for a person who asks, whether anybody has opted out or not. */
+/**
+ * The command {@code notices}, which asks the endpoint for advisories and the end of support of a
+ * version. It ignores opt-outs, because the user has asked explicitly and no message is sent.
+ */
 @picocli.CommandLine.Command(
     name = "notices",
     description = {
@@ -93,7 +96,10 @@ public final class NoticesCommand extends Command {
     }
   }
 
-  /** An organization's policy decides whom its machines may contact, also here. */
+  /**
+   * Fetches the product's notices. The organization's policy applies here too: it may name another
+   * endpoint, or forbid the request.
+   */
   private Notices fetch(String id, Settings settings) {
     var policy = settings.policy();
     var ofPolicy = policy.flatMap(Policy::endpoint);

@@ -7,7 +7,10 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Receives messages until the process is ended. */
+/**
+ * The command {@code receive}, which prints the messages that it receives until the process is
+ * stopped.
+ */
 @picocli.CommandLine.Command(
     name = "receive",
     description = "Receives messages from this machine and prints them, for testing.")

@@ -15,13 +15,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The file beside a ledger with the ids of the sent messages, one per line. If it holds anything
- * else, it is somebody else's file or is damaged. Then nothing is written to it and nothing is
- * sent, since nobody knows what was sent before.
+ * The file {@code LEDGER.sent}, which lists the ids of the messages that {@code ledger send} has
+ * sent, one in each line. If the file has any other content, the command neither changes it nor
+ * sends anything, because it cannot know what was sent before.
  */
 final class SentMessages {
 
-  /** In bytes: a million messages. */
+  /** The largest file that is read, which is enough for a million ids. */
   private static final int LONGEST = 64 * 1024 * 1024;
 
   private final Path file;
@@ -31,15 +31,15 @@ final class SentMessages {
   private SentMessages(Path file, String text) {
     this.file = file;
     this.ids = new HashSet<>(text.lines().toList());
-    // An editor may have removed the last line break.
+    // An editor may have removed the final line break, which the next id needs.
     this.missingNewline = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
   }
 
   /**
-   * Reads the file if it exists.
+   * Reads the sent ids of a ledger. A missing file means that nothing was sent yet.
    *
-   * @param ledger its newest file
-   * @throws Command.Failed when it holds anything but message ids
+   * @param ledger the ledger's newest file
+   * @throws Command.Failed if the file has anything but message ids
    */
   static SentMessages of(Path ledger) {
     var file = ledger.resolveSibling(ledger.getFileName() + ".sent");
@@ -59,7 +59,10 @@ final class SentMessages {
     return ids.contains(id);
   }
 
-  /** Call this before sending: a message whose id cannot be written would be sent twice. */
+  /**
+   * Fails if the file cannot be written. Call this before sending, because a message whose id
+   * cannot be recorded would be sent again.
+   */
   void requireWritable() throws IOException {
     Files.writeString(file, "", CREATE, APPEND);
   }

@@ -7,8 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This machine's settings with the endpoint of the command line. A vendor's jar may hold a key,
- * which is sent only to the vendor's endpoint.
+ * Wraps this process's variables and properties so that the endpoint is the one from the option
+ * {@code --endpoint}. Because that endpoint then comes from the operator, the credentials in a
+ * vendor's jar are not sent to it.
  */
 final class WithEndpoint implements ProcessValues {
 

@@ -1,4 +1,7 @@
-/** Receives messages, and reads those that a ledger keeps. */
+/**
+ * The commands that handle finished messages and their answers: {@code receive}, {@code ledger} and
+ * {@code notices}.
+ */
 @NullMarked
 package dev.usagetelemetry.cli.message;
 

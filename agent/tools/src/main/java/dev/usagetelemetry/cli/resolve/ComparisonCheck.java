@@ -8,23 +8,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The comparisons of a profile, and whether each can hold. Versions rename constants, so only a
- * comparison that holds in no version is a mistake.
+ * Collects the comparisons of a profile, and finds those that can never be true. A server's
+ * versions may rename an enum constant, so a comparison is a mistake only if it can be true in none
+ * of the versions.
  */
 public final class ComparisonCheck {
-  /** Why a comparison never holds, by its text; empty if it may. */
+  /**
+   * For the text of each comparison, the reason why it can never be true, or empty if it can be
+   * true.
+   */
   private final Map<String, Optional<String>> whyNever = new LinkedHashMap<>();
 
   /**
-   * Adds a comparison.
+   * Records a comparison.
    *
-   * @param why it never holds; null if it may
+   * @param why the reason why the comparison can never be true, or null if it can be true
    */
   void add(String text, @Nullable String why) {
     merge(text, Optional.ofNullable(why));
   }
 
-  /** Adds the comparisons of another version. */
+  /** Adds the comparisons that were recorded for another version of the server. */
   public void addAll(ComparisonCheck others) {
     others.whyNever.forEach(this::merge);
   }
@@ -33,7 +37,7 @@ public final class ComparisonCheck {
     whyNever.merge(text, why, (one, other) -> one.isEmpty() ? one : other);
   }
 
-  /** What is wrong with each comparison that never holds. */
+  /** Returns an error text for each comparison that can be true in no version. */
   public List<String> mistakes() {
     var mistakes = new ArrayList<String>();
     whyNever.forEach(

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A problem in a profile, or a possible one.
+ * An error or a note that the command {@code check} reports about a profile.
  *
- * @param where in the profile, such as {@code message.cluster.nodeId}
- * @param what in one line
- * @param version of a difference: the version that lacks something
+ * @param where the place in the profile, such as {@code message.cluster.nodeId}
+ * @param what a description in one line
+ * @param version for {@link Severity#DIFFERS}, the server version that lacks something
  */
 public record Finding(
     Severity severity,
@@ -16,17 +16,18 @@ public record Finding(
     String what,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String version) {
 
-  /** How serious it is. */
   public enum Severity {
-    /** It cannot work. */
+    /** This part of the profile cannot work. */
     ERROR,
-    /** It works in some of the versions and not in others. */
+    /** This part of the profile works with some of the server's versions, and not with others. */
     DIFFERS,
-    /** It may be intended, such as an alternative for another version, or it may be a typo. */
+    /**
+     * This part of the profile may be a typo, but it may also be intended for another version. A
+     * note does not fail the check.
+     */
     NOTE
   }
 
-  /** A mistake, or something that may be intended. */
   public static Finding of(boolean isMistake, String where, String what) {
     return isMistake ? error(where, what) : note(where, what);
   }
@@ -35,7 +36,6 @@ public record Finding(
     return new Finding(Severity.ERROR, where, what, null);
   }
 
-  /** For something that may be intended. */
   public static Finding note(String where, String what) {
     return new Finding(Severity.NOTE, where, what, null);
   }

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the methods of one version that hooks match, and the types of the values that they take.
+ * Finds the methods that a profile's hooks match in one version of the server, and the types of the
+ * objects that the hooks capture there.
  */
 public final class HookedMethods {
 
@@ -41,7 +42,10 @@ public final class HookedMethods {
     this.members = members;
   }
 
-  /** The types of the values that a hook takes, for each method that it matches; may be empty. */
+  /**
+   * Returns the types of the value that a hook captures, over all methods that it matches. The set
+   * is empty if the hook can never capture anything in this version.
+   */
   public Set<JavaType> capturedTypes(Hook hook) {
     var taken = hook.countsUses() ? hook.valueToCapture().withoutClass() : hook.valueToCapture();
     return matchingMethods(hook)
@@ -59,9 +63,10 @@ public final class HookedMethods {
   }
 
   /**
-   * Why the value that a hook takes can never have a text.
+   * Explains why the value that a counting hook captures can never equal a text from the profile.
    *
-   * @return an empty text if it can; nothing if this version does not have the hook
+   * @return one element, which is the reason or an empty string if the value can equal the text; no
+   * element if this version does not have the hooked method
    */
   public Stream<String> whyNeverTaken(Hook hook, String text) {
     var types = capturedTypes(hook);
@@ -100,19 +105,27 @@ public final class HookedMethods {
             name -> name.equals(text) || name.endsWith("." + text) || name.endsWith("$" + text));
   }
 
-  /** Whether the agent has the text of such a value without calling the server's code. */
+  /**
+   * Returns whether the agent can turn a value of this type into text without calling the server's
+   * {@code toString}, as for strings, numbers and enums.
+   */
   public boolean isOwnText(JavaType type) {
     return ValueTypes.isText(type)
         || ValueTypes.isNumber(type)
         || !new ListedValues(classes).of(type).isEmpty();
   }
 
-  /** Where the weaver puts a hook. */
+  /**
+   * Returns the methods into which the agent would insert this hook, or why it refuses the hook.
+   */
   public Placement placementOf(Hook hook) {
     return source(hook).map(source -> source.placementOf(hook)).orElse(NOWHERE);
   }
 
-  /** Where a hook would fire exactly once for each call. */
+  /**
+   * Returns the methods into which this hook would have to be inserted to fire exactly once for
+   * each call in the source code.
+   */
   public Placement onceForEachCall(Hook hook) {
     return source(hook).map(source -> source.onceForEachCall(hook)).orElse(NOWHERE);
   }
@@ -121,7 +134,10 @@ public final class HookedMethods {
     return classes.code(hook.className()).map(SourceMethods::new);
   }
 
-  /** The methods that get a hook, whatever it takes there. */
+  /**
+   * Returns the methods into which the hook is inserted, even if the value that it should capture
+   * does not exist there.
+   */
   Stream<Method> matchingMethods(Hook hook) {
     var descriptors =
         placementOf(hook) instanceof Placement.At at
@@ -132,7 +148,10 @@ public final class HookedMethods {
         .filter(method -> fits(hook, method) && descriptors.contains(method.descriptor()));
   }
 
-  /** The classes that say "started", as far as this version has them. */
+  /**
+   * Returns the classes of the hooks that signal the server's start, as far as this version has
+   * them.
+   */
   ResolvedType started(Profile profile) {
     ResolvedType all = new Missing.NoStart();
     for (var hook : profile.hooks()) {
@@ -143,7 +162,7 @@ public final class HookedMethods {
     return all;
   }
 
-  /** The types that a capture of a profile holds in this version. */
+  /** Returns the types of the objects that the capture with this name holds in this version. */
   ResolvedType captured(Profile profile, String slot) {
     ResolvedType all = new Missing.NoCapture(slot);
     for (var hook : profile.hooks()) {
@@ -168,7 +187,7 @@ public final class HookedMethods {
     return all;
   }
 
-  /** Whether a method has what the condition of a hook tests. */
+  /** Returns whether the hook's {@code if} condition can be true in this method. */
   private boolean mayHold(Hook hook, Method method) {
     var condition = hook.condition();
     if (condition == null) {
@@ -179,7 +198,10 @@ public final class HookedMethods {
         : !typesAt(hook, condition.tested(), method).isEmpty() && whyNever(hook, method) == null;
   }
 
-  /** Why the condition of a hook never holds at a method; null if it may hold. */
+  /**
+   * Returns why the hook's {@code if} condition can never be true in this method, or null if it can
+   * be true.
+   */
   @Nullable String whyNever(Hook hook, Method method) {
     var condition = hook.condition();
     return condition != null && condition.kind() == Kind.TEXT
@@ -188,14 +210,17 @@ public final class HookedMethods {
         : null;
   }
 
-  /** Whether the hook takes {@code this}, but all its methods are static and have no object. */
+  /** Returns whether the hook captures {@code this} although all its methods are static. */
   private boolean takesNoObject(Hook hook) {
     return hook.valueToCapture().argument() == Taken.THIS
         && matchingMethods(hook).findAny().isPresent()
         && matchingMethods(hook).allMatch(Method::isStatic);
   }
 
-  /** The types of a value in the method's frame, or of its field. */
+  /**
+   * Returns the types of what a hook takes from a method, such as {@code argument 1.options}, after
+   * following the named fields.
+   */
   private Set<JavaType> typesAt(Hook hook, Taken taken, Method method) {
     var types = value(hook, taken, method).map(Set::of).orElse(Set.of());
     for (var field : taken.fields().isEmpty() ? List.<String>of() : names(taken)) {
@@ -210,12 +235,15 @@ public final class HookedMethods {
     return List.of(taken.fields().split("\\.", -1));
   }
 
-  /** Empty if the method has no such parameter. */
+  /**
+   * Returns the type of {@code this}, of the result or of the argument that a hook takes from a
+   * method. It is empty if the method has no such value.
+   */
   Optional<JavaType> value(Hook hook, Taken taken, Method method) {
     var parametersAndResult = Signature.ofMethod(method.signature(), Map.of());
     var argument = taken.argument();
     var result = parametersAndResult.size() - 1;
-    // A counter goes by the very object that it takes.
+    // A counter uses the object as it is, and does not unwrap an Optional or an atomic.
     var isCounted =
         hook.counts()
             && hook.takesValue()

@@ -9,9 +9,9 @@ import dev.usagetelemetry.cli.classfile.ValueTypes;
 import dev.usagetelemetry.profile.JdkReaders;
 
 /**
- * Tells which types have a meaningful text. The pseudonym key and the data directory need one, and
- * such a text must not become a number. An object without its own {@code toString} reads
- * differently after each start.
+ * Decides which types can serve as a profile's {@code pseudonymKey} or {@code dataDirectory}, and
+ * which may hold text. The agent reads these values with {@code toString}. The default {@code
+ * Object.toString} is useless for that, because its result changes at each start.
  */
 public final class MeaningfulText {
 
@@ -23,24 +23,32 @@ public final class MeaningfulText {
     this.members = members;
   }
 
-  /** A random id: a 32-bit number or an enum constant can be guessed. */
+  /**
+   * Returns whether a value of this type can be a secret random id. A 32-bit number or an enum
+   * constant cannot, because it is easy to guess.
+   */
   public boolean mayBeKey(JavaType type) {
     return type.equals(JavaType.NUMBER) || type.name().equals("java.lang.Long") || mayBeId(type);
   }
 
-  /** One directory, or a container of directories. */
+  /**
+   * Returns whether a value of this type can name one directory, or be a container of directories.
+   */
   public boolean mayBeDirectories(JavaType type) {
     return mayBeDirectory(type) || members.element(type).filter(this::mayBeDirectory).isPresent();
   }
 
-  /** A text, a path, a file, or a class of the server's that reads as one. */
+  /**
+   * Returns whether this type is a string, a path, a file, or a class with its own {@code
+   * toString}.
+   */
   private boolean mayBeDirectory(JavaType type) {
     return classes.isA(type.name(), "java.nio.file.Path") || mayBeId(type);
   }
 
   /**
-   * Whether an argument of this type may hold a text, by the rule of {@code capture.TextValue},
-   * which looks at the argument itself.
+   * Returns whether an argument of this type may carry a text of the server into a call. This
+   * mirrors {@code capture.TextValue}, which decides the same at run time from the actual object.
    */
   boolean mayHoldText(JavaType type, boolean toUtility) {
     return !type.isUnknown()
@@ -64,7 +72,10 @@ public final class MeaningfulText {
             && hasMeaningfulToString(type));
   }
 
-  /** A class that implements an interface may declare {@code toString}. */
+  /**
+   * Returns whether this type, a supertype or a subtype declares {@code toString}. An interface
+   * always counts, because its implementation may do so.
+   */
   private boolean hasMeaningfulToString(JavaType type) {
     return classes.find(type.name()).map(ClassShape::isInterface).orElse(true)
         || classes.withSupers(type.name()).stream().anyMatch(MeaningfulText::declaresIt)

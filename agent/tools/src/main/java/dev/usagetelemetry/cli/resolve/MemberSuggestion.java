@@ -19,7 +19,10 @@ final class MemberSuggestion {
     this.members = members;
   }
 
-  /** {@code com.example.Server, but the method secure() is}, to follow "not in". */
+  /**
+   * Returns the type's name with a hint at a similar member, as in {@code com.example.Server; use
+   * the method secure()}. The caller puts this text after the words "not in".
+   */
   String in(JavaType type, Expr step) {
     if (step instanceof Expr.Field field) {
       return type + besideField(type, field);
@@ -50,12 +53,17 @@ final class MemberSuggestion {
     return overloads.isEmpty() ? "" : ", which has " + String.join(", ", overloads);
   }
 
-  /** A static member is read from its class, and not from an object. */
+  /**
+   * Suggests {@code static(...)}, because a profile cannot read a static member through an object.
+   */
   private static String ofTheClass(JavaType type, String member) {
     return "; use static(" + type.each().name() + ")." + member;
   }
 
-  /** A profile cannot call a method without a result. */
+  /**
+   * Returns whether a member with these types is worth suggesting. A profile cannot call a void
+   * method.
+   */
   private static boolean isThere(Set<JavaType> found) {
     return !found.isEmpty()
         && found.stream().noneMatch(type -> type.isUnknown() || type.name().equals("void"));

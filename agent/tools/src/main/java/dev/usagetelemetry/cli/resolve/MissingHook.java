@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why a hook never fires in a version, and what to hook or take instead. */
+/**
+ * Explains why a hook never fires in one version of the server, and suggests what to hook or
+ * capture instead.
+ */
 final class MissingHook {
 
   private final Hook hook;
@@ -44,7 +47,10 @@ final class MissingHook {
     return whyTheNameIsMissing(shape.get());
   }
 
-  /** The method exists, but does not have what the hook takes or tests. */
+  /**
+   * Explains the case that the hooked method exists, but lacks the value that the hook captures or
+   * tests.
+   */
   private String whyNothingIsTaken(List<Method> fitting) {
     var never =
         fitting.stream()

@@ -7,31 +7,45 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What was noticed in one version while expressions were followed. */
+/**
+ * Collects the problems that are noticed while a profile's expressions are resolved against one
+ * version of the server.
+ */
 public final class PathNotes {
 
-  /** The paths at which the types ended: the class files do not tell what comes after them. */
+  /**
+   * The expressions whose type the class files do not give, so that the steps after them could not
+   * be checked.
+   */
   public final Set<String> lost = new LinkedHashSet<>();
 
-  /** The steps that a profile cannot take. */
+  /** The steps that the agent would refuse at run time, each with the reason. */
   public final Set<String> refused = new LinkedHashSet<>();
 
-  /** The methods that do more than their names say, and what they do. */
+  /**
+   * The calls whose method body does more than read, each with a description of its side effect.
+   */
   public final Set<String> acting = new LinkedHashSet<>();
 
-  /** What the profile tests for with {@code exists}, and this version does not have. */
+  /**
+   * The members and classes that the profile tests with {@code exists}, and that this version
+   * lacks.
+   */
   public final Set<Missing> tested = new LinkedHashSet<>();
 
   /**
-   * Where each operand leads, by its text, if the expression around it has a value without it: an
-   * argument of a function, a side of an {@code or}, a branch of an {@code if}, a tested class.
+   * The type of each optional operand, by its text. An operand is optional if the expression around
+   * it still has a value without it: an argument of a function, a side of {@code or}, a branch of
+   * {@code if}, or the class after {@code is}.
    */
   public final Map<String, ResolvedType> operands = new LinkedHashMap<>();
 
-  /** The comparisons that were made. */
   public final ComparisonCheck compared = new ComparisonCheck();
 
-  /** The operands that lead nowhere, except those that the profile expects to be missing. */
+  /**
+   * Returns the operands that this version lacks, except those that the profile guards with {@code
+   * exists}.
+   */
   public Map<String, Missing> skippedOperands() {
     var skipped = new LinkedHashMap<String, Missing>();
     operands.forEach(
@@ -43,12 +57,12 @@ public final class PathNotes {
     return skipped;
   }
 
-  /** Whether an operand leads somewhere in this version. */
+  /** Returns whether the operand with this text has a type in this version. */
   public boolean resolves(String operand) {
     return operands.get(operand) instanceof ResolvedType.Types;
   }
 
-  /** Whether the expression asks with {@code exists} for what is missing. */
+  /** Returns whether the expression tests with {@code exists} for this missing member or class. */
   public boolean isTestedFor(Missing missing) {
     return tested.contains(
         missing instanceof Missing.NoTestedClass type ? new Missing.NoClass(type.name()) : missing);

@@ -1,6 +1,6 @@
 /**
- * Follows the expressions of a profile through the class files of one version of a server, for
- * {@code check} and {@code members}.
+ * Resolves the types of a profile's expressions against the class files of one version of a server.
+ * The commands {@code check} and {@code members} build on this.
  */
 @NullMarked
 package dev.usagetelemetry.cli.resolve;

@@ -7,9 +7,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Says why a trial's message lacks fields, and which of its fields later messages will lack. Only
- * the server can tell, so it is asked for a second message, which it makes after a garbage
- * collection.
+ * Explains for {@code preview -- COMMAND} why the first message lacks fields, and which fields
+ * later messages will lack. It compares that message with a second one, which the server makes
+ * after a garbage collection.
  */
 final class AbsentFields {
 
@@ -18,10 +18,10 @@ final class AbsentFields {
   private AbsentFields() {}
 
   /**
-   * The reasons, by the names of the fields.
+   * Returns the reason for each absent or disappearing field, by the field's name.
    *
-   * @param entry the first message, as the ledger has it
-   * @param later the server's answer to {@code preview}
+   * @param entry the ledger entry of the first message
+   * @param later the running server's answer to {@code preview}
    */
   static ObjectNode of(JsonNode entry, JsonNode later) {
     var reasons = JsonNodeFactory.instance.objectNode();
@@ -34,7 +34,7 @@ final class AbsentFields {
     }
     for (var name : onlyIn(later.path("message"), shown)) {
       var section = name.split("\\.", 2)[0];
-      // One line is enough for a section that is missing as a whole.
+      // If a whole section is missing, name only the section and not each of its fields.
       if ((name.equals(section) || shown.has(section)) && !entry.path("leftOut").has(name)) {
         reasons.put(name, TOO_EARLY);
       }
@@ -42,12 +42,14 @@ final class AbsentFields {
     return reasons;
   }
 
-  /** Whether a message has a section, or a field such as {@code queues.count}. */
+  /** Returns whether a message has a section, or a field such as {@code queues.count}. */
   static boolean isIn(JsonNode message, String name) {
     return !message.at("/" + name.replace('.', '/')).isMissingNode();
   }
 
-  /** The sections and fields of one message that the other lacks. */
+  /**
+   * Returns the names of the sections and fields that {@code message} has and {@code other} lacks.
+   */
   private static List<String> onlyIn(JsonNode message, JsonNode other) {
     var names = new ArrayList<String>();
     message.forEachEntry(

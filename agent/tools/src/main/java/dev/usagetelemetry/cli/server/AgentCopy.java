@@ -9,20 +9,33 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.jar.JarFile;
 
-/** What the jar in a {@code -javaagent} option is. */
+/**
+ * Classifies the jar of a {@code -javaagent} option in a server that {@code preview} or {@code
+ * verify} has started. These commands mark their processes in {@code coredump_filter}, and only
+ * newer releases of this agent take that mark as an opt-out.
+ */
 enum AgentCopy {
-  /** Another agent. */
+  /** The jar is not this agent. */
   NONE,
-  /** This agent, perhaps branded, in a release that takes the mark for an opt-out. */
+  /**
+   * The jar is this agent, perhaps branded, in a release that takes the process mark of {@code
+   * preview} as an opt-out.
+   */
   KNOWS_THE_MARK,
-  /** This agent in an earlier release. */
+  /**
+   * The jar is an early release of this agent, which does not know the process mark and so might
+   * send.
+   */
   IGNORES_THE_MARK,
   UNREADABLE;
 
-  /** An entry that the jar of each release has. */
+  /** A jar entry that every release of this agent has. */
   static final String PREMAIN = "dev/usagetelemetry/entry/Premain.class";
 
-  /** Looks at the code, since builds with and without the mark have had the same version. */
+  /**
+   * Classifies a jar by searching its code for the mark's file name. The version number does not
+   * help, because builds with and without the mark have had the same version.
+   */
   static AgentCopy in(Path file) {
     if (!Files.isRegularFile(file)) {
       return UNREADABLE;

@@ -8,13 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file into which the agent in another JVM writes its answer. It is in that JVM's {@code /tmp},
- * since a service or a container may have a private one. It belongs to that JVM's user, so root can
- * ask any JVM, as with the JDK's own tools.
+ * The temporary file into which the agent in another JVM writes its answer to a command such as
+ * {@code status}. The file is in that JVM's {@code /tmp}, which may be private to a service or a
+ * container. It belongs to that JVM's user, so that root can query any JVM, as with the JDK's own
+ * tools.
  */
 final class AnswerInbox implements AutoCloseable {
 
-  /** createTempFile makes the file readable and writable for its owner only. */
+  /**
+   * The start of the file's name. {@code createTempFile} makes the file accessible to its owner
+   * only.
+   */
   private static final String PREFIX = "usage-telemetry-answer";
 
   private static final int LONGEST = 8 * 1024 * 1024;
@@ -23,10 +27,10 @@ final class AnswerInbox implements AutoCloseable {
   private final Path remotePath;
 
   /**
-   * Takes over a file that exists.
+   * Wraps an existing file.
    *
-   * @param localPath its path for this process
-   * @param remotePath its path for the other JVM
+   * @param localPath the file's path as this process sees it
+   * @param remotePath the file's path as the other JVM sees it
    */
   AnswerInbox(Path localPath, Path remotePath) {
     this.localPath = localPath;
@@ -41,7 +45,7 @@ final class AnswerInbox implements AutoCloseable {
     return remotePath;
   }
 
-  /** Creates the file, empty, for that JVM's user only. */
+  /** Creates an empty answer file that only the user of the JVM with this process id can access. */
   static AnswerInbox of(String pid) throws IOException {
     var serverTmp = Path.of("/proc", pid, "root", "tmp");
     if (!Files.isDirectory(serverTmp) || !Files.isWritable(serverTmp)) {
@@ -57,7 +61,10 @@ final class AnswerInbox implements AutoCloseable {
     return place;
   }
 
-  /** Reads the answer. Follows no link: the other user may have put one in the file's place. */
+  /**
+   * Reads the answer. It does not follow a symbolic link, because the JVM's user may have replaced
+   * the file with a link to a file that only we can read.
+   */
   String answer() throws IOException {
     try (var in = Files.newInputStream(localPath, NOFOLLOW_LINKS)) {
       return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8);

@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Asks the agent of a running JVM one question, and prints the answer. */
+/**
+ * The base class of {@code status} and {@code explain}, which attach to a running JVM, query its
+ * agent, and print the answer.
+ */
 abstract class AskingCommand extends Command {
 
   private final String question;
@@ -40,7 +43,10 @@ abstract class AskingCommand extends Command {
     return answer.has("product") ? SUCCESS : FAILURE;
   }
 
-  /** Prints the answer for people. It has only a state if no profile knows the server. */
+  /**
+   * Prints the agent's answer as text. If the agent has not recognized a server, the answer has
+   * only the agent's state.
+   */
   abstract void printText(JsonNode answer);
 
   final void line(String title, String value) {
@@ -57,7 +63,7 @@ abstract class AskingCommand extends Command {
     return AgentState.of(answer.at("/state").asString());
   }
 
-  /** Puts the state in an answer into words for people. */
+  /** Returns a sentence that describes the agent's state in this answer. */
   static String describe(JsonNode answer) {
     var state = stateOf(answer);
     if (state.isEmpty()) {

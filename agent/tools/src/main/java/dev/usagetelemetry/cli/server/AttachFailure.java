@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Explains why the agent cannot attach to a process, and refuses if it cannot tell. */
+/** Explains why a command cannot attach to a process. */
 final class AttachFailure {
 
   private static final String SWITCH = "-XX:+DisableAttachMechanism";
@@ -17,9 +17,9 @@ final class AttachFailure {
   private AttachFailure() {}
 
   /**
-   * The reason that is known before attaching, to follow "process N cannot be reached:"; empty if
-   * nothing is known. Attaching sends SIGQUIT, which ends a process that is not a JVM. A JVM that
-   * lets nobody attach would print all its threads.
+   * Returns why we must not attach to this process, or an empty string if we may. The check is
+   * needed because attaching sends SIGQUIT, which kills a process that is not a JVM, and makes a
+   * JVM with attaching disabled print a thread dump.
    */
   static String reasonBeforeAttaching(String pid) {
     var proc = Path.of("/proc", pid);
@@ -38,9 +38,9 @@ final class AttachFailure {
   }
 
   /**
-   * For systems without {@code /proc}. On Windows, attaching sends no signal, so a service with a
-   * launcher of its own counts if the JDK lists it. Elsewhere, that list may have the id of a
-   * killed JVM, which belongs to another program by now.
+   * Returns whether a process is a JVM, on a system without {@code /proc}. The JDK's list of JVMs
+   * is trusted only on Windows, where attaching sends no signal. That list may have the id of a
+   * killed JVM, which now belongs to another program.
    */
   private static boolean isKnownAsJvm(String pid) {
     var program = ProcessHandle.of(Long.parseLong(pid)).flatMap(each -> each.info().command());
@@ -48,11 +48,7 @@ final class AttachFailure {
         || (File.separatorChar == '\\' && RemoteJvm.isListed(pid));
   }
 
-  /**
-   * Words for a JVM that has not loaded the jar.
-   *
-   * @param jar that it was to load
-   */
+  /** Returns the likely reason why a JVM has not loaded this jar when we attached to it. */
   static String reasonAfterAttaching(String pid, Path jar) {
     var root = Path.of("/proc", pid, "root");
     return Files.isDirectory(root) && !Files.exists(Path.of(root.toString(), jar.toString()))

@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Attaches to a running JVM as the JDK's own tools do. Only the same user and root can do that, and
- * the JVM needs no open port.
+ * Attaches to a running JVM through the JDK's Attach API, to query or load the agent. This needs no
+ * open port, but works only for the JVM's own user and for root.
  */
 final class Attachment {
 
@@ -22,20 +22,15 @@ final class Attachment {
 
   private final String pid;
 
-  /**
-   * Does not attach yet.
-   *
-   * @param pid of the JVM
-   */
   Attachment(String pid) {
     this.pid = pid;
   }
 
   /**
-   * Asks the agent of that JVM.
+   * Sends a query such as {@code status} to the agent in the JVM, and returns its JSON answer,
+   * which always has a {@code state}.
    *
-   * @return its answer, which has a {@code state}
-   * @throws Command.Failed when the JVM cannot be reached
+   * @throws Command.Failed if the JVM cannot be reached
    */
   JsonNode ask(String question) throws IOException {
     var sandbox = sandbox();
@@ -61,15 +56,15 @@ final class Attachment {
     }
   }
 
-  /** Makes that JVM load the agent, as {@code -javaagent} with this argument would. */
+  /** Loads the agent into the JVM, as {@code -javaagent} with this argument would. */
   void attach(String argument) throws IOException {
     throwIfUnreachable(sandbox().orElse(""));
     load(argument);
   }
 
   /**
-   * Why that JVM forbids agents, if it does. Also makes sure that the process is a JVM, before
-   * anything signals it.
+   * Returns why the JVM forbids agents, as newer Elasticsearch does, or empty if it allows them. It
+   * first makes sure that the process is a JVM at all, because attaching sends it a signal.
    */
   private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {
@@ -100,7 +95,10 @@ final class Attachment {
     }
   }
 
-  /** Java 8 answers with the bare return code, which a newer JDK takes for an error's message. */
+  /**
+   * Returns whether this exception is really a success. A JVM of Java 8 answers with the bare
+   * return code 0, which a newer JDK takes for an error message.
+   */
   private static boolean isSuccessOfJava8(Throwable refused) {
     for (var cause = refused; cause != null; cause = cause.getCause()) {
       if (cause.getClass().getSimpleName().equals("AgentLoadException")) {

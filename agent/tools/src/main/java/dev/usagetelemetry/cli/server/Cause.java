@@ -1,14 +1,14 @@
 package dev.usagetelemetry.cli.server;
 
 /**
- * Why a run of a user's command gives no message.
+ * The reason why the server that {@code preview} or {@code verify} has started produces no message.
  *
- * @param what begins the failure's first line
- * @param advice a sentence for a line of its own; may be empty
+ * @param what the first line of the error
+ * @param advice what the user can do about it, or empty
  */
 record Cause(String what, String advice) {
 
-  /** The lines that follow the first one. */
+  /** Returns the advice and any hints, as lines to append to the error. */
   String furtherLines(TypedCommand command) {
     return (advice.isEmpty() ? "" : "\n" + advice) + Hints.ofHandover(command);
   }

@@ -4,7 +4,10 @@ import dev.usagetelemetry.cli.Command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says what cannot be assured for a command, before it starts. */
+/**
+ * Warns the user before {@code preview} or {@code verify} runs a command, if some server that it
+ * starts might not be opted out or stopped.
+ */
 final class Caveats {
 
   private static final String HEADING =
@@ -13,9 +16,8 @@ final class Caveats {
   private Caveats() {}
 
   /**
-   * Does nothing if the command starts the server itself.
-   *
-   * @throws Command.Failed if somebody else would, so that nothing at all can be assured
+   * Fails if the command is a program such as {@code systemctl} or {@code docker}, which has
+   * another process start the server. We could neither opt that server out nor stop it.
    */
   static void refuseHandover(TypedCommand command) {
     var program = command.handover();
@@ -28,7 +30,10 @@ final class Caveats {
     }
   }
 
-  /** The lines to print; none if all is assured. */
+  /**
+   * Returns the warning lines for this command, or an empty list if everything that it starts is
+   * sure to be opted out and stopped.
+   */
   static List<String> of(TypedCommand command, ProcessMark.Strength mark) {
     var caveats = new ArrayList<String>();
     switch (mark) {

@@ -4,7 +4,10 @@ import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.cli.message.MessageSink;
 import tools.jackson.databind.JsonNode;
 
-/** Explains how a JVM's message is made: with which profile, hooks and readings. */
+/**
+ * The command {@code explain}, which shows a running agent's profile, which hooks have fired, and
+ * each field's value or why it is missing.
+ */
 @picocli.CommandLine.Command(
     name = "explain",
     description = "Explains a JVM's message: profile, hooks, each field, consent, cost.")

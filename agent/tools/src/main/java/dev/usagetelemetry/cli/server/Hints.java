@@ -8,21 +8,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/** Lines to append to a failure, about causes that cannot be seen in a process. */
+/**
+ * Makes the hints that {@code preview} and {@code verify} append to an error. They name likely
+ * causes that cannot be observed from outside the process.
+ */
 final class Hints {
 
-  /** HotSpot's words for an agent's jar that it cannot read. */
+  /** The error that HotSpot prints if it cannot read an agent's jar. */
   private static final String UNREADABLE_JAR = "Error opening zip file or JAR manifest missing";
 
-  /** HotSpot's echo of the variable that attaches the agent. */
+  /** The line that every JVM prints if {@code JAVA_TOOL_OPTIONS} is set. */
   private static final String PICKED_UP = "Picked up JAVA_TOOL_OPTIONS";
 
-  /** In bytes. */
+  /** A command's output is quoted in the error only if it has at most this many bytes. */
   private static final int SHORT_OUTPUT = 1_500;
 
   private Hints() {}
 
-  /** None, unless the command may have had somebody else start the server. */
+  /**
+   * Returns a warning that a server may still be running, if the command's script calls a program
+   * such as {@code systemctl}. Otherwise returns an empty string.
+   */
   static String ofHandover(TypedCommand command) {
     return command
         .possibleHandover()
@@ -31,15 +37,18 @@ final class Hints {
   }
 
   /**
-   * Why a command may have ended before its server started.
+   * Returns hints on why a command has ended before its server started.
    *
-   * @param output what the command has printed
+   * @param output the file with the command's output
    */
   static String ofEarlyEnd(TypedCommand command, Path output) throws IOException {
     return shortOutput(output) + ofToolOptions(command, output);
   }
 
-  /** Short output usually is the error. Long output stays in its file. */
+  /**
+   * Returns the command's output as indented lines if it is short, because it is then usually the
+   * error itself. Returns an empty string for long output.
+   */
   private static String shortOutput(Path output) throws IOException {
     if (Files.size(output) > SHORT_OUTPUT) {
       return "";
@@ -51,7 +60,10 @@ final class Hints {
         .collect(Collectors.joining());
   }
 
-  /** How our JAVA_TOOL_OPTIONS can end a script that works when you run it yourself. */
+  /**
+   * Returns a hint that our {@code JAVA_TOOL_OPTIONS} may have broken a script that works by
+   * itself.
+   */
   private static String ofToolOptions(TypedCommand command, Path output) throws IOException {
     if (command.isJava()) {
       return "";

@@ -15,7 +15,10 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Finds the jars and folders from which a JVM loads its classes. */
+/**
+ * Finds the jars and folders from which a server's JVM loads its classes. {@code preview} needs
+ * them to expand a profile's lists of subtypes and methods.
+ */
 final class LaunchClassPath {
 
   private static final Set<String> PATH_OPTIONS =
@@ -24,7 +27,8 @@ final class LaunchClassPath {
   private LaunchClassPath() {}
 
   /**
-   * The existing places that the arguments of {@code java} name, or else its variable CLASSPATH.
+   * Returns the existing jars and folders that the arguments of {@code java} name, or else those in
+   * the variable {@code CLASSPATH}.
    *
    * @param directory the JVM's working directory
    */
@@ -47,9 +51,9 @@ final class LaunchClassPath {
   }
 
   /**
-   * The places of a running JVM, as far as Linux shows them. A launcher such as Tomcat's loads jars
-   * that no argument names, and opens them one by one. So this includes every jar that is in a
-   * folder with such an open jar.
+   * Returns the class path of a running JVM, as far as {@code /proc} shows it. A launcher such as
+   * Tomcat's loads jars that no argument names, and opens them only when needed. So the result also
+   * has every jar that is in the same folder as an open jar.
    */
   static List<Path> of(ProcessFiles jvm) {
     try {
@@ -71,14 +75,17 @@ final class LaunchClassPath {
     }
   }
 
-  /** Replaces {@code @file} by its words, and splits {@code --option=value}. */
+  /**
+   * Replaces an {@code @file} argument with the arguments in that file, and splits {@code
+   * --option=value} into two arguments.
+   */
   private static Stream<String> expanded(String word, Path directory) {
     var words = List.of(word);
     if (word.startsWith("@")) {
       try {
         words = StartedJvm.words(Files.readString(directory.resolve(word.substring(1))));
       } catch (IOException | InvalidPathException noArgumentFile) {
-        // The word is an argument of the program.
+        // There is no such file, so this is an ordinary argument that begins with "@".
       }
     }
     return words.stream()
@@ -93,7 +100,7 @@ final class LaunchClassPath {
           entries.add(directory.resolve(entry.replaceFirst("\\*$", "")).normalize());
         }
       } catch (InvalidPathException noPath) {
-        // The option is one of the program's, such as -p for a port.
+        // The option belongs to the program and not to java, such as -p for a port.
       }
     }
     return entries;

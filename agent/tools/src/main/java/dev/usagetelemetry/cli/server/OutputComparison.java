@@ -7,16 +7,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Compares what two runs of one command have printed. */
+/** Compares the output of a server with and without the agent, for the command {@code verify}. */
 final class OutputComparison {
 
   private OutputComparison() {}
 
   /**
-   * Lines that only one run has. Ignores times, numbers and the agent's own lines.
+   * Returns the lines that only the run with the agent has printed. It ignores the agent's own
+   * lines, and differences in times and numbers.
    *
    * @param ours the agent's messages, as its log shows them
-   * @param option the JVM option that attached the agent: servers print their JVM's options
+   * @param option the JVM option that attached the agent, which many servers print
    */
   static List<String> onlyIn(String with, String without, String ours, String option) {
     Set<String> known = new HashSet<>();
@@ -37,8 +38,9 @@ final class OutputComparison {
   }
 
   /**
-   * The disclosure begins on a new line, so the log's prefix is alone on the line before it. A
-   * pattern such as {@code %c{1}} shortens the logger's name to its last word.
+   * Returns whether this line is only the log's prefix (time, level and logger) for the disclosure,
+   * whose text begins on the next line. It looks for "telemetry" alone, because a pattern such as
+   * {@code %c{1}} shortens the logger's name.
    */
   private static boolean isBeforeOurDisclosure(List<String> lines, int index) {
     return index + 2 < lines.size()
@@ -46,7 +48,10 @@ final class OutputComparison {
         && Disclosure.beginsWith(lines.get(index + 1).strip(), lines.get(index + 2).strip());
   }
 
-  /** Looks anywhere in the line, since Jetty's log joins several lines into one. */
+  /**
+   * Returns whether the agent has printed this line. It searches the whole line, because Jetty's
+   * log joins several lines into one.
+   */
   private static boolean isOurs(String line, String ours) {
     var bare = line.strip();
     return bare.contains("JAVA_TOOL_OPTIONS")
@@ -59,14 +64,18 @@ final class OutputComparison {
   }
 
   /**
-   * A message that was being printed when the run ended is not in the ledger and may be cut short.
-   * It has the same fields as earlier ones.
+   * Returns whether a line looks like a field of a telemetry message. The last message of a run may
+   * be printed only in part and be missing from the ledger, but it has the same fields as earlier
+   * messages.
    */
   private static boolean isOfAMessage(String bare, String ours) {
     return bare.startsWith("\"") && normalize(ours).contains(normalize(bare.replaceAll(",$", "")));
   }
 
-  /** Times, durations, sizes, ports and ids differ between any two runs. */
+  /**
+   * Replaces times, numbers and ids in a line with a placeholder, because they differ between any
+   * two runs.
+   */
   private static String normalize(String line) {
     return line.replaceAll("0x[0-9a-fA-F]+|@[0-9a-f]{4,}", "#")
         .replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "#")

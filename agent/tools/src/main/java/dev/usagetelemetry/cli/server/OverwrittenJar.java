@@ -9,17 +9,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Detects that somebody has overwritten the agent's jar while a JVM used it, such as with {@code
- * cp}. The agent in it can then load no further class, and cannot say so itself.
+ * Detects that somebody has overwritten the agent's jar, for example with {@code cp}, while a JVM
+ * was using it. The agent in that JVM can then load no more classes, so it cannot report the
+ * problem itself.
  */
 final class OverwrittenJar {
 
-  /** Linux tells the start of a process to a second. */
+  /** A margin for comparing with a process's start time, which Linux gives only to the second. */
   private static final Duration UNSURE = Duration.ofSeconds(2);
 
   private OverwrittenJar() {}
 
-  /** Works only on Linux, which lists the open files of a process. */
+  /**
+   * Returns whether the JVM has the agent's jar open, and that file has changed since the JVM
+   * started. It is always false on other systems than Linux.
+   */
   static boolean isIn(String pid) {
     var started = ProcessHandle.of(Long.parseLong(pid)).flatMap(jvm -> jvm.info().startInstant());
     if (started.isEmpty()) {
@@ -27,7 +31,8 @@ final class OverwrittenJar {
     }
     try (var open = Files.newDirectoryStream(Path.of("/proc", pid, "fd"))) {
       for (var file : open) {
-        // A jar that was replaced and not overwritten is marked as deleted.
+        // A jar that was safely replaced with mv does not match here, because its link ends in
+        // "(deleted)".
         if (Files.readSymbolicLink(file).toString().endsWith(".jar")
             && Files.getLastModifiedTime(file).toInstant().isAfter(started.get().plus(UNSURE))
             && isAgent(file)) {
@@ -35,7 +40,7 @@ final class OverwrittenJar {
         }
       }
     } catch (IOException notLinux) {
-      // Then nobody knows.
+      // Without /proc we cannot tell, so assume that the jar is intact.
     }
     return false;
   }

@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Shows the message that a JVM would send now, and never sends it. */
+/**
+ * The command {@code preview}, which shows the message of a running JVM or of a server that it
+ * starts. It never sends that message.
+ */
 @picocli.CommandLine.Command(
     name = "preview",
     description = "Shows the message that a JVM would send now, without sending it.")

@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What Linux shows about a process in {@code /proc}. An answer is empty on other systems, if the
- * process is gone, or if this user may not see it. See proc(5).
+ * Reads a process's files in Linux's {@code /proc}; see proc(5). Each result is empty on other
+ * systems, if the process has ended, or if this user may not read the file.
  */
 record ProcessFiles(long pid) {
 
-  /** Asked first, since Wine shows a program for Windows the {@code /proc} of other processes. */
+  /**
+   * Checked before each read, because under Wine a Windows program sees a {@code /proc} whose
+   * process ids are not its own.
+   */
   private static final boolean IS_LINUX = "Linux".equals(System.getProperty("os.name"));
 
   private static final String ROOT = "0";
@@ -52,7 +55,10 @@ record ProcessFiles(long pid) {
     return text("cmdline").map(ProcessFiles::entries).orElse(List.of());
   }
 
-  /** As they were at its start. Only its own user and root can see them. */
+  /**
+   * Returns the environment variables that the process had at its start. Only its own user and root
+   * can read them.
+   */
   Optional<Map<String, String>> variables() {
     return text("environ").map(ProcessFiles::variablesIn);
   }
@@ -70,13 +76,16 @@ record ProcessFiles(long pid) {
     return text.isEmpty() ? List.of() : List.of(text.split("\0", -1));
   }
 
-  /** A text that changes when it executes another program; empty at that moment, and at its end. */
+  /**
+   * Returns the process's command line and environment, as a fingerprint that changes when the
+   * process calls {@code exec}. It is empty during that call, and after the process has ended.
+   */
   String program() {
     var commandLine = text("cmdline").orElse("");
     return commandLine.isEmpty() ? "" : commandLine + text("environ").orElse("");
   }
 
-  /** The id of the user as whom it opens files. */
+  /** Returns the user id with which the process accesses files. */
   Optional<String> user() {
     return status("Uid").map(ids -> ids.substring(ids.lastIndexOf('\t') + 1));
   }
@@ -85,17 +94,25 @@ record ProcessFiles(long pid) {
     return user().equals(Optional.of(ROOT));
   }
 
-  /** In how many nested namespaces of process ids it is: in one more for each container. */
+  /**
+   * Returns the number of nested PID namespaces that the process is in. Each container adds one.
+   */
   int depth() {
     return status("NSpid").map(ids -> ids.split("\t", -1).length).orElse(1);
   }
 
-  /** Zombies look alive, and stay in a container whose first process is not an init. */
+  /**
+   * Returns whether the process has ended but was not reaped. Java takes such a zombie for alive,
+   * and it stays for ever in a container without an init process.
+   */
   boolean isZombie() {
     return status("State").orElse("").startsWith("Z") && status("Threads").orElse("1").equals("1");
   }
 
-  /** Attaching sends SIGQUIT, which ends a JVM that has not installed its handler yet. */
+  /**
+   * Returns whether the process has no handler for SIGQUIT. Attaching sends that signal, so it
+   * would kill a JVM that is still starting.
+   */
   boolean wouldEndIfAttachedTo() {
     return status("SigCgt")
         .map(caught -> (Long.parseUnsignedLong(caught, 16) & (1L << (SIGQUIT - 1))) == 0)

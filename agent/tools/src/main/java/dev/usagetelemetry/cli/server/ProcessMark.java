@@ -11,34 +11,47 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Marks this process, and so all that it starts from now on. An agent takes the mark for an opt-out
- * ({@link TrialMark}), and we find a server by it that is nobody's descendant any more (decision
- * 0028).
+ * Marks this process so that all processes that it starts inherit the mark. The mark is a special
+ * value in Linux's {@code /proc/self/coredump_filter}, which survives a cleared environment and a
+ * change of user.
  *
- * <p>A variable is a second mark, for a system without {@code coredump_filter} and for a script
- * that sets a filter of its own.
+ * <p>An agent takes the mark as an opt-out ({@link TrialMark}). We also use it to find a server
+ * that has become a daemon and is no longer our descendant (decision 0028). An environment variable
+ * is a second mark, for other systems and for scripts that set the filter themselves.
  */
 final class ProcessMark implements AutoCloseable {
 
-  /** What a process still has after a script has cleared its environment. */
+  /** How much of the mark remains in a process after a script has cleared its environment. */
   enum Strength {
-    /** It is opted out, and can be found. */
+    /**
+     * The process has a filter value that only this run uses, so it is opted out and we can find
+     * it.
+     */
     OWN_FILTER,
-    /** It is opted out. All other filters were in use. */
+    /**
+     * The process is opted out, but we cannot find it by its filter value, because all unique
+     * values were taken by other runs.
+     */
     SHARED_FILTER,
-    /** Nothing: this system has no filter. */
+    /** No mark remains, because this system has no {@code coredump_filter}. */
     VARIABLE_ONLY
   }
 
   static final String FILTER = "coredump_filter";
   private static final String VARIABLE = "STARTED_COMMAND_MARK";
 
-  /** The other bits that HotSpot leaves alone. They tell apart commands that run at one time. */
+  /**
+   * Three bits of the filter that HotSpot does not change. Their seven nonzero combinations
+   * distinguish runs of {@code preview} and {@code verify} at the same time.
+   */
   private static final int NUMBER = 0x32;
 
   private static final int SHARED = TrialMark.SET;
 
-  /** The same for all runs, since {@code verify} compares what they print. */
+  /**
+   * The value of the marking variable. It is the same for all three runs of {@code verify}, because
+   * a server may print its environment, and the outputs are compared.
+   */
   private final String value = UUID.randomUUID().toString();
 
   private final String original;
@@ -51,14 +64,18 @@ final class ProcessMark implements AutoCloseable {
     this.filter = filter;
   }
 
-  /** Takes a filter that no other process has. This process keeps it, so that nobody else does. */
+  /**
+   * Marks this process with a filter value that no other process has. If there is none, it uses the
+   * shared value.
+   */
   static ProcessMark claim() {
     var original = ProcessFiles.own().text(FILTER).orElse("").strip();
     if (original.isEmpty() || !set(Integer.toHexString(SHARED))) {
       return new ProcessMark(original, Strength.VARIABLE_ONLY, 0);
     }
     for (var filter : candidates()) {
-      // Look again after setting it: of two that take it at once, at least one sees the other.
+      // Check again after setting the value: if two commands take it at once, at least one sees the
+      // other.
       if (isFree(filter) && set(Integer.toHexString(filter)) && isFree(filter)) {
         return new ProcessMark(original, Strength.OWN_FILTER, filter);
       }
@@ -106,14 +123,15 @@ final class ProcessMark implements AutoCloseable {
     return strength;
   }
 
-  /** Adds the second mark to the variables of a command. */
+  /** Adds the marking variable to the environment of a command that we start. */
   void addTo(Map<String, String> environment) {
     environment.put(VARIABLE, value);
   }
 
   boolean isOn(ProcessHandle process) {
     var files = ProcessFiles.of(process);
-    // A command in a container cannot see which filters are in use out here.
+    // Compare the namespace depth too, because a run inside a container may have picked the same
+    // value.
     return (strength == Strength.OWN_FILTER
             && has(files, filter)
             && files.depth() == ProcessFiles.own().depth())

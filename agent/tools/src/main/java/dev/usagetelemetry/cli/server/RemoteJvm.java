@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.Properties;
 import java.util.Set;
 
-/** What the JDK tells about another JVM without loading an agent. Needs the module jdk.attach. */
+/**
+ * Queries another JVM through the Attach API without loading an agent into it. It needs the module
+ * {@code jdk.attach}.
+ */
 final class RemoteJvm {
 
   private RemoteJvm() {}
@@ -17,17 +20,18 @@ final class RemoteJvm {
   }
 
   /**
-   * The names of its system properties.
+   * Returns the names of the JVM's system properties.
    *
-   * @throws IOException if it cannot be attached to
+   * @throws IOException if attaching to the JVM fails
    */
   static Set<String> propertyNames(String pid) throws IOException {
     return read(pid, VirtualMachine::getSystemProperties).stringPropertyNames();
   }
 
   /**
-   * The agent calls {@code System.gc()} before a preview, but many start scripts disable that call.
-   * A histogram of the heap forces a collection all the same, on every version of Java.
+   * Forces a garbage collection in a JVM that runs with {@code -XX:+DisableExplicitGC}, where the
+   * agent's own {@code System.gc()} before a preview does nothing. Asking {@code jcmd} for a heap
+   * histogram collects garbage on every version of Java.
    */
   static void collectGarbageIfTheAgentCannot(String pid) {
     try {
@@ -41,7 +45,7 @@ final class RemoteJvm {
             .waitFor();
       }
     } catch (IOException noJcmd) {
-      // The answer then shows the objects that are there now.
+      // Without jcmd, the preview may show fields whose objects a later collection will take.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -10,20 +10,31 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Watches the JVMs of a run, to know early that no message will come, and why. */
+/**
+ * Watches the JVMs that a user's command starts under {@code preview} or {@code verify}. It detects
+ * early that no message will come, and finds the reason.
+ */
 final class ServerSearch {
 
-  /** How a message can reach us. */
+  /** The ways in which we may get a message from the started server. */
   enum Way {
-    /** Asks no JVM until the run has failed: a JVM of Java 21 prints lines when it is asked. */
+    /**
+     * Only from the temporary ledger file. We attach to a JVM only after the run has failed,
+     * because attaching makes Java 21 print a warning, which would disturb {@code verify}.
+     */
     LEDGER,
     LEDGER_OR_QUESTION
   }
 
-  /** A JVM that has run for a shorter time may be a tool that a script runs before the server. */
+  /**
+   * A JVM counts as the server only after it has run this long. Before that, it may be a tool that
+   * the script runs first.
+   */
   private static final Duration OF_A_SERVER = Duration.ofSeconds(5);
 
-  /** How long a process in the background may take to start a JVM. */
+  /**
+   * How long we wait for a background process to start a JVM, after the command itself has ended.
+   */
   private static final Duration TO_START_A_JVM = Duration.ofSeconds(10);
 
   private final StartedCommand command;
@@ -38,7 +49,9 @@ final class ServerSearch {
     this.way = way;
   }
 
-  /** Takes note of new JVMs. */
+  /**
+   * Records any new JVMs among the command's processes, and polls their agents if that is allowed.
+   */
   void look() {
     command.processes().forEach(this::lookAt);
     if (!command.isInBackground() || !running().isEmpty()) {
@@ -49,7 +62,10 @@ final class ServerSearch {
     }
   }
 
-  /** Looks again if it runs another program by now: a script may be called java, too. */
+  /**
+   * Inspects a process if it is new, or if it has executed another program since the last poll. A
+   * script named {@code java} may do that.
+   */
   private void lookAt(ProcessHandle process) {
     var files = ProcessFiles.of(process);
     var program = files.program();
@@ -66,7 +82,7 @@ final class ServerSearch {
     }
     jvms.put(process, new WatchedJvm(process, program, seen));
     if (seen.couldSend()) {
-      // It has only just started, and may ignore a request to end.
+      // Kill an agent that could send at once. A JVM that has just started may ignore SIGTERM.
       process.destroyForcibly();
     }
   }
@@ -77,7 +93,7 @@ final class ServerSearch {
         .toList();
   }
 
-  /** Whether a JVM was seen that had the agent in its options. */
+  /** Returns whether any JVM of this run had the agent among its options. */
   boolean hasSeenAgent() {
     return jvms.values().stream().anyMatch(jvm -> jvm.seen().hasAgent());
   }
@@ -86,12 +102,15 @@ final class ServerSearch {
     return jvms.values().stream().anyMatch(jvm -> jvm.seen().couldSend());
   }
 
-  /** Whether a JVM has answered that its server has started. */
+  /** Returns whether the agent in any running JVM has answered that its server has started. */
   boolean hasStartedServer() {
     return running().stream().anyMatch(jvm -> jvm.isIn(AgentState.STARTED));
   }
 
-  /** Why the run has to end, whether or not it is one with the agent; empty if it may go on. */
+  /**
+   * Returns why the run must be aborted, or empty if it may go on. A run is aborted if an old agent
+   * could send, or if the command has left no JVM.
+   */
   Optional<Cause> reasonToEnd() {
     if (couldSend()) {
       return Optional.of(
@@ -106,7 +125,10 @@ final class ServerSearch {
         : lackOfJvms();
   }
 
-  /** Whether it is of no use to wait longer for a message. */
+  /**
+   * Returns whether waiting longer for a message is pointless, because the run must be aborted or
+   * no possible server can deliver a message.
+   */
   boolean isExhausted() {
     var servers = possibleServers(running());
     return reasonToEnd().isPresent()
@@ -117,21 +139,24 @@ final class ServerSearch {
     return jvm.age().compareTo(OF_A_SERVER) >= 0 && jvm.obstacle(way == Way.LEDGER).isPresent();
   }
 
-  /** Without those whose agent has seen nothing of a server, such as Elasticsearch's launcher. */
+  /**
+   * Returns the JVMs that may be the server. It leaves out a JVM whose agent has seen no server
+   * class, such as Elasticsearch's launcher, unless that JVM has lost the user's profile.
+   */
   private List<WatchedJvm> possibleServers(List<WatchedJvm> all) {
     return all.stream()
         .filter(jvm -> !jvm.isIn(AgentState.DORMANT) || jvm.seen().hasLostProfiles())
         .toList();
   }
 
-  /** Asks each JVM that runs. None has to answer. */
+  /** Sends a query to the agent in each running JVM, and returns the answers that come. */
   List<JsonNode> answers(String question) {
     return running().stream().flatMap(jvm -> jvm.ask(question).stream()).toList();
   }
 
   /**
-   * Why no message has come, if the cause lies with the command; empty if it may be the profile.
-   * Asks the JVMs once more, so call it only when the run has failed.
+   * Returns why no message has come, if the user's command is to blame. It is empty if the profile
+   * may be the cause. This attaches to the JVMs, so call it only after the run has failed.
    */
   Optional<Cause> cause() {
     if (couldSend()) {
@@ -141,7 +166,10 @@ final class ServerSearch {
     return obstacle().or(this::lackOfJvms);
   }
 
-  /** If no JVM runs any more, the last one was the server, and earlier ones were tools. */
+  /**
+   * Returns what keeps the server's JVM from delivering a message. If all JVMs have ended, the last
+   * one is taken for the server, and the earlier ones for tools.
+   */
   private Optional<Cause> obstacle() {
     var candidates = new ArrayList<>(running());
     if (candidates.isEmpty()) {

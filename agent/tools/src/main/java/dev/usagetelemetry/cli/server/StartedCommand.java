@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** One run of a user's command, with all processes that it has started. */
+/**
+ * One run of the user's command under {@code preview} or {@code verify}, with all processes that it
+ * has started.
+ */
 final class StartedCommand {
 
   private static final Duration TO_END = Duration.ofSeconds(30);
@@ -24,16 +27,16 @@ final class StartedCommand {
   }
 
   /**
-   * How it ended.
+   * How the command has ended.
    *
-   * @param exit status, -1 if it had to be killed
-   * @param took time since it was asked to end
+   * @param exit its exit status, or -1 if it had to be killed
+   * @param took the time from our request to stop until its end
    */
   record Ended(int exit, Duration took) {}
 
   /**
-   * Lets it run until {@code isDone} is true, the time is up, or it ends by itself. A command that
-   * has succeeded goes on as long as something runs in the background.
+   * Waits until {@code isDone} is true, the time is up, or the command has ended. A command that
+   * has exited with 0 counts as running while it has background processes.
    */
   void letRunUntil(BooleanSupplier isDone, Duration atMost) throws InterruptedException {
     var begin = System.nanoTime();
@@ -44,34 +47,37 @@ final class StartedCommand {
     }
   }
 
-  /** Whether it runs, or has succeeded and left something running in the background. */
+  /** Returns whether the command is running, or has exited with 0 and left background processes. */
   boolean isAlive() {
     return process.isAlive() || (process.exitValue() == 0 && !processes.isEmpty());
   }
 
-  /** Whether it has succeeded and left something running. */
+  /** Returns whether the command has exited with 0 and left background processes. */
   boolean isInBackground() {
     return !process.isAlive() && isAlive();
   }
 
-  /** Words that follow "the command ended"; empty unless it has failed. */
+  /** Returns " with status N" if the command has failed, and otherwise an empty string. */
   String describeFailure() {
     return process.isAlive() || process.exitValue() == 0
         ? ""
         : " with status " + process.exitValue();
   }
 
-  /** Its processes, as {@link #letRunUntil} has last seen them. */
+  /** Returns the command's processes at the last poll of {@link #letRunUntil}. */
   List<ProcessHandle> processes() {
     return processes;
   }
 
-  /** Ends all its processes. */
+  /** Stops all processes of the command. */
   Ended end() throws InterruptedException {
     return end(each -> false);
   }
 
-  /** Asks only the other processes to end. It then ends by itself, as strace does. */
+  /**
+   * Stops only the command's descendants, and waits for the command to exit by itself. This is for
+   * {@code strace}, which exits when the traced server has.
+   */
   Ended endDescendants() throws InterruptedException {
     return end(process.toHandle()::equals);
   }
@@ -79,7 +85,7 @@ final class StartedCommand {
   private Ended end(Predicate<ProcessHandle> endsByItself) throws InterruptedException {
     var begin = System.nanoTime();
     trial.stop(endsByItself, TO_END);
-    // The JDK learns of the end a moment after the system.
+    // Java learns of a process's end a moment after the operating system does.
     if (!process.waitFor(1, TimeUnit.SECONDS)) {
       return new Ended(-1, TO_END);
     }

@@ -9,13 +9,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A JVM that a user's command has started, as Linux shows it from outside.
+ * What {@code /proc} shows about a JVM that the user's command has started.
  *
- * @param change what the command has done with what we gave it
- * @param agents the jars that its options attach
- * @param mayWriteLedger false if it does not know our ledger, or runs as another user
- * @param hasLostProfiles whether it lacks the variable with which the user names a profile
- * @param hasOptOutVariable whether it is opted out even without the mark
+ * @param change how the command has changed the settings that we gave it
+ * @param agents the kinds of jars that the JVM's options attach
+ * @param mayWriteLedger false if the JVM has lost our setting {@code ledger}, or runs as another
+ * user
+ * @param hasLostProfiles whether the JVM has lost the variable that names the user's profile
+ * @param hasOptOutVariable whether the JVM still has our opt-out variable
  */
 record StartedJvm(
     Change change,
@@ -24,9 +25,12 @@ record StartedJvm(
     boolean hasLostProfiles,
     boolean hasOptOutVariable) {
 
-  /** What keeps a JVM from writing its first message into our ledger at once. */
+  /**
+   * The ways in which a start script can keep its JVM from writing a message into our temporary
+   * ledger at once.
+   */
   enum Change {
-    /** Nothing that can be seen. */
+    /** The script has changed nothing that we can see. */
     NONE(""),
     ENVIRONMENT_CLEARED("clears the environment (env -i, su -, sudo) with JAVA_TOOL_OPTIONS in it"),
     TOOL_OPTIONS_REMOVED("removes JAVA_TOOL_OPTIONS"),
@@ -41,7 +45,10 @@ record StartedJvm(
       this.words = words;
     }
 
-    /** Words to append to what it causes; empty for {@link #NONE}. */
+    /**
+     * Returns a clause such as ", since the command removes JAVA_TOOL_OPTIONS", or an empty string
+     * for {@link #NONE}.
+     */
     String since() {
       return this == NONE ? "" : ", since the command " + words;
     }
@@ -51,7 +58,9 @@ record StartedJvm(
 
   private static final Pattern LAUNCHER = Pattern.compile("(.*[/\\\\])?javaw?(\\.exe)?");
 
-  /** The JVM's three ways to attach a jar, up to its path. */
+  /**
+   * Matches the three JVM options that can attach a Java agent, up to the start of the jar's path.
+   */
   private static final String ATTACHING =
       "(?:-javaagent:|-agentlib:instrument=|-agentpath:[^=]*instrument\\.\\w+=)";
 
@@ -61,7 +70,10 @@ record StartedJvm(
   private static final List<String> OPTION_VARIABLES =
       List.of(TrialSettings.TOOL_OPTIONS, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-  /** By its program's name, or by its libraries for a launcher such as jsvc. */
+  /**
+   * Returns whether a process is a JVM, going by its program's name. A launcher such as {@code
+   * jsvc} is recognized because it has loaded {@code libjvm.so}.
+   */
   static boolean isJvm(ProcessHandle process) {
     var files = ProcessFiles.of(process);
     return process.info().command().filter(LAUNCHER.asMatchPredicate()).isPresent()
@@ -69,7 +81,10 @@ record StartedJvm(
         || files.text("maps").orElse("").contains("/libjvm.so");
   }
 
-  /** Looks at a JVM that should have these settings. */
+  /**
+   * Inspects a JVM, and compares its environment and options with the settings that we gave to the
+   * command.
+   */
   static StartedJvm of(ProcessHandle process, TrialSettings settings) {
     var files = ProcessFiles.of(process);
     var variables = files.variables();
@@ -118,13 +133,19 @@ record StartedJvm(
         : Change.FIRST_REPORT;
   }
 
-  /** An argument of the agent and a system property both win over our variable. */
+  /**
+   * Returns whether the JVM's options set this key as an agent argument or a system property. Both
+   * would override our environment variable.
+   */
   private static boolean sets(String key, List<String> options) {
     var setting = "(" + ATTACHING + ".*[=,]|-Dusage\\.telemetry\\.)" + key + "=.*";
     return options.stream().anyMatch(option -> option.matches(setting));
   }
 
-  /** Splits a variable as the JVM does. */
+  /**
+   * Splits the value of a variable such as {@code JAVA_TOOL_OPTIONS} into options, with the JVM's
+   * rules for quotes.
+   */
   static List<String> words(String options) {
     return QUOTED_WORD
         .matcher(options)
@@ -143,7 +164,7 @@ record StartedJvm(
         agents.add(AgentCopy.UNREADABLE);
       }
     }
-    // Such a launcher may take the options from a file of its own.
+    // A launcher other than java may take the JVM's options from a file that we cannot see.
     if (options.isEmpty() || !LAUNCHER.matcher(options.get(0)).matches()) {
       agents.add(AgentCopy.UNREADABLE);
     }
@@ -158,17 +179,23 @@ record StartedJvm(
     }
   }
 
-  /** Whether one of its options is known to attach this agent. */
+  /** Returns whether one of the JVM's visible options attaches this agent. */
   boolean hasAgent() {
     return agents.contains(AgentCopy.KNOWS_THE_MARK) || agents.contains(AgentCopy.IGNORES_THE_MARK);
   }
 
-  /** Whether it may have this agent. Only asking it can tell. */
+  /**
+   * Returns whether the JVM may have this agent, which includes the case that we cannot see all its
+   * options.
+   */
   boolean mayHaveAgent() {
     return change == Change.NONE || hasAgent() || agents.contains(AgentCopy.UNREADABLE);
   }
 
-  /** Whether it has an agent that nothing has opted out. */
+  /**
+   * Returns whether the JVM has an old release of the agent that is not opted out, because it
+   * ignores the process mark and has lost our opt-out variable.
+   */
   boolean couldSend() {
     return agents.contains(AgentCopy.IGNORES_THE_MARK) && !hasOptOutVariable;
   }

@@ -10,17 +10,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds and stops the processes that a user's command has started. A script such as Tomcat's {@code
- * startup.sh} leaves its server in the background, where it is nobody's descendant.
+ * Finds and stops the processes that the user's command has started. That includes a daemon that is
+ * no longer our descendant, as after Tomcat's {@code startup.sh}.
  *
- * <p>A process is the command's if it has the mark, or if its parent was the command's when we
- * looked. One that was there before the command never is.
+ * <p>A process belongs to the command if it has our {@link ProcessMark}, or if its parent belonged
+ * to the command at a poll. A process that existed before the command never does.
  */
 final class StartedProcesses {
 
   private static final long PAUSE_MILLIS = 50;
 
-  /** The system needs a moment to take back the memory of a large process. */
+  /**
+   * How long we wait after SIGKILL. The system needs a moment to free the memory of a large
+   * process.
+   */
   private static final Duration TO_DIE = Duration.ofSeconds(10);
 
   private final ProcessMark mark;
@@ -31,18 +34,18 @@ final class StartedProcesses {
     this.mark = mark;
   }
 
-  /** Adds the command's own process. */
+  /** Registers the process of the command itself. */
   synchronized void add(ProcessHandle process) {
     known.add(process);
   }
 
-  /** Those that run now, by their ids. */
+  /** Returns the command's processes that are running now, sorted by process id. */
   List<ProcessHandle> running() throws InterruptedException {
     var running = look();
     if (!running.isEmpty()) {
       return running;
     }
-    // One look misses a daemon whose parent ends between the listing and the reading.
+    // Scan once more, because one scan misses a daemon that is forked while we list the processes.
     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     return look();
   }
@@ -68,10 +71,11 @@ final class StartedProcesses {
   }
 
   /**
-   * Asks them to end, and kills those that are left after a time.
+   * Sends SIGTERM to the command's processes, and SIGKILL to those that are left after the grace
+   * period.
    *
-   * @param endsByItself one that is not asked, but waited for
-   * @return those that still run, since this user may not signal them
+   * @param endsByItself selects processes that get no SIGTERM, but are waited for
+   * @return the processes that still run, because this user may not signal them
    */
   List<ProcessHandle> stop(Predicate<ProcessHandle> endsByItself, Duration grace)
       throws InterruptedException {
@@ -81,10 +85,11 @@ final class StartedProcesses {
   }
 
   /**
-   * Signals in rounds, since a process may start another one meanwhile. That one waits for the next
-   * round: it may be the command with which a script stops its server.
+   * Signals all processes, waits for their end, and repeats that for any processes that have
+   * appeared meanwhile. A new process is not signaled at once, because it may be the command with
+   * which a script stops its server.
    *
-   * @param signal returns whether the process has got it
+   * @param signal sends the signal, and returns whether that has worked
    */
   private void signal(Predicate<ProcessHandle> signal, Duration atMost)
       throws InterruptedException {

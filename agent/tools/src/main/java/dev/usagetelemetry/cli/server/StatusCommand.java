@@ -6,8 +6,8 @@ import java.time.ZoneOffset;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Shows the state of the agent in a JVM on one screen: product, consent, the last message and the
- * next. Unlike {@code explain}, it reads nothing from the server.
+ * The command {@code status}, which shows a running agent's product, consent, and last and next
+ * message. Unlike {@code explain}, it reads no values from the server.
  */
 @picocli.CommandLine.Command(
     name = "status",
@@ -45,7 +45,8 @@ public final class StatusCommand extends AskingCommand {
     line("Advisories", answer.at("/notices/advisories").asInt(-1) == 0 ? "none known" : "");
     line("Support", support(answer.at("/notices/supportEnds").asString("")));
     if (!isOptedOut) {
-      // The agent of an earlier release does not name its variable.
+      // An agent of an earlier release does not report its opt-out variable, so fall back to the
+      // general one.
       var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");
       line("Opt out", "set " + variable + "=true in the server's environment, and restart it");
     }

@@ -14,16 +14,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * The socket calls in a log of strace, by thread. Linux keeps 15 characters of a thread's name, and
- * the agent's thread names all begin with {@code usage-telemetry}. Newer JVMs leave out the middle
- * of a longer one: {@code usage-t..ission}.
+ * The network system calls of a server, parsed from a log of {@code strace}. {@code verify} uses
+ * them to show that an opted-out agent contacts nobody.
  *
- * @param all calls that were seen
- * @param agentCalls calls of the agent's threads that contact anybody. A socket without a
- *     connection does not count: with a JVM's first {@code FileChannel}, such as the ledger's lock,
- *     the JDK opens and closes one to check for IPv6
- * @param contacted whom any thread contacted, as {@code ADDRESS:PORT}, and the names it looked up;
- *     without the process itself
+ * <p>The agent's threads are recognized by their names, which begin with {@code usage-telemetry}.
+ * Linux keeps 15 characters of a name, and newer JVMs shorten it in the middle, as in {@code
+ * usage-t..ission}.
+ *
+ * @param all all calls that were seen
+ * @param agentCalls the calls of the agent's threads, except {@code socket}. The JDK opens an
+ * unused socket to test for IPv6 when a JVM first uses a {@code FileChannel}, as the ledger's lock
+ * does.
+ * @param contacted each {@code ADDRESS:PORT} and host name that any thread has contacted or looked
+ * up, except the process's own ports
  */
 record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> contacted) {
 
@@ -32,14 +35,14 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
           "^\\d+<usage-t(elemetry|\\.\\.\\w+)> (?!socket\\(|<\\.\\.\\. socket resumed).*");
 
   /**
-   * Lines of strace that are not calls: signals, such as the SIGSEGV that HotSpot uses to detect
-   * null, and exits.
+   * Matches the lines of strace that report a signal or an exit, and not a call. HotSpot, for
+   * example, uses SIGSEGV for null checks.
    */
   private static final Pattern NO_CALL = Pattern.compile("^\\d+(<.*>)? +(---|\\+\\+\\+) .*");
 
   /**
-   * The JVM asks for the address of each socket of its own, so that its ports are known. If another
-   * thread's call comes in between, the answer is on a second line.
+   * Matches {@code bind} and {@code getsockname}, which reveal the process's own ports. If another
+   * thread's call interrupts such a call, strace prints its result on a second line.
    */
   private static final Pattern OF_ITSELF =
       Pattern.compile("^\\d+(<.*>)? +(<\\.\\.\\. )?(bind|getsockname)(\\(| resumed>).*");
@@ -48,7 +51,10 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
       Pattern.compile(
           "sin6?_port=htons\\((\\d+)\\).*?(?:inet_addr\\(|inet_pton\\(AF_INET6, )\"([^\"]+)\"");
 
-  /** A question to a name server has the name after twelve bytes, each part with its length. */
+  /**
+   * Matches a buffer that strace has printed in hexadecimal, and that may be a DNS query. Such a
+   * query has a header of 12 bytes, followed by the labels of the host name.
+   */
   private static final Pattern QUESTION = Pattern.compile("\"((?:\\\\x[0-9a-f]{2}){13,})\"");
 
   private static final int HEADER = 12;
@@ -59,15 +65,15 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
     return List.of(
         "strace",
         "-f",
-        // Only these calls pause a thread, not every call of the server.
+        // Pause a thread only for the traced calls, so that the server is slowed down less.
         "--seccomp-bpf",
         "-qq",
         "-Y",
-        // Long enough for a question to a name server, which is then in hexadecimal numbers.
+        // Print enough bytes for a DNS query, in hexadecimal.
         "-s",
         "300",
         "-x",
-        // Connections and name look-ups begin with one of these.
+        // Every connection and every DNS lookup uses one of these calls.
         "-e",
         "trace=socket,connect,sendto,sendmsg,sendmmsg,bind,getsockname",
         "-e",
@@ -76,7 +82,9 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
         log.toString());
   }
 
-  /** Whether strace works here and can show the names of threads. */
+  /**
+   * Returns whether {@code strace} is installed, is allowed to trace, and can print thread names.
+   */
   static boolean isStraceAvailable() throws InterruptedException {
     try {
       var line = new ArrayList<>(command(Path.of("/dev/null")));
@@ -95,7 +103,7 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
   static SystemCallLog read(Path log) throws IOException {
     var all = new ArrayList<String>();
     var own = new HashSet<String>();
-    // The server's thread names may be in any encoding.
+    // Read as ISO-8859-1, because the server's thread names may be in any encoding.
     for (var line : Files.readAllLines(log, StandardCharsets.ISO_8859_1)) {
       if (OF_ITSELF.matcher(line).matches()) {
         own.add(port(line));
@@ -125,7 +133,7 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
     return address.find() ? address.group(1) : "";
   }
 
-  /** The name that a name server is asked for; none if the bytes are no question. */
+  /** Returns the host name in a DNS query, or an empty set if the bytes are not a DNS query. */
   private static Set<String> nameIn(String bytes) {
     var question = HexFormat.ofDelimiter("").parseHex(bytes.replace("\\x", ""));
     var name = new StringBuilder();

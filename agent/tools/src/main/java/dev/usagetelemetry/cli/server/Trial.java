@@ -11,15 +11,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The only way in which {@code preview} and {@code verify} run a user's command. All that it starts
- * is opted out, and ends with the trial, even if somebody ends this process early.
+ * Runs the user's command for {@code preview} and {@code verify}. Every process that the command
+ * starts is opted out, and is stopped at the end, even if somebody interrupts this process.
  */
 final class Trial implements AutoCloseable {
 
-  /** Says no also to an agent that does not know the mark, and on a system that has none. */
+  /**
+   * This variable also opts out agents that are too old to know the process mark, and agents on
+   * systems without {@code coredump_filter}.
+   */
   static final String OPT_OUT = "USAGE_TELEMETRY_OPTOUT";
 
-  /** Whoever has asked this process to end may soon kill it: Docker does after ten seconds. */
+  /**
+   * The grace period for the server if we are interrupted ourselves. It is short because we may
+   * soon be killed, as Docker does after ten seconds.
+   */
   private static final Duration IN_A_HURRY = Duration.ofSeconds(5);
 
   private final TypedCommand command;
@@ -38,9 +44,10 @@ final class Trial implements AutoCloseable {
   }
 
   /**
-   * Says what cannot be assured for this command, and starts nothing yet.
+   * Prepares to run a command, and warns if its processes might not be opted out or stopped.
    *
-   * @throws Command.Failed when there is no such program, or nothing can be assured
+   * @throws Command.Failed if the program does not exist, or is one such as {@code systemctl} that
+   * has another process start the server
    */
   static Trial of(List<String> command, PrintWriter remarks) {
     var typed = new TypedCommand(command);
@@ -64,9 +71,9 @@ final class Trial implements AutoCloseable {
   }
 
   /**
-   * Starts one run.
+   * Starts the command once, with the opt-out and the process mark.
    *
-   * @throws Command.Failed when the program cannot be run
+   * @throws Command.Failed if the program cannot be run
    */
   synchronized StartedCommand start(ProcessBuilder builder) {
     throwIfAborted();
@@ -81,14 +88,17 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** The processes of the current run. */
+  /** Returns the running processes of the current run. */
   List<ProcessHandle> running() throws InterruptedException {
     var running = processes.running();
     throwIfAborted();
     return running;
   }
 
-  /** As {@link StartedProcesses#stop}; names what is left. */
+  /**
+   * Stops the current run as {@link StartedProcesses#stop} does, and tells the user which processes
+   * could not be stopped.
+   */
   void stop(Predicate<ProcessHandle> endsByItself, Duration grace) throws InterruptedException {
     var left = processes.stop(endsByItself, grace);
     if (!left.isEmpty()) {
@@ -101,12 +111,12 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** Whether a run has left something that could not be stopped. */
+  /** Returns whether any run has left a process that we could not stop. */
   boolean hasLeftProcesses() {
     return hasLeftProcesses;
   }
 
-  /** Prints a remark for the user. */
+  /** Prints a line for the user on standard error. */
   void say(String line) {
     Progress.done();
     remarks.println(ShownText.printable(line));
@@ -135,7 +145,8 @@ final class Trial implements AutoCloseable {
       Runtime.getRuntime().removeShutdownHook(atShutdown);
       mark.close();
     } catch (IllegalStateException shuttingDown) {
-      // The hook has started, and still needs the mark.
+      // The JVM is shutting down, and the running shutdown hook still needs the mark to find the
+      // processes.
     }
   }
 }

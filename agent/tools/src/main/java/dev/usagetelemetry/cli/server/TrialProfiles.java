@@ -20,13 +20,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a trial run with a profile that asks for a list of subtypes or methods. The agent reads only
- * finished lists, so this class makes them as {@code brand} would, from the classes that the
- * command runs.
+ * Lets {@code preview} and {@code verify} use a profile with {@code subtypes of ...} or {@code
+ * methods with ...}. The agent reads only expanded lists, so this class expands them as {@code
+ * brand} would, from the class path of the user's command.
  */
 final class TrialProfiles {
 
-  /** A JVM that has opened no further jar for this long is not expected to open more. */
+  /** If a JVM has opened no new jar for this long, we take its class path for complete. */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(3);
@@ -36,7 +36,7 @@ final class TrialProfiles {
   private final Path folder;
   private final List<File> files;
 
-  /** The profiles that ask for lists, once these are made. */
+  /** The profiles whose lists have been expanded, by their files. */
   private final Map<File, NamedProfile> finished = new HashMap<>();
 
   private List<Path> lastClassPath = List.of();
@@ -51,12 +51,12 @@ final class TrialProfiles {
   }
 
   /**
-   * The JVM option that attaches the agent. It names finished copies of the user's profiles if any
-   * of them asks for a list.
+   * Returns the JVM option that attaches the agent. If a profile of the user has a list, the option
+   * also names copies of the profiles with expanded lists.
    *
-   * @param agent that option without arguments
-   * @param folder receives these copies
-   * @throws Command.Failed if a list cannot be made
+   * @param agent the option without arguments
+   * @param folder the folder for these copies
+   * @throws Command.Failed if a list cannot be expanded
    */
   static String agentOption(Trial trial, String agent, Path folder)
       throws IOException, InterruptedException {
@@ -86,7 +86,10 @@ final class TrialProfiles {
     }
   }
 
-  /** Returns the value for the setting {@code profiles}. */
+  /**
+   * Writes the expanded profiles, and returns the paths of all profiles as a value for the setting
+   * {@code profiles}.
+   */
   private String writeCopies() throws IOException, InterruptedException {
     var words = trial.command().words();
     if (!makeLists(LaunchClassPath.named(words, System.getenv(), Path.of("").toAbsolutePath()))) {
@@ -105,7 +108,7 @@ final class TrialProfiles {
     return String.join(File.pathSeparator, paths);
   }
 
-  /** Returns whether all lists could be made from this class path. */
+  /** Tries to expand all lists from this class path, and returns whether that has worked. */
   private boolean makeLists(List<Path> classPath) {
     if (classPath.isEmpty() || classPath.equals(lastClassPath)) {
       return false;
@@ -127,7 +130,10 @@ final class TrialProfiles {
     }
   }
 
-  /** Only its JVM tells which jars a script uses, so this runs the command until they are known. */
+  /**
+   * Runs the user's script until its JVM has opened enough jars to expand the lists. There is no
+   * other way to learn a script's class path.
+   */
   private void makeListsFromRunningJvm() throws IOException, InterruptedException {
     Progress.show("Starting the server once, to find its classes");
     var builder = new ProcessBuilder(trial.command().words()).redirectErrorStream(true);

@@ -18,17 +18,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Starts a server with the agent, opted out and with the first message due at once. Reads that
- * message from a ledger, or asks the agent for it if the command has changed these settings. Then
- * ends the server.
+ * Implements {@code preview -- COMMAND}. It starts the server with an opted-out agent whose first
+ * message is due at once, reads that message from a temporary ledger, and stops the server. If the
+ * command has changed these settings, it attaches to the JVM and asks for the message.
  */
 final class TrialRun {
 
   private static final Duration TO_START = Duration.ofMinutes(3);
 
   /**
-   * Enough, since the agent prints before the server does. The output may be long and is read
-   * often.
+   * The number of output lines that are searched for an error of the agent. The agent prints before
+   * the server does, and the whole output may be too long to read at each poll.
    */
   private static final int FIRST_LINES = 1_000;
 
@@ -43,11 +43,11 @@ final class TrialRun {
   }
 
   /**
-   * Returns the first message, as an answer with a {@code state}. If there is no message, the
-   * server's output stays on disk, so that somebody can find out why.
+   * Returns the server's first message, in the same JSON form as the answer to {@code preview PID}.
+   * If no message comes, the server's output is kept on disk for the user.
    *
    * @param agent the JVM option that attaches the agent
-   * @throws Command.Failed when the command cannot be run, or no server has started
+   * @throws Command.Failed if the command cannot be run, or no server has started
    */
   static JsonNode run(Trial trial, String agent) throws IOException, InterruptedException {
     var folder = Files.createTempDirectory("usage-telemetry-preview");
@@ -117,9 +117,9 @@ final class TrialRun {
   }
 
   /**
-   * Whether the agent cannot use a profile or a setting. It then never sees a server, so there is
-   * nothing to wait for. Other reasons do not count: another JVM of the command may run without the
-   * agent because of, say, an old Java.
+   * Returns whether the agent has printed that a profile or a setting is invalid, in which case no
+   * message will come. Its other errors do not count, because they may come from a helper JVM, such
+   * as one with an old Java.
    */
   private boolean isRefused() {
     try (var lines = Files.lines(output(), ISO_8859_1)) {
@@ -146,7 +146,7 @@ final class TrialRun {
     return answer;
   }
 
-  /** Lines on the state of each hook, to append to an error message. */
+  /** Returns lines for an error message that say which of the profile's hooks have fired. */
   private static String whyUnseen(List<JsonNode> answers) {
     for (var answer : answers) {
       if (answer.has("hooks")) {
@@ -162,14 +162,18 @@ final class TrialRun {
         : "";
   }
 
-  /** Includes the agent's own message, such as a profile or a setting that it could not use. */
+  /**
+   * Returns the failure of this run. Its text includes the agent's first log line, which may name
+   * an invalid profile or setting.
+   */
   private Command.Failed failed(String what, String why) throws IOException {
     try (var lines = Files.lines(output(), ISO_8859_1)) {
-      // The server may print other bytes, which are no UTF-8, before this line.
+      // Decode only the agent's line as UTF-8, because the server's other output may be in any
+      // encoding.
       var agentLine =
           lines
               .filter(line -> line.startsWith("Usage telemetry"))
-              // Not the heading of a message.
+              // Skip the line that introduces a logged message.
               .filter(line -> !line.endsWith(":"))
               .findFirst()
               .map(line -> new String(line.getBytes(ISO_8859_1), UTF_8));

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What makes a JVM load the agent, and write a message to a ledger at once.
+ * The settings with which {@code preview} and {@code verify} make a JVM load the agent and write
+ * its first message to a ledger file at once.
  *
  * @param agent the JVM option that attaches the agent
  */
@@ -16,7 +17,7 @@ record TrialSettings(String agent, Path ledger) {
   static final String FIRST_REPORT = "USAGE_TELEMETRY_FIRST_REPORT";
   static final String LEDGER = "USAGE_TELEMETRY_LEDGER";
 
-  /** To add to the environment of a command. */
+  /** Returns the variables to add to the environment of the user's command. */
   Map<String, String> variables() {
     var inherited = System.getenv().getOrDefault(TOOL_OPTIONS, "");
     return Map.of(
@@ -25,12 +26,15 @@ record TrialSettings(String agent, Path ledger) {
         LEDGER, ledger.toString());
   }
 
-  /** Whether one of these variables has reached a process unchanged. */
+  /** Returns whether one of our variables has the same value in a started process's environment. */
   boolean isKeptIn(Map<String, String> environment, String name) {
     return Objects.equals(variables().get(name), environment.get(name));
   }
 
-  /** The agent creates the file a moment before it writes the first line, in one piece. */
+  /**
+   * Returns whether the ledger has a message. It tests the length, because the agent creates the
+   * empty file first and then writes a whole line at once.
+   */
   boolean hasMessage() {
     return ledger.toFile().length() > 0;
   }

@@ -11,18 +11,27 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the words of a user's command, and the scripts that they name, tell before it runs. */
+/**
+ * The command line that the user has given to {@code preview} or {@code verify}. It inspects the
+ * arguments and the named scripts before anything runs.
+ */
 record TypedCommand(List<String> words) {
 
-  /** Programs that have somebody else start a server, which then inherits nothing from us. */
+  /**
+   * The programs that have another process start a server. Such a server inherits neither our
+   * opt-out nor our process mark.
+   */
   private static final String HANDOVER =
       "systemctl|systemd-run|service|rc-service|launchctl|supervisorctl"
           + "|docker|docker-compose|podman|podman-compose|nerdctl|kubectl|ssh";
 
-  /** Programs that run the command in their arguments. */
+  /** Programs that just run the command in their arguments. */
   private static final Set<String> PREFIXES = Set.of("sudo", "doas", "env", "nohup", "setsid");
 
-  /** One of them where a shell expects a command, and not in a comment. */
+  /**
+   * Matches a program such as {@code systemctl} in a shell script, at a place where the shell would
+   * run it and outside a comment.
+   */
   private static final Pattern IN_A_SCRIPT =
       Pattern.compile(
           "(?m)^(?:[^#\\n]*?(?:[;&|(){`]|\\b(?:if|then|else|do|exec|sudo|nohup)\\s|-c\\s+[\"']))?"
@@ -32,12 +41,15 @@ record TypedCommand(List<String> words) {
 
   private static final int LONGEST_SCRIPT = 256 * 1024;
 
-  /** Whether it starts the JVM itself, with no script in between. */
+  /** Returns whether the command is {@code java} itself, and not a script. */
   boolean isJava() {
     return nameOf(words.get(0)).matches("javaw?");
   }
 
-  /** Why its program will not start, if the files tell. Windows has other rules. */
+  /**
+   * Returns why the command's program cannot be run, such as a missing permission to execute. It is
+   * always empty on Windows, which finds programs by other rules.
+   */
   Optional<String> obstacle() {
     var word = words.get(0);
     if (File.separatorChar != '/' || programs().anyMatch(File::canExecute)) {
@@ -52,12 +64,15 @@ record TypedCommand(List<String> words) {
     return Optional.of("there is no such program");
   }
 
-  /** Its program, if all that it does is to have somebody else start the server. */
+  /**
+   * Returns the command's program if it is one such as {@code systemctl} or {@code docker}, which
+   * has another process start the server. Prefixes such as {@code sudo} are skipped.
+   */
   Optional<String> handover() {
     var previous = "";
     for (var word : words) {
       var name = nameOf(word);
-      // What follows an option may be its value, as in "sudo -u docker".
+      // A word after -u or -g is a user or a group, as in "sudo -u docker".
       if (name.matches(HANDOVER) && !previous.matches("-[ug]")) {
         return Optional.of(name).filter(found -> !isScriptOfTheUser(word));
       } else if (!PREFIXES.contains(name)
@@ -70,12 +85,18 @@ record TypedCommand(List<String> words) {
     return Optional.empty();
   }
 
-  /** A distribution may call its own start script {@code bin/service}. */
+  /**
+   * Returns whether this is a server's own script named {@code service}, and not the system's
+   * command.
+   */
   private static boolean isScriptOfTheUser(String word) {
     return word.endsWith("/service") && !word.matches("(/usr)?/s?bin/service");
   }
 
-  /** A program that may have somebody else start the server: a script may never reach that line. */
+  /**
+   * Returns a program such as {@code systemctl} that the command's scripts mention. It is only a
+   * possibility, because the script may never reach that line.
+   */
   Optional<String> possibleHandover() {
     return texts()
         .flatMap(text -> IN_A_SCRIPT.matcher(text).results())
@@ -83,12 +104,15 @@ record TypedCommand(List<String> words) {
         .findFirst();
   }
 
-  /** Whether it or one of its scripts has this text. */
+  /** Returns whether the command's arguments or scripts contain this text. */
   boolean mentions(String part) {
     return texts().anyMatch(text -> text.contains(part));
   }
 
-  /** What a shell may run. */
+  /**
+   * Returns the texts that a shell may run: the command's arguments, and the contents of the
+   * scripts that they name.
+   */
   private Stream<String> texts() {
     var files = Stream.concat(program().stream(), words.stream().skip(1).map(File::new));
     return isJava()
@@ -111,7 +135,7 @@ record TypedCommand(List<String> words) {
     return places.filter(File::isFile);
   }
 
-  /** Empty for a binary file, and for a word that names no file. */
+  /** Returns the text of a script, or an empty string for a binary or missing file. */
   private static String scriptIn(File file) {
     try {
       var text = new String(NamedFile.firstBytes(file, LONGEST_SCRIPT), ISO_8859_1);

@@ -21,16 +21,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs a server without the agent, then with the agent opted out and sped up, then without it
- * again, since a server may print some lines only at its first start. Watches from outside, and
- * reports what it saw and what it could not see.
+ * The command {@code verify}, which tests that an opted-out agent does not affect a server. It runs
+ * the server without the agent, then with an agent that makes a message every two seconds, and then
+ * without it again. The third run is needed because a server may print some lines only at its first
+ * start.
  */
 @picocli.CommandLine.Command(
     name = "verify",
     description = "Runs a server with and without the agent, and reports the differences.")
 public final class VerifyCommand extends Command {
 
-  /** With an endpoint, so that only the opt-out prevents sending. */
+  /**
+   * The settings of the run with the agent. It has an endpoint, so that only the opt-out can be
+   * what prevents sending.
+   */
   private static final Map<String, String> SPED_UP =
       Map.of(
           "USAGE_TELEMETRY_INTERVAL", "PT2S",
@@ -73,12 +77,13 @@ public final class VerifyCommand extends Command {
     var ledger = folder.resolve("ledger.json");
     var agent = TrialProfiles.agentOption(trial, OwnJar.option(), folder);
     var runs = new VerifyRuns(trial, new TrialSettings(agent, ledger), folder);
-    // Not under strace, which would hide that there is no such program.
+    // The first run is not under strace, which would hide the error if the program does not exist.
     Progress.show("Running without the agent");
     var first = runs.without("without", false, time);
     Progress.show("Running with the agent, opted out");
     var with = runs.with(SPED_UP, strace, time);
-    // As slow and as long as the one with the agent: some servers warn about slow steps.
+    // Trace this run too, and let it last as long: some servers log warnings when strace slows them
+    // down.
     Progress.show("Running without the agent again");
     var again = runs.without("without-again", strace, with.runTime());
     Progress.done();
@@ -140,8 +145,9 @@ public final class VerifyCommand extends Command {
   }
 
   /**
-   * Also counts whom only the run with the agent contacted: a connection of the agent could come
-   * from any thread.
+   * Checks that the agent's threads have made no network call. It also fails for any address that
+   * only the run with the agent has contacted, because the agent's code could run on a server's
+   * thread.
    */
   private void checkConnections(boolean strace, WatchedRun with, WatchedRun again)
       throws IOException {
@@ -162,9 +168,10 @@ public final class VerifyCommand extends Command {
   }
 
   /**
-   * Reports every line that only the run with the agent has: nobody can tell who printed it.
+   * Fails the check if the run with the agent has any additional line, because we cannot tell who
+   * has printed it.
    *
-   * @param expected lines of the agent, which do not count
+   * @param expected describes the agent's lines that are allowed in this stream
    */
   private void checkOutput(
       String stream, String expected, String with, String without, String messages)

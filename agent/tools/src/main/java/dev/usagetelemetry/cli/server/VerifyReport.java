@@ -14,10 +14,12 @@ import java.util.HexFormat;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The findings of {@code verify}, point by point, for people and for programs. */
+/** Collects the results of the command {@code verify}, and prints them as text or JSON. */
 final class VerifyReport {
 
-  /** The outcome of a point. */
+  /**
+   * The result of one check. The constants' names appear in the output of {@code verify --json}.
+   */
   private enum Verdict {
     SEEN("ok       "),
     NOT_SO("FAILED   "),
@@ -35,26 +37,24 @@ final class VerifyReport {
   private final Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   private final List<Point> points = new ArrayList<>();
 
-  /** Adds a point that was checked, and whether it holds. */
+  /** Records a check that has passed or failed. */
   void addCheck(boolean holds, String what) {
     points.add(new Point(holds ? Verdict.SEEN : Verdict.NOT_SO, what));
   }
 
-  /** Notes a point that could not be checked. */
+  /** Records a check that could not be made. */
   void addSkipped(String what) {
     points.add(new Point(Verdict.NOT_SEEN, what));
   }
 
-  /** Whether a checked point does not hold. */
   boolean hasFailures() {
     return points.stream().anyMatch(point -> point.verdict() == Verdict.NOT_SO);
   }
 
   /**
-   * For people; the last line is the hash of all before it.
+   * Returns the report as text. Its last line is the SHA-256 of all lines before it.
    *
-   * @param command that was run
-   * @param output the folder with what it printed
+   * @param output the folder with the server's output
    */
   String text(List<String> command, Path output) throws IOException {
     var text = new StringBuilder();
@@ -71,7 +71,6 @@ final class VerifyReport {
     return text + "Report   SHA-256 " + Entry.hash(text.toString());
   }
 
-  /** For programs. */
   String json(Path output) throws IOException {
     var report = JsonMapper.shared().createObjectNode();
     report.put("time", time.toString());

@@ -10,25 +10,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Makes the runs of {@code verify}.
+ * Runs the user's command for {@code verify}, with or without the agent.
  *
- * @param folder in which each run gets one for its output
+ * @param folder the folder in which each run gets a subfolder for its output
  */
 record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
 
   private static final String FOREGROUND =
       "\nThe command must stay in the foreground, as \"catalina.sh run\" does, and \"startup.sh\" does not.";
 
-  /** Returns when a run has lasted long enough. */
+  /** Lets a started command run, and returns when the run should be stopped. */
   private interface Watch {
     void letRun(StartedCommand process, ServerSearch search)
         throws IOException, InterruptedException;
   }
 
   /**
-   * Runs the command as it is, but opted out: it may have an agent of its own.
+   * Runs the command without adding the agent. It is still opted out, because it may attach an
+   * agent of its own.
    *
-   * @param calls whether strace watches it
+   * @param calls whether to trace its network calls with strace
    */
   WatchedRun without(String name, boolean calls, Duration time)
       throws IOException, InterruptedException {
@@ -36,11 +37,11 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
   }
 
   /**
-   * Runs it with the agent. Until there is a message, it runs up to three times as long: under
-   * strace a server may take several times as long to start.
+   * Runs the command with the agent. It waits up to three times as long for the first message,
+   * because a server starts much more slowly under strace.
    *
-   * @param variables to add to the settings
-   * @throws Command.Failed if there is no message
+   * @param variables more environment variables for this run
+   * @throws Command.Failed if no message comes
    */
   WatchedRun with(Map<String, String> variables, boolean calls, Duration time)
       throws IOException, InterruptedException {

@@ -8,16 +8,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** One JVM of a user's command over time: what can be seen of it, and what it has answered. */
+/**
+ * Tracks one JVM that the user's command has started: what {@code /proc} shows about it, and what
+ * its agent has last answered.
+ */
 final class WatchedJvm {
 
-  /** For a JVM that will not write into our ledger. */
+  /**
+   * The poll interval for a JVM that has lost our settings. It will not write our ledger, so
+   * polling is the only way to learn its state.
+   */
   private static final Duration OFTEN = Duration.ofSeconds(1);
 
-  /** For one that should. A file may still change its settings, and only Linux shows the rest. */
+  /**
+   * The poll interval for a JVM that should write our ledger. We still poll it, because a
+   * configuration file may override our settings.
+   */
   private static final Duration SELDOM = Duration.ofSeconds(10);
 
-  /** On a busy machine, until a JVM lets others attach. */
+  /** How long a new JVM may need on a busy machine before it allows attaching. */
   private static final Duration TO_START = Duration.ofSeconds(10);
 
   private final ProcessHandle process;
@@ -29,9 +38,9 @@ final class WatchedJvm {
   private @Nullable String unreachable;
 
   /**
-   * Begins to watch it.
+   * Starts to track a JVM.
    *
-   * @param program its {@link ProcessFiles#program} when it was seen
+   * @param program the process's {@link ProcessFiles#program} when it was inspected
    */
   WatchedJvm(ProcessHandle process, String program, StartedJvm seen) {
     this.process = process;
@@ -55,7 +64,7 @@ final class WatchedJvm {
     return Duration.ofNanos(System.nanoTime() - firstSeen);
   }
 
-  /** Asks for the state of its agent, if that is due. */
+  /** Asks the JVM's agent for its status, if the poll interval has passed. */
   void askIfDue() {
     var pause = seen.change() == StartedJvm.Change.NONE ? SELDOM : OFTEN;
     if (System.nanoTime() - lastAsked >= pause.toNanos()) {
@@ -68,7 +77,10 @@ final class WatchedJvm {
     lastAsked = System.nanoTime();
   }
 
-  /** Empty if it has no agent, or cannot be reached. */
+  /**
+   * Sends a query to the JVM's agent. The result is empty if the JVM has no agent, or cannot be
+   * reached.
+   */
   Optional<JsonNode> ask(String question) {
     if (!seen.mayHaveAgent() || unreachable != null || !process.isAlive()) {
       return Optional.empty();
@@ -85,8 +97,8 @@ final class WatchedJvm {
   }
 
   /**
-   * A JVM that is still starting may answer later. Any other is not asked again, since each attempt
-   * may take ten seconds.
+   * Marks the JVM as unreachable, unless it is still starting. It is not asked again, because each
+   * failed attempt may take ten seconds.
    */
   private void noteFailure(String why) {
     if (age().compareTo(TO_START) >= 0) {
@@ -94,15 +106,15 @@ final class WatchedJvm {
     }
   }
 
-  /** Whether its last answer had this state. */
+  /** Returns whether the agent has reported this state in its last answer. */
   boolean isIn(AgentState state) {
     return status != null && AskingCommand.isIn(state, status);
   }
 
   /**
-   * Why no message of it will be seen; empty if one may.
+   * Returns why we will get no message from this JVM, or empty if one may still come.
    *
-   * @param needsLedger whether an answer to a question is not enough
+   * @param needsLedger whether the message must come through the ledger, and not by attaching
    */
   Optional<Cause> obstacle(boolean needsLedger) {
     var since = seen.change().since();

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * One run of a command for some seconds, watched from outside: its output, how it ended and, if
- * strace is available, the system calls of each thread.
+ * The result of one run of {@code verify}: the server's output, how it has ended, and its network
+ * calls if strace was used.
  *
- * @param folder of its output
- * @param runTime time until it was asked to end
- * @param shutdownTime how long it took to end once it was asked to
- * @param exit status, -1 if it had to be killed
- * @param hadAgent whether a JVM was seen with the agent in its options
+ * @param folder the folder with the run's output files
+ * @param runTime the time until we asked it to stop
+ * @param shutdownTime the time that it then took to end
+ * @param exit its exit status, or -1 if it had to be killed
+ * @param hadAgent whether one of its JVMs had the agent among its options
  */
 record WatchedRun(
     Path folder, Duration runTime, Duration shutdownTime, int exit, boolean hadAgent) {
@@ -27,7 +27,10 @@ record WatchedRun(
     return printed("err.txt");
   }
 
-  /** A server may print in any encoding, so invalid UTF-8 is not an error. */
+  /**
+   * Reads an output file. Invalid UTF-8 is replaced and not an error, because a server may print in
+   * any encoding.
+   */
   private String printed(String file) throws IOException {
     return new String(Files.readAllBytes(folder.resolve(file)), StandardCharsets.UTF_8);
   }
