@@ -4,33 +4,37 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The one class of ours that every class of the host can see, whatever its class loader: JBoss
- * Modules and Equinox let {@code java.lang} through and nothing else.
+ * The only class of the agent that every class of the host application can see, whatever its class
+ * loader: JBoss Modules and Equinox let {@code java.lang} through and nothing else.
  *
- * <p>A woven method calls {@link #signal} at the place of its hook. That hands the values to the
- * agent, which {@code DispatcherBridge} in the isolated loader has set here once. The two know only
- * the interfaces of the JDK. Nothing that goes wrong behind the call reaches the host.
+ * <p>An instrumented method calls {@link #signal} at the place of its hook. That passes the values
+ * to the agent's {@code DispatcherBridge}, which has registered itself here. The two classes know
+ * each other only through JDK interfaces. No error behind the call reaches the host.
  *
- * <p>That this class exists is also the mark that an agent is attached.
+ * <p>The existence of this class also shows other copies of the agent that one is already active.
  */
 public final class UsageTelemetryDispatcher
     implements BiConsumer<BiConsumer<Integer, Object[]>, Consumer<String>>,
         Consumer<BiConsumer<Object, Object>[]> {
 
-  /** Takes the number of a hook, and its signal. Of the agent that defined this class. */
+  /** Passes a hook's number and values to the agent that defined this class. */
   private static volatile BiConsumer<Integer, Object[]> receiver;
 
-  /** Takes a question. Of the same agent. */
+  /** Passes a question from the command line to the agent that defined this class. */
   private static volatile Consumer<String> answerer;
 
-  /** By the number of the hook. Replaced as a whole when a hook that counts is woven. */
+  /**
+   * The counter of each hook, indexed by the hook's number. The array is replaced whenever a
+   * counting hook is added to a class.
+   */
   private static volatile BiConsumer<Object, Object>[] counters;
 
   private UsageTelemetryDispatcher() {}
 
   /**
-   * Sets both. Only the agent gets at an instance, for {@code java.lang} is open to it alone.
-   * Handles of the fields and of the agent's methods would cost each server 4 classes.
+   * Registers the agent's callbacks for hooks and for questions. Only the agent can create an
+   * instance, since {@code java.lang} is open to it alone. Method handles would load 4 more classes
+   * in each server.
    */
   @Override
   public void accept(BiConsumer<Integer, Object[]> receive, Consumer<String> answer) {
@@ -38,17 +42,18 @@ public final class UsageTelemetryDispatcher
     answerer = answer;
   }
 
-  /** Sets the counters. */
+  /** Replaces the counters, which are indexed by the number of their hook. */
   @Override
   public void accept(BiConsumer<Object, Object>[] all) {
     counters = all;
   }
 
   /**
-   * Called by woven code, for a hook that counts. Unlike a signal, it allocates nothing.
+   * Counts one call. Instrumented code calls this for a counting hook; unlike {@link #signal}, it
+   * allocates nothing.
    *
-   * @param taken null unless the hook counts by its text
-   * @param tested null unless the hook has a condition
+   * @param taken the value by whose text the calls are counted, or null
+   * @param tested the value that the hook's condition tests, or null
    */
   public static void count(Object taken, Object tested, int hook) {
     try {
@@ -57,32 +62,32 @@ public final class UsageTelemetryDispatcher
         counter.accept(taken, tested);
       }
     } catch (Throwable ours) {
-      // The host always wins.
+      // An error of the agent must never reach the host application.
     }
   }
 
   /**
-   * Called by woven code, for a hook without a condition.
+   * Called by instrumented code, for a hook without a condition.
    *
-   * @param captured value that the hook takes, which may be null
-   * @param host the woven class
-   * @param hook its number
+   * @param captured the value that the hook captures, which may be null
+   * @param host the instrumented class
+   * @param hook the hook's number
    */
   public static void signal(Object captured, Class<?> host, int hook) {
     try {
       pass(hook, host, captured);
     } catch (Throwable ours) {
-      // The host always wins. Here and not in pass, since even the array may be too much for
-      // memory.
+      // An error of the agent must never reach the host application. It is caught here and not in
+      // pass(), since even allocating the varargs array can run out of memory.
     }
   }
 
-  /** Called by woven code, for a hook with a condition on a second value. */
+  /** Called by instrumented code, for a hook with a condition on a second value. */
   public static void signal(Object captured, Object tested, Class<?> host, int hook) {
     try {
       pass(hook, host, captured, tested);
     } catch (Throwable ours) {
-      // As above.
+      // An error of the agent must never reach the host application.
     }
   }
 
@@ -94,10 +99,12 @@ public final class UsageTelemetryDispatcher
   }
 
   /**
-   * Asks the agent something, for the command line: it attaches to this JVM, which only the same
-   * user can. The entry that takes the question cannot see the agent's other classes.
+   * Passes a question of the command line to the agent. The command line attaches to this JVM,
+   * which only the same user can do, and {@code entry.Question} calls this method because it cannot
+   * see the agent's other classes.
    *
-   * @param question and the file for its answer, which stays empty when there is none
+   * @param question {@code WORD:FILE}, where the file receives the answer and stays empty if there
+   *     is none
    */
   public static void ask(String question) {
     try {
@@ -106,7 +113,7 @@ public final class UsageTelemetryDispatcher
         answer.accept(question);
       }
     } catch (Throwable unanswered) {
-      // The asking program finds an empty file; the host sees nothing.
+      // The command line finds an empty answer file, and the host application sees nothing.
     }
   }
 }

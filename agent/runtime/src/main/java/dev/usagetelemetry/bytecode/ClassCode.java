@@ -13,7 +13,10 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
-/** A class file, as far as it tells who wrote what. */
+/**
+ * The facts from a class file that distinguish the methods which an author wrote from those which a
+ * compiler generated.
+ */
 public final class ClassCode extends ClassVisitor {
 
   private static final Set<String> ATTRIBUTES_OF_SCALA = Set.of("Scala", "ScalaSig", "TASTY");
@@ -37,17 +40,20 @@ public final class ClassCode extends ClassVisitor {
     return code;
   }
 
-  /** Whether it has one of these access flags. */
+  /** Returns whether the class has any of these access flags. */
   public boolean is(int flags) {
     return (access & flags) != 0;
   }
 
-  /** Whether it is declared inside a method or an expression, so that its name is a number. */
+  /**
+   * Returns whether the class is local or anonymous, so that its name contains a number that the
+   * compiler chose.
+   */
   public boolean isLocal() {
     return isLocal;
   }
 
-  /** The names of the classes of its annotations, with dots. */
+  /** Returns the fully qualified names of the class's annotations. */
   public Set<String> annotations() {
     return annotations;
   }
@@ -56,7 +62,9 @@ public final class ClassCode extends ClassVisitor {
     return methods;
   }
 
-  /** Null if the method is of another class, or inherited. */
+  /**
+   * Returns the method if this class declares it, and null if it is of another class or inherited.
+   */
   @Nullable MethodCode find(MethodName wanted) {
     for (var method : methods) {
       var each = method.name();

@@ -3,13 +3,18 @@ package dev.usagetelemetry.bytecode;
 import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes the methods that javac, ecj, Kotlin, Scala and Groovy add to call another one. */
+/**
+ * Recognizes the methods that javac, ecj, Kotlin, Scala and Groovy generate only to forward to
+ * another method.
+ */
 final class Forwarders {
 
-  /** Kotlin's method that fills in default arguments. */
+  /** The suffix of the method that Kotlin generates to fill in default arguments. */
   private static final String WITH_DEFAULTS = "$default";
 
-  /** No compiler makes a longer chain, but a class file may have a circle. */
+  /**
+   * No compiler generates a longer chain of forwarding methods, but a class file may have a cycle.
+   */
   private static final int LONGEST_CHAIN = 8;
 
   private final ClassCode code;
@@ -18,7 +23,10 @@ final class Forwarders {
     this.code = code;
   }
 
-  /** The method in which a call of this one ends up; null if an author wrote this one. */
+  /**
+   * Returns the method that a compiler-generated method finally forwards to; null if an author
+   * wrote the given method.
+   */
   @Nullable MethodName targetOf(MethodCode method) {
     var target = next(method);
     for (var step = 0; target != null && step < LONGEST_CHAIN; step++) {
@@ -33,8 +41,9 @@ final class Forwarders {
   }
 
   /**
-   * Whether a forwarder stands for a method that its class inherits, from a class that is not
-   * public or from a trait. Each call of that method on an object of this class goes through it.
+   * Returns whether a forwarder represents a method that its class inherits, from a class that is
+   * not public or from a trait. Each call of that method on an object of this class goes through
+   * the forwarder.
    */
   boolean inherits(MethodCode forwarder, MethodName target) {
     var own = forwarder.name();
@@ -70,13 +79,16 @@ final class Forwarders {
     return isMarkedAsAdded(method) ? lastCall(method, name) : null;
   }
 
-  /** Kotlin has its annotation on the original too, but only that names its default arguments. */
+  /**
+   * Returns whether an annotation marks the method as generated. Kotlin puts {@code JvmOverloads}
+   * on the original method too, but only the original is the target of a {@code $default} method.
+   */
   private boolean isMarkedAsAdded(MethodCode method) {
     return method.annotations().contains("groovy.transform.Generated")
         || (method.annotations().contains("kotlin.jvm.JvmOverloads") && !hasDefaults(method));
   }
 
-  /** Whether Kotlin's method for default arguments ends in this one. */
+  /** Returns whether the method that Kotlin generates for default arguments calls this method. */
   private boolean hasDefaults(MethodCode method) {
     var own = method.name();
     var name = own.isConstructor() ? own.name() : own.name() + WITH_DEFAULTS;
@@ -111,7 +123,10 @@ final class Forwarders {
         : null;
   }
 
-  /** A static method for callers in Java. The language itself calls the object. */
+  /**
+   * Returns the companion object's method that a static method forwards to, or null. Kotlin and
+   * Scala generate such static methods for Java callers, and call the object directly themselves.
+   */
   private static @Nullable MethodName toCompanion(MethodCode method) {
     var own = method.name();
     var call = method.calls().size() == 1 ? lastCall(method, own.name()) : null;
@@ -122,7 +137,10 @@ final class Forwarders {
         : null;
   }
 
-  /** The last method of this name that it calls; of any name if that is empty. */
+  /**
+   * Returns the method's last call of a method with this name, or of any method if the name is
+   * empty; null if there is none.
+   */
   static @Nullable MethodName lastCall(MethodCode method, String name) {
     var calls = method.calls();
     for (var i = calls.size() - 1; i >= 0; i--) {

@@ -13,7 +13,10 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
-/** The traces that compilers leave in one method, collected while its instructions are read. */
+/**
+ * Collects the patterns that compilers leave in one method, such as forwarding calls and tail
+ * recursion, while its instructions are read.
+ */
 public final class MethodCode extends MethodVisitor {
 
   private static final String GROOVY_TAIL_CALL =
@@ -58,7 +61,7 @@ public final class MethodCode extends MethodVisitor {
     return name;
   }
 
-  /** Whether it has one of these access flags. */
+  /** Returns whether the method has any of these access flags. */
   public boolean is(int flags) {
     return (access & flags) != 0;
   }
@@ -67,32 +70,36 @@ public final class MethodCode extends MethodVisitor {
     return !is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE);
   }
 
-  /** The names of the classes of its annotations, with dots. */
+  /** Returns the fully qualified names of the method's annotations. */
   public Set<String> annotations() {
     return annotations;
   }
 
-  /** The methods that it calls, in their order. */
+  /** Returns the methods that this method calls, in the order of its instructions. */
   public List<MethodName> calls() {
     return calls;
   }
 
-  /** The methods that it calls before it decides anything, and so in every run. */
+  /** Returns the methods that this method calls before its first branch, and so in every run. */
   public List<MethodName> certainCalls() {
     return calls.subList(0, callsBeforeFirstBranch);
   }
 
-  /** Those that it calls as {@code super.method()}, before it decides anything. */
+  /**
+   * Returns the methods that this method calls as {@code super.method()} before its first branch.
+   */
   public List<MethodName> certainSuperCalls() {
     return superCalls;
   }
 
-  /** The names of the interfaces that its lambdas and method references implement. */
+  /**
+   * Returns the names of the interfaces that this method's lambdas and method references implement.
+   */
   public Set<String> typesOfLambdas() {
     return typesOfLambdas;
   }
 
-  /** Whether it is a constructor that begins with {@code this(...)}. */
+  /** Returns whether this method is a constructor that begins with {@code this(...)}. */
   boolean delegates() {
     var ownConstructors = 0;
     for (var call : calls) {
@@ -101,12 +108,15 @@ public final class MethodCode extends MethodVisitor {
     return name.isConstructor() && ownConstructors > ownInstances;
   }
 
-  /** Whether it has the shape of one of Kotlin's {@code suspend} functions. */
+  /** Returns whether this method has the signature of a Kotlin {@code suspend} function. */
   boolean isSuspend() {
     return name.descriptor().endsWith("Lkotlin/coroutines/Continuation;)Ljava/lang/Object;");
   }
 
-  /** Null unless it is a {@code suspend} function that is entered again after a suspension. */
+  /**
+   * Returns the method's state machine, or null unless it is a Kotlin {@code suspend} function that
+   * is entered again after a suspension.
+   */
   public @Nullable StateMachine stateMachine() {
     return mv instanceof StateMachine machine && machine.isFound() ? machine : null;
   }
@@ -115,14 +125,17 @@ public final class MethodCode extends MethodVisitor {
     return hasLines;
   }
 
-  /** Whether Kotlin copies its body into its callers. */
+  /**
+   * Returns whether this is a Kotlin inline function, whose body the compiler copies into its
+   * callers.
+   */
   boolean isInline() {
     return isInline;
   }
 
   /**
-   * Whether it assigns its parameters and jumps back. In a language whose parameters are constant,
-   * the source has a call there.
+   * Returns whether the compiler has turned a tail call into a loop. In a language whose parameters
+   * are constant, assigning the parameters and jumping back can only come from a recursive call.
    */
   boolean isTailRecursive(boolean hasConstantParameters) {
     return catchesGroovyTailCall || (hasConstantParameters && jumpsBackWithNewArguments);
@@ -238,7 +251,8 @@ public final class MethodCode extends MethodVisitor {
       Label start,
       Label end,
       int index) {
-    // A caller has such a marker too, for the part that was copied into it.
+    // Kotlin marks an inline function with a variable of this name. A caller has such a marker too,
+    // but only for the part that was copied into it.
     isInline |=
         variable.equals("$i$f$" + name.name())
             && index == parameterSlots

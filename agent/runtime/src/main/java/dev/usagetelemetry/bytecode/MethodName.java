@@ -5,15 +5,15 @@ import java.util.StringJoiner;
 import net.bytebuddy.jar.asm.Type;
 
 /**
- * A method as an instruction names it.
+ * A reference to a method, as a bytecode instruction has it.
  *
- * @param owner the internal name of its class
+ * @param owner the internal name of the method's class
  */
 public record MethodName(String owner, String name, String descriptor) {
 
   static final String CONSTRUCTOR = "<init>";
 
-  /** The name of its class, with dots. */
+  /** Returns the fully qualified name of the method's class. */
   public String className() {
     return owner.replace('/', '.');
   }
@@ -22,17 +22,23 @@ public record MethodName(String owner, String name, String descriptor) {
     return name.equals(CONSTRUCTOR);
   }
 
-  /** The first part of its descriptor, as a hook has it. */
+  /**
+   * Returns the parameter part of the method's descriptor, with its parentheses, as a hook stores
+   * it.
+   */
   public String parameters() {
     return descriptor.substring(0, descriptor.indexOf(')') + 1);
   }
 
-  /** Whether a hook's class, name and parameters fit it. */
+  /** Returns whether this method matches a hook's class, method name and parameters. */
   public boolean isNamedBy(Hook hook) {
     return hook.matches(name, descriptor) && hook.className().equals(className());
   }
 
-  /** As a profile names a point of it: {@code entry of a.B.start(int)}. */
+  /**
+   * Returns the phrase with which a profile would hook this method: {@code entry of
+   * a.B.start(int)}.
+   */
   public String phrase(Hook.Point point) {
     var parameters = new StringJoiner(", ", "(", ")");
     for (var type : Type.getArgumentTypes(descriptor)) {

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.bytecode;
 
-/** Why a hook at a method would not fire once for each call in the source. */
+/**
+ * The reasons why a hook in a compiled method would not fire exactly once for each call in the
+ * source code.
+ */
 public enum Obstacle {
   FORWARDER("a compiler has added that method, and calls can go past it"),
   VALUE_CLASS(

@@ -4,20 +4,23 @@ import dev.usagetelemetry.model.Hook;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a hook goes in a class, or why it goes nowhere. */
+/** The methods of a class that a hook is woven into, or the reason why it is refused. */
 public sealed interface Placement {
 
-  /** In each of these methods. There are none if the class does not have the method. */
+  /**
+   * The hook goes into each of these methods. The list is empty if the class does not have the
+   * method.
+   */
   record At(List<Site> sites) implements Placement {}
 
   /**
-   * The class has the method, but the hook would be wrong there.
+   * The class has the method, but the hook would give wrong results there.
    *
-   * @param instead the method to hook, if one has the calls that the hook means
+   * @param instead the method to hook instead, if there is one that gets the intended calls
    */
   record Refused(Obstacle obstacle, @Nullable MethodName instead) implements Placement {
 
-    /** Says why, and what to write. */
+    /** Returns why the hook was refused, and what to write in the profile instead. */
     public String advice(Hook.Point point) {
       return instead == null
           ? obstacle.explanation()
@@ -28,12 +31,13 @@ public sealed interface Placement {
   /**
    * One method that gets the hook.
    *
-   * @param declared as its author wrote it
-   * @param body the method with its code, whose variables begin the same; mostly the same method
+   * @param declared the method as its author wrote it
+   * @param body the method that holds its code, with the same first local variables; usually the
+   *     same method
    */
   record Site(MethodCode declared, MethodCode body) {
 
-    /** Whether the code goes into this method. */
+    /** Returns whether the hook's call is woven into the method with this name and descriptor. */
     public boolean isIn(String method, String descriptor) {
       return body.name().name().equals(method) && body.name().descriptor().equals(descriptor);
     }

@@ -27,9 +27,10 @@ public final class SourceMethods {
   }
 
   /**
-   * Where the weaver puts a hook. One that keeps an object does no harm by firing twice, and a
-   * start may well go through a forwarder, such as Scala's {@code main}. So it goes into each
-   * method that it names, unless that is a coroutine.
+   * Returns where the weaver puts a hook. A hook that captures an object does no harm by firing
+   * twice, and a server's start may well go through a generated forwarder, such as Scala's {@code
+   * main}. So such a hook goes into each method that it names, unless that is a coroutine. A
+   * counting hook goes where it fires once for each call.
    */
   public Placement placementOf(Hook hook) {
     var named = namedBy(hook);
@@ -46,7 +47,10 @@ public final class SourceMethods {
     return new At(sites);
   }
 
-  /** Where a hook fires exactly once for each call. */
+  /**
+   * Returns the methods in which a hook fires exactly once for each call in the source code, or why
+   * there are none.
+   */
   public Placement onceForEachCall(Hook hook) {
     if (code.isKotlin() && hook.parameters().isEmpty() && hasMangledOverload(hook)) {
       return new Refused(Obstacle.VALUE_CLASS, null);
@@ -57,7 +61,8 @@ public final class SourceMethods {
     for (var method : namedBy(hook)) {
       var target = forwarders.targetOf(method);
       if (target == null) {
-        // Of the constructors that one "new" runs, one does not call another.
+        // Of the constructors that one "new" runs, exactly one does not delegate with this(...), so
+        // only that one is hooked.
         if (!(hook.parameters().isEmpty() && method.delegates())) {
           written.add(method);
         }
@@ -82,7 +87,10 @@ public final class SourceMethods {
     return new At(sites);
   }
 
-  /** Kotlin adds a hash to the name of a function that takes a value class. */
+  /**
+   * Returns whether a counting hook would miss an overload of its method. Kotlin adds a hash to the
+   * name of a function that takes a value class.
+   */
   private boolean hasMangledOverload(Hook hook) {
     for (var method : code.methods()) {
       if (hook.counts() && method.name().name().startsWith(hook.method() + "-")) {
@@ -102,13 +110,19 @@ public final class SourceMethods {
     return named;
   }
 
-  /** Kotlin moves the code of an open suspend function to where no override gets a resumption. */
+  /**
+   * Returns the method that holds a method's code. Kotlin moves the code of an open suspend
+   * function into {@code name$suspendImpl}, so that a resumption does not reach an override.
+   */
   private MethodCode bodyOf(MethodCode method) {
     var body = twin(method, "$suspendImpl");
     return body == null ? method : body;
   }
 
-  /** The method of this class that it calls, and whose name is its own with a suffix. */
+  /**
+   * Returns the method of this class that the given method calls and that has the same name plus a
+   * suffix, or null.
+   */
   private @Nullable MethodCode twin(MethodCode method, String suffix) {
     var call = Forwarders.lastCall(method, method.name().name() + suffix);
     return call == null ? null : code.find(call);
@@ -138,7 +152,10 @@ public final class SourceMethods {
     return code.isKotlin() && method.name().name().equals("invokeSuspend");
   }
 
-  /** A class that implements a function type has such methods too, which only call the trait. */
+  /**
+   * Returns whether Scala has generated specialized copies of the method. A class that implements a
+   * function type has methods with such names too, but these only call the trait and do not count.
+   */
   private boolean isSpecialized(MethodCode method) {
     for (var each : code.methods()) {
       var name = each.name().name();
@@ -151,11 +168,15 @@ public final class SourceMethods {
     return false;
   }
 
-  /** A resumption passes zeros as arguments, and restores only what the function still needs. */
+  /**
+   * Returns whether a hook at the exit of a suspend function needs a value that is gone by then. A
+   * resumption passes zeros as arguments, and restores only what the function still needs.
+   */
   private static boolean needsLostValue(Hook hook, Site site) {
     var losesThis = site.body().is(Opcodes.ACC_STATIC) && site.body().assignsFirstVariable();
     var condition = hook.condition();
-    // An object that was not kept is absent, but a count by it would be wrong.
+    // Losing "this" matters only to a counter: a captured object would merely be absent, but a
+    // count by it would be wrong.
     return (hook.takesValue() && isLost(hook.valueToCapture(), losesThis && hook.counts()))
         || (condition != null && isLost(condition.tested(), losesThis));
   }

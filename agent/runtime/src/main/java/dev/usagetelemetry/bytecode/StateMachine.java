@@ -6,15 +6,19 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Where a call of one of Kotlin's {@code suspend} functions begins and ends.
+ * Finds where a call of a Kotlin {@code suspend} function begins and ends.
  *
- * <p>The method returns at each suspension, and is called again to go on. It first asks whether its
- * last argument is its own continuation, and creates one only in the first of these calls. It then
- * keeps the marker of a suspension in a variable, and returns that variable whenever it suspends.
+ * <p>The compiled method returns at each suspension, and is called again to resume. It first tests
+ * whether its last argument is its own continuation, and creates a continuation only in the first
+ * of these calls. It then stores {@code COROUTINE_SUSPENDED} in a variable, and returns that
+ * variable whenever it suspends.
  */
 public final class StateMachine extends MethodVisitor {
 
-  /** The steps of the beginning, in their order. */
+  /**
+   * The instructions with which a suspend function's state machine begins, in the order in which
+   * they are expected.
+   */
   private enum Expected {
     TYPE_TEST,
     CREATION,
@@ -36,7 +40,10 @@ public final class StateMachine extends MethodVisitor {
     super(Opcodes.ASM9);
   }
 
-  /** Returns the supertype, so that a server without coroutines never loads this class. */
+  /**
+   * Creates an instance. The return type is the supertype, so that a server without coroutines
+   * never loads this class.
+   */
   static MethodVisitor visitor() {
     return new StateMachine();
   }
@@ -45,15 +52,18 @@ public final class StateMachine extends MethodVisitor {
     return expected == Expected.RETURNS;
   }
 
-  /** Whether the function was called, and not resumed, once it has called this method. */
+  /**
+   * Returns whether this call constructs the function's continuation, which happens when the
+   * function is first called and not when it is resumed.
+   */
   public boolean beginsWith(String owner, String method) {
     return owner.equals(continuation) && method.equals(MethodName.CONSTRUCTOR);
   }
 
   /**
-   * Whether a return is only a suspension.
+   * Returns whether a return instruction only suspends the function.
    *
-   * @param number of returns before it
+   * @param number how many return instructions precede it
    */
   public boolean suspendsAt(int number) {
     return suspensions.get(number);

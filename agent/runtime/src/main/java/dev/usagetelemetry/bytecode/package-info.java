@@ -1,6 +1,7 @@
 /**
- * Tells the methods that an author wrote from what a compiler has made of them. The weaver and the
- * command line both ask here, so that they cannot disagree.
+ * Distinguishes the methods that an author wrote from those that a compiler has generated. The
+ * weaver and the command line both use this package, so that they cannot disagree on where a hook
+ * goes.
  */
 @NullMarked
 package dev.usagetelemetry.bytecode;

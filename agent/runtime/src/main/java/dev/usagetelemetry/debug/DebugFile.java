@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DebugFile {
 
-  /** In bytes. */
   private static final int LONGEST = 1024 * 1024;
 
   private static final int MAX_CAUSES = 8;
 
-  /** Shows that this is the agent's file, not one that somebody has named by mistake. */
+  /**
+   * The first line shows that a file is the agent's debug log, and not a file that somebody has
+   * named by mistake.
+   */
   private static final byte[] FIRST_LINE =
       "Errors that the usage telemetry agent has hidden from its host.\n"
           .getBytes(StandardCharsets.UTF_8);
@@ -64,17 +66,18 @@ public final class DebugFile {
     return new DebugFile(file);
   }
 
-  /** Adds an entry; see {@link SwallowedErrors#note}. */
+  /** Appends an error to the file; see {@link SwallowedErrors#note}. */
   void note(String where, Throwable failure) {
     try {
       write(entry(where, failure));
     } catch (Throwable exhausted) {
-      // An error here has nowhere to go.
+      // A failure to write the debug file cannot be reported anywhere.
     }
   }
 
   private synchronized void write(String entry) throws IOException {
-    // Checked unless nobody has written since: the server may have started a log there.
+    // If the file has changed since the last entry, check again that it is the agent's: the server
+    // may have started a log there.
     if (!file.exists()
         || file.length() == lengthAfterWriting
         || (file.length() < LONGEST && !OpenFiles.isInUse(file) && isEmptyOrOurs(file))) {

@@ -15,12 +15,10 @@ public final class SwallowedErrors {
     this.file = file;
   }
 
-  /** Discards the errors, which is the default. */
   public static SwallowedErrors discarding() {
     return new SwallowedErrors(null);
   }
 
-  /** Writes the errors to a file. */
   public static SwallowedErrors into(DebugFile file) {
     return new SwallowedErrors(file);
   }
@@ -37,8 +35,8 @@ public final class SwallowedErrors {
   }
 
   /**
-   * Whether a class could not be loaded because somebody has overwritten the agent's jar. The class
-   * loader has said so.
+   * Returns whether a class could not be loaded because somebody has overwritten the agent's jar.
+   * The class loader has then already printed a warning.
    */
   public static boolean isOfAnUnreadableJar(Throwable failure) {
     var notFound = failure.getCause();

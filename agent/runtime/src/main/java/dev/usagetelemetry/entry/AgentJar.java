@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A jar of the agent on the class path, of any release. Releases read each other's jars here, so
- * the three files that this class reads must keep their names and the columns that it uses.
+ * An agent jar on the class path, which may be of another release. Because releases read each
+ * other's jars through this class, the three files that it reads must keep their names and the
+ * columns that it uses.
  */
 final class AgentJar {
 
@@ -26,7 +27,7 @@ final class AgentJar {
   private final List<String> brand;
 
   /**
-   * Reads the jar's brand.
+   * Reads the jar's {@code brand.properties}, in which a vendor has built settings into the jar.
    *
    * @param premain the class file of {@link Premain} in the jar
    */
@@ -36,25 +37,28 @@ final class AgentJar {
         premain.getProtocol().equals("jar") ? lines("brand.properties") : new ArrayList<>();
   }
 
-  /** Tells this jar from others. It is a text, since comparing two URLs can look up a host name. */
+  /**
+   * Returns a string that identifies this jar. It is not a URL, since comparing two URLs can look
+   * up a host name.
+   */
   String id() {
     return premain.toString();
   }
 
-  /** Whether a vendor has built settings or profiles into it. */
+  /** Returns whether a vendor has built settings or profiles into this jar. */
   boolean isBranded() {
     return !brand.isEmpty();
   }
 
-  /** The jar's file. */
   URL location() throws IOException {
     String path = premain.getFile();
     return new URL(path.substring(0, path.lastIndexOf("!/")));
   }
 
   /**
-   * The internal names of the hooked classes of the products that the brand is for, or null if the
-   * brand is for every server. Components are left out, since they also run in other products.
+   * Returns the internal names of the hooked classes of the products that the vendor branded this
+   * jar for, or null if the jar is for every server. Components (libraries such as a connection
+   * pool) are left out, since they also run in other products.
    */
   Set<String> classesOfItsProducts() throws IOException {
     Set<String> ids = new HashSet<>();
@@ -82,7 +86,9 @@ final class AgentJar {
     return names;
   }
 
-  /** The lines of a file below {@code agent/}, without empty ones and comments. */
+  /**
+   * Reads the lines of a file below {@code agent/} in the jar, skipping empty lines and comments.
+   */
   private List<String> lines(String file) throws IOException {
     URL url = new URL(premain, "/agent/".concat(file));
     List<String> lines = new ArrayList<>();

@@ -17,22 +17,35 @@ public interface AwakeAgent extends ClassFileTransformer {
   /** Called for each class that this loader defines, hooked or not, so it must be cheap. */
   default void noteClassLoader(ClassLoader loader) {}
 
-  /** Whether the settings let a process without a port count, so that a timer is needed. */
+  /**
+   * Returns whether the settings allow reporting a worker (a service that listens on no port). Only
+   * then is the {@link WorkerTimer} needed.
+   */
   boolean countsWorkers();
 
   /**
-   * Starts reporting if this process is a worker. Called once the process has run for a minute.
+   * Starts reporting if this process is a worker (a service that listens on no port). Called once
+   * the process has run for a minute.
    *
    * @param startNanos the value of {@link System#nanoTime} when the agent was attached
    */
   void reportIfWorker(long startNanos);
 
-  /** Leaves the usual dispatcher to the copy of a branded jar, which has been attached too. */
+  /**
+   * Notes that a vendor's branded jar is attached too. This copy of the agent then defines its
+   * dispatcher class under another name, and leaves the usual name to the branded copy.
+   */
   void standBy();
 
-  /** Ends this copy without a word, since the branded jar's product runs here. Never waits. */
+  /**
+   * Shuts this copy of the agent down silently, because the product of a vendor's branded jar runs
+   * in this JVM and that jar reports it. Never blocks.
+   */
   void giveWay();
 
-  /** The name of the dispatcher class that this copy has defined, or the usual name if none. */
+  /**
+   * Returns the name of the dispatcher class that this copy of the agent has defined in {@code
+   * java.lang}, or the usual name if it has defined none.
+   */
   String dispatcherName();
 }

@@ -41,8 +41,8 @@ final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
   }
 
   /**
-   * Starts the agent to which {@link Dormant} passes classes from now on; null if the agent stays
-   * off, with or without a message.
+   * Starts the agent, to which {@link Dormant} passes loaded classes from now on. Returns null if
+   * the agent stays off.
    */
   AwakeAgent start() {
     try {
@@ -66,9 +66,9 @@ final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
   }
 
   /**
-   * Calls the agent through JDK interfaces, since the two class loaders share almost no other
-   * types. The constructor takes no arguments, since JDK 18 and newer generate three classes to
-   * pass some by reflection.
+   * Instantiates {@code start.Start} in the isolated class loader and calls it through JDK
+   * interfaces, since the two class loaders share almost no other types. Its constructor takes no
+   * arguments, since JDK 18 and newer generate three classes to pass arguments by reflection.
    */
   @Override
   @SuppressWarnings("unchecked") // Start implements exactly these types.

@@ -19,10 +19,10 @@ final class BrandedCopy {
   private final Class<?> premain;
   private final Instrumentation instrumentation;
 
-  /** Null if the brand is for every server. */
+  /** The hooked classes of the vendor's products; null if the jar is branded for every server. */
   private final Set<String> classesOfItsProducts;
 
-  /** Loads the copy without starting it. */
+  /** Loads the branded jar's {@code Premain} without calling it. */
   BrandedCopy(AgentJar jar, Instrumentation instrumentation)
       throws IOException, ClassNotFoundException {
     ClassLoader loader =
@@ -32,12 +32,15 @@ final class BrandedCopy {
     this.classesOfItsProducts = jar.classesOfItsProducts();
   }
 
-  /** Passes on the arguments of a {@code -javaagent} option. The first call starts the copy. */
+  /**
+   * Passes the arguments of a {@code -javaagent} option to the branded jar's agent. The first call
+   * starts that agent.
+   */
   void premain(String arguments) throws ReflectiveOperationException {
     call("premain", arguments);
   }
 
-  /** Passes on what was attached to the running JVM. */
+  /** Passes the arguments of a dynamic attach to the branded jar's agent. */
   void agentmain(String arguments) throws ReflectiveOperationException {
     call("agentmain", arguments);
   }
@@ -48,12 +51,14 @@ final class BrandedCopy {
         .invoke(null, arguments.isEmpty() ? null : arguments, instrumentation);
   }
 
-  /** Whether a class, by its internal name, shows that this JVM is the vendor's to report. */
+  /**
+   * Returns whether loading this class shows that the vendor's product runs in this JVM, so that
+   * the branded jar reports instead of the plain jar.
+   */
   boolean claims(String internalName) {
     return classesOfItsProducts == null || classesOfItsProducts.contains(internalName);
   }
 
-  /** Whether the JVM has loaded a class that this copy {@linkplain #claims claims}. */
   boolean claimsThisJvm() {
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
       if (claims(loaded.getName().replace('.', '/'))) {

@@ -20,41 +20,39 @@ import java.util.function.BiPredicate;
  * Waits for a server: a transformer that looks up the name of each class that the JVM loads. In a
  * JVM that is not a server, the agent does nothing else.
  *
- * <p>Its steps, in every JVM of an image:
+ * <p>In every JVM that has the agent attached, this class:
  *
  * <ol>
- *   <li>It notes the system properties that are settings, since those that a server sets while it
- *       starts can only restrict. It does not parse them. Only three settings decide what a server
- *       is: the operator's own profiles, a product without a profile, and a file that may hold
- *       either.
- *   <li>It puts the names of the hooked classes, a constant that the build writes, into a set.
- *   <li>It creates the {@link IsolatedLoader}, which opens no file yet. A server may install a
+ *   <li>copies the system properties that are settings, without parsing them, since properties that
+ *       a server sets later may only restrict the agent. Only three settings change what counts as
+ *       a server: {@code profiles}, {@code product} and {@code config}.
+ *   <li>puts the names of the hooked classes, a constant that the build writes, into a set.
+ *   <li>creates the {@link IsolatedLoader}, which opens no file yet. A server may install a
  *       SecurityManager that would forbid this later.
- *   <li>It registers itself, then checks once which classes are already loaded: AOT caches of JDK
- *       24 and newer link classes before premain, and an attach comes late.
+ *   <li>registers itself, then checks once which classes are already loaded: AOT caches of JDK 24
+ *       and newer link classes before premain, and a dynamic attach comes late.
  * </ol>
  *
  * <p>The agent wakes up on the current thread when a hooked class is loaded, or at once if one of
- * the three settings is set or this is a second copy. From then on this transformer hands hooked
- * classes to the watcher. It stays registered with the JVM, so that no class slips between the two.
- * With {@code unknown-servers}, the JDK's classes for listening count as hooked, so that a JVM that
- * never listens pays nothing for that setting. So they do if a distribution has defaults, which may
- * hold it.
+ * the three settings is set or this is a second copy of the agent. From then on this transformer
+ * passes hooked classes to the {@link AwakeAgent}. It stays registered with the JVM, so that no
+ * class is missed during the handover.
  *
- * <p>A worker shows itself by no class, only by its age. So with {@code unknown-servers}, it also
- * starts a {@link WorkerTimer}.
+ * <p>The JDK's server socket classes count as hooked if {@code unknown-servers} is set, or if a
+ * distribution's defaults file exists and might set it. A JVM that never listens thus pays nothing
+ * for that setting. A worker (a service without a port) is recognized only by its age, so with
+ * {@code unknown-servers} this class also starts a {@link WorkerTimer}.
  *
  * <p>contributing/performance.md has what this costs, and contributing/decisions/0001 why it is
  * built this way.
  */
 final class Dormant implements ClassFileTransformer {
 
-  /** The keys of all settings. */
   static final Set<String> SETTINGS = namesIn(HookedClasses.SETTINGS);
 
   private static final String PROPERTY = "usage.telemetry.";
 
-  /** The file in which {@code Settings} finds a distribution's defaults. */
+  /** The file with a Linux distribution's default settings. {@code Settings} has the same path. */
   private static final String DEFAULTS = "/usr/share/usage-telemetry/defaults.properties";
 
   /** Nearly every server loads this class when it begins to listen, and hardly any tool does. */
@@ -63,15 +61,16 @@ final class Dormant implements ClassFileTransformer {
   private static final String UNKNOWN_SERVERS = "unknown-servers";
   private static final String WORKERS = "dev.usagetelemetry.start.Workers";
 
-  /** A file of defaults has a few lines. */
   private static final int LONGEST_DEFAULTS = 65_536;
 
   private final long begin = System.nanoTime();
 
-  /** Null if the watcher has to see every class. */
+  /**
+   * The internal names of the classes that wake the agent; null if the agent must see every class.
+   */
   private final Set<String> names;
 
-  /** Begins with the main class. */
+  /** The JVM's command line, which begins with the main class. */
   private final String command = System.getProperty("sun.java.command", "");
 
   private final String arguments;
@@ -85,7 +84,10 @@ final class Dormant implements ClassFileTransformer {
   private volatile AwakeAgent agent;
   private volatile boolean woken;
 
-  /** The copy of a branded jar that was attached after this plain one; null if there is none. */
+  /**
+   * The agent of a vendor's branded jar that was attached after this plain jar; null if there is
+   * none.
+   */
   private volatile BrandedCopy branded;
 
   private Dormant(String arguments, Instrumentation instrumentation, List<String> allArguments) {
@@ -114,12 +116,11 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Registers the transformer. Wakes the agent at once if a setting, an earlier copy or a loaded
-   * class requires it.
+   * Registers the transformer. Wakes the agent at once if a setting, an earlier copy of the agent
+   * or an already loaded class requires it.
    *
-   * @param allArguments the arguments of each copy so far. If another copy is attached, a mistake
-   *     in this copy's arguments keeps both off, so it has to be found before the other one sees a
-   *     server
+   * @param allArguments the arguments of each copy of the agent so far. A mistake in this copy's
+   *     arguments keeps all copies off, so it has to be found before another copy sees a server
    */
   static Dormant watch(
       String arguments, Instrumentation instrumentation, List<String> allArguments) {
@@ -131,7 +132,8 @@ final class Dormant implements ClassFileTransformer {
       if (agent != null) {
         agent.retransformLoadedClasses();
       }
-      // The agent has read all settings by now, also those in a file.
+      // Ask the agent, which has parsed all settings by now, including those in a configuration
+      // file.
       awaitsWorker = agent != null && agent.countsWorkers();
     }
     if (awaitsWorker) {
@@ -140,7 +142,10 @@ final class Dormant implements ClassFileTransformer {
     return dormant;
   }
 
-  /** From now on, this copy reports only as long as no product of the branded copy shows up. */
+  /**
+   * Notes that a vendor's branded jar was attached after this plain jar. From now on, this copy of
+   * the agent runs only until a class of the vendor's product is loaded.
+   */
   synchronized void standBy(BrandedCopy copy) {
     branded = copy;
     if (copy.claimsThisJvm()) {
@@ -159,17 +164,17 @@ final class Dormant implements ClassFileTransformer {
     }
   }
 
-  /** Null while this copy is asleep, and if it is off. */
+  /** Returns the agent, or null if it has not been woken yet or stays off. */
   AwakeAgent agentIfAwake() {
     return agent;
   }
 
-  /** The arguments of this copy; empty if there are none. */
+  /** Returns the agent arguments of this copy, or an empty string if there are none. */
   String arguments() {
     return arguments == null ? "" : arguments;
   }
 
-  /** The system properties that are settings, as they were in premain. */
+  /** Returns the system properties that are settings, as they were in premain. */
   Map<String, String> properties() {
     return properties;
   }
@@ -189,7 +194,11 @@ final class Dormant implements ClassFileTransformer {
         : null;
   }
 
-  /** Only decides on the timer; the settings are parsed when it ends. */
+  /**
+   * Returns whether these {@code key=value} lines might turn {@code unknown-servers} on. The guess
+   * only decides whether to start the worker timer; the settings are parsed properly when the timer
+   * fires.
+   */
   private static boolean mayTurnOnUnknownServers(String lines) {
     for (String line : lines.split("\n", -1)) {
       int key = line.indexOf(UNKNOWN_SERVERS);
@@ -202,7 +211,10 @@ final class Dormant implements ClassFileTransformer {
     return false;
   }
 
-  /** Whether a value has one of the words of {@link Typed#saysYes}, without loading that class. */
+  /**
+   * Returns whether a value contains a word that {@link Typed#saysYes} accepts, without loading
+   * that class.
+   */
   private static boolean mayBeYes(String value) {
     String lower = value == null ? "" : value.toLowerCase(Locale.ROOT);
     return lower.contains("true")
@@ -211,7 +223,10 @@ final class Dormant implements ClassFileTransformer {
         || lower.contains("on");
   }
 
-  /** The ASCII characters of the defaults, whether they are saved as UTF-8 or as UTF-16. */
+  /**
+   * Reads the ASCII characters of the distribution's defaults file, whether it is saved as UTF-8 or
+   * as UTF-16.
+   */
   private static String defaults() {
     StringBuilder text = new StringBuilder();
     if (new File(DEFAULTS).isFile()) {
@@ -223,7 +238,7 @@ final class Dormant implements ClassFileTransformer {
           }
         }
       } catch (IOException reportedOnceAServerIsSeen) {
-        // Defaults that cannot be read turn nothing on.
+        // An unreadable defaults file turns nothing on.
       }
     }
     return text.toString();
@@ -241,7 +256,10 @@ final class Dormant implements ClassFileTransformer {
     return properties;
   }
 
-  /** Whether a setting, here or in a vendor's jar, decides what a server is. */
+  /**
+   * Returns whether a setting, the operator's or one built into a vendor's jar, changes what counts
+   * as a server. The built-in list of hooked classes is then not enough.
+   */
   private boolean hasServerSetting() {
     return isSet(System.getenv("USAGE_TELEMETRY_PROFILES"))
         || isSet(System.getenv("USAGE_TELEMETRY_PRODUCT"))
@@ -257,7 +275,7 @@ final class Dormant implements ClassFileTransformer {
     return value != null && !value.trim().isEmpty();
   }
 
-  /** The first character of the constant separates its names. */
+  /** Splits a constant into names. The constant's first character is the separator. */
   private static Set<String> namesIn(String constant) {
     char separator = constant.charAt(0);
     Set<String> names = new HashSet<>(256);
@@ -274,7 +292,7 @@ final class Dormant implements ClassFileTransformer {
 
   private boolean hasMissedHookedClass() {
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
-      // Of the hundreds of classes of the boot loader, only the listeners are hooked.
+      // Of the boot loader's hundreds of classes, only the server socket classes can be hooked.
       if ((watchesListeners || loaded.getClassLoader() != null)
           && names.contains(loaded.getName().replace('.', '/'))) {
         return true;
@@ -295,7 +313,8 @@ final class Dormant implements ClassFileTransformer {
       giveWay();
       return null;
     }
-    // If a profile could hook the agent, it could read the endpoint's secret in the settings.
+    // Never instrument the agent's own classes: a profile could then read the endpoint's secret
+    // from the settings.
     if (loader == this.loader) {
       return null;
     }
@@ -316,8 +335,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Whether a known product is about to listen. It may be a version whose start no hook sees, and
-   * the agent then has to say so.
+   * Returns whether loading this class shows that a known product is about to open a server socket.
+   * The product may be of a version whose start no hook detects, which the agent has to log.
    */
   private boolean productListens(String internalName) {
     if (!internalName.equals(SERVER_CHANNEL)) {
@@ -333,7 +352,10 @@ final class Dormant implements ClassFileTransformer {
     return false;
   }
 
-  /** Returns the agent; null while its own classes are loading, and if it stays off. */
+  /**
+   * Starts the agent on the first call. Returns null while the agent's own classes are still
+   * loading, and if the agent stays off.
+   */
   private synchronized AwakeAgent wakeUp() {
     if (!woken) {
       woken = true;

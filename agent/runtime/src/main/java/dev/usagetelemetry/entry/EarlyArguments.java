@@ -1,16 +1,17 @@
 package dev.usagetelemetry.entry;
 
 /**
- * Checks whether the agent's arguments decide what a server is. It does not parse them, since a JVM
- * that is not a server never needs their values. Loaded only if there are arguments.
+ * Checks whether the agent's arguments change what counts as a server. It looks only at their keys,
+ * since a JVM that is not a server never needs the values. Loaded only if there are arguments.
  */
 final class EarlyArguments {
 
   private EarlyArguments() {}
 
   /**
-   * Whether they contain {@code profiles}, {@code product} or {@code config}, which decide what a
-   * server is. An unknown key also counts, since it may be a typo of one of the three.
+   * Returns whether the arguments contain {@code profiles}, {@code product} or {@code config},
+   * which change what counts as a server. An unknown key also counts, since it may be a typo of one
+   * of the three.
    */
   static boolean haveServerSetting(String arguments) {
     int from = 0;

@@ -32,7 +32,7 @@ final class IsolatedLoader extends ClassLoader {
 
   private static final String CLASS_SUFFIX = ".classdata";
 
-  /** The reader of typed values, which premain and the rest of the agent share. */
+  /** The class that cleans up setting values, which premain and the rest of the agent share. */
   private static final String TYPED = "dev.usagetelemetry.entry.Typed";
 
   /** The interface through which premain calls the rest of the agent. */
@@ -51,17 +51,15 @@ final class IsolatedLoader extends ClassLoader {
   private final ClassLoader platform;
   private final ProtectionDomain domain;
 
-  /** Read in premain: a SecurityManager that the server installs later may forbid it. */
+  /**
+   * Whether this JVM needs the copy of the classes for Java 8. Read in premain, since a
+   * SecurityManager that the server installs later may forbid reading the property.
+   */
   private final boolean isOldJvm =
       Premain.release(System.getProperty("java.specification.version")) < Premain.OF_THE_SOURCE;
 
   private PackedJar jar;
 
-  /**
-   * Creates the loader without opening the jar.
-   *
-   * @param source the jar
-   */
   IsolatedLoader(CodeSource source) {
     super(null);
     this.source = source;
@@ -72,8 +70,9 @@ final class IsolatedLoader extends ClassLoader {
   }
 
   /**
-   * The last ancestor of the system loader. {@code getPlatformClassLoader} came with Java 9, and
-   * calling it by reflection makes the JVM load a hundred classes to inspect its annotations.
+   * Returns the platform class loader, found as the last ancestor of the system loader. {@code
+   * getPlatformClassLoader} came with Java 9, and calling it by reflection makes the JVM load a
+   * hundred classes to inspect its annotations.
    */
   static ClassLoader platformLoader() {
     ClassLoader loader = ClassLoader.getSystemClassLoader();
@@ -115,7 +114,8 @@ final class IsolatedLoader extends ClassLoader {
   private Class<?> ofThePlatform(String name) throws ClassNotFoundException {
     Class<?> found = platform.loadClass(name);
     ClassLoader owner = found.getClassLoader();
-    // The JDK defines its API for attaching, which the command line uses, in the system loader.
+    // Refuse a class that an application's loader has defined. The exception is the JDK's attach
+    // API, which the command line uses and which the JDK defines in the system loader.
     if (owner != null && owner != platform && !name.startsWith("com.sun.tools.attach.")) {
       throw new ClassNotFoundException(name);
     }
@@ -147,7 +147,10 @@ final class IsolatedLoader extends ClassLoader {
     }
   }
 
-  /** Nothing of the agent needs a URL, and what is on the boot path may belong to another agent. */
+  /**
+   * Finds nothing: the agent needs no resource URLs, and a resource on the boot path may belong to
+   * another agent.
+   */
   @Override
   public URL getResource(String name) {
     return null;
@@ -159,8 +162,8 @@ final class IsolatedLoader extends ClassLoader {
   }
 
   /**
-   * Created for the first class or resource that is requested, so that a JVM without a server does
-   * not load {@link PackedJar}. Two threads at once would open the jar twice, which is harmless.
+   * Returns the jar reader, which is created lazily so that a JVM without a server does not load
+   * {@link PackedJar}. Two threads at once would open the jar twice, which is harmless.
    */
   private PackedJar jar() {
     PackedJar known = jar;

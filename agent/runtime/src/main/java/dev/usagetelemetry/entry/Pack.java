@@ -16,7 +16,10 @@ import java.util.Map;
  */
 public final class Pack {
 
-  /** The name of the pack for a server's start. Its files have their full path as name. */
+  /**
+   * The name of the pack with the classes that load while a server starts. The files in this pack
+   * are named by their full path.
+   */
   public static final String STARTUP = "start";
 
   /** The folder with a second copy of the classes that need Java 17, rewritten for older JVMs. */
@@ -27,7 +30,8 @@ public final class Pack {
   private static final int LEVELS = 3;
 
   /**
-   * Folders that are needed all at once, or only by commands or old JVMs, so that each is one pack.
+   * Folders that each form a single pack, because their classes are needed all at once, or only by
+   * commands or old JVMs.
    */
   private static final String[] WHOLE = {
     "com/", "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
@@ -35,14 +39,15 @@ public final class Pack {
 
   private final byte[] content;
 
-  /** Where the bytes of a file begin and end. */
+  /** The start and end offset in {@link #content} of each file, by the file's name. */
   private final Map<String, int[]> places;
 
   /**
-   * Parses the names by hand: this runs interpreted during a start, and {@code DataInputStream}
-   * checks each letter. The charset is a string for the same reason as in {@code HookIndex}.
+   * Parses the pack's table of contents by hand: this runs interpreted while a server starts, and
+   * {@code DataInputStream} checks each character. The charset is a string because {@code
+   * StandardCharsets} would load more classes.
    */
-  @SuppressWarnings("StringCharset") // see above
+  @SuppressWarnings("StringCharset") // StandardCharsets would load more classes.
   Pack(byte[] content) throws UnsupportedEncodingException {
     this.content = content;
     int files = number(0);
@@ -71,15 +76,14 @@ public final class Pack {
         | (content[at + 3] & 0xFF);
   }
 
-  /** The file with this name, or null if there is none. */
   byte[] file(String name) {
     int[] place = places.get(name);
     return place == null ? null : Arrays.copyOfRange(content, place[0], place[1]);
   }
 
   /**
-   * The index of the slash between the folder of a pack and the file's name in it; negative if the
-   * file is in no folder.
+   * Returns the index of the slash that divides a path into the folder of its pack and the file's
+   * name in that pack; negative if the file is in no folder.
    */
   public static int endOfFolder(String path) {
     for (String library : WHOLE) {
@@ -95,7 +99,7 @@ public final class Pack {
     return end;
   }
 
-  /** The jar entry that holds the pack of a folder, or the pack for a start. */
+  /** Returns the name of the jar entry that holds the pack of a folder, or the startup pack. */
   public static String entryOf(String folder) {
     return "agent/".concat(folder.replace('/', '.')).concat(".pack");
   }

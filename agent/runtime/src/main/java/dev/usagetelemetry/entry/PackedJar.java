@@ -29,7 +29,10 @@ final class PackedJar {
   private final CodeSource source;
   private final boolean isOldJvm;
 
-  /** If the garbage collector drops a pack, the next request reads it again. */
+  /**
+   * The packs that were read, by name. If the garbage collector drops a pack, the next request
+   * reads it again.
+   */
   private final Map<String, Reference<Pack>> packs = new HashMap<>();
 
   private JarFile jar;
@@ -40,18 +43,21 @@ final class PackedJar {
     this.isOldJvm = isOldJvm;
   }
 
-  /** An unpacked file wins over a packed one: a vendor's jar has added it. */
+  /**
+   * Reads a resource. An unpacked file wins over a packed file, since a vendor has added it when
+   * branding the jar.
+   */
   byte[] resource(String name) throws IOException {
     byte[] asItIs = entry("agent/".concat(name));
     return asItIs == null ? readPacked(name) : asItIs;
   }
 
   /**
-   * Looks first into the pack for a start, whose classes are missing from the packs of their
-   * folders.
+   * Reads a file from its pack, or returns null. Looks in the startup pack first, whose classes are
+   * missing from the packs of their folders.
    */
   byte[] readPacked(String name) throws IOException {
-    // Each class in the usual pack has a lowered copy, so no JVM inflates both packs.
+    // Each class in the startup pack has a Java 8 copy, so no JVM inflates both startup packs.
     byte[] file = fromPack(isOldJvm ? Pack.LOWERED_STARTUP : Pack.STARTUP, name);
     if (file == null && isOldJvm && name.endsWith(".classdata")) {
       file = fromItsFolder(Pack.LOWERED.concat(name));
@@ -86,8 +92,9 @@ final class PackedJar {
   }
 
   /**
-   * Weak, except for the pack for a start: a server collects garbage while it starts, and the JVM
-   * keeps a soft reference for some minutes, unless memory is short.
+   * Wraps a pack in a weak reference, or the startup pack in a soft reference: a server collects
+   * garbage while it starts, and the JVM keeps a soft reference for some minutes unless memory is
+   * short.
    */
   private static Reference<Pack> held(Pack pack, String named) {
     return named.equals(Pack.STARTUP) || named.equals(Pack.LOWERED_STARTUP)
@@ -125,9 +132,9 @@ final class PackedJar {
   }
 
   /**
-   * Reports, once, that somebody has overwritten the open jar. The message is in this class because
-   * it is already loaded; the classes with the other messages may be gone. A command line that asks
-   * gets its own answer, and prints nothing on the host's standard error.
+   * Prints, once, that somebody has overwritten the open jar. The text is in this class because the
+   * classes with the other texts may no longer be loadable. Prints nothing on the attach thread,
+   * since the attaching command reports the failure to its own user.
    */
   private void warnOfOverwrite() {
     synchronized (packs) {

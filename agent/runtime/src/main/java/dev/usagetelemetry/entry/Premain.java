@@ -21,40 +21,45 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Premain {
 
   /**
-   * The master switch: with {@code true} the agent does nothing at all, and prints nothing: an
-   * operator who switched the agent off does not want a line from every tool of the image. A value
-   * that is unclear opts out, and once a server has started, a line says so.
+   * The variable that switches the agent off. With {@code true} the agent does nothing and prints
+   * nothing, since an operator does not want a line from every Java tool of a container image. An
+   * unclear value counts as an opt-out, which is logged once a server has started.
    */
   static final String DISABLED = "USAGE_TELEMETRY_DISABLED";
 
-  /** The oldest Java release that the agent supports. */
   static final int OLDEST = 8;
 
-  /** The release that the command line needs. Older JVMs get the lowered classes of the runtime. */
+  /**
+   * The Java release that the sources are compiled for, and that the command line needs. Older JVMs
+   * get a copy of the runtime that was rewritten for Java 8.
+   */
   static final int OF_THE_SOURCE = 17;
 
   /**
-   * The class that marks a JVM in which a copy has seen a server. A static flag would not do: two
-   * class loaders have two, but there is one boot loader. Two dormant copies are harmless: the one
-   * that sees the server second finds the class and steps aside.
+   * The class whose existence shows that a copy of the agent has seen a server in this JVM. A
+   * static flag would exist once for each class loader, whereas there is only one boot loader. Two
+   * dormant copies are harmless: the second to see the server finds this class and stays off.
    */
   private static final String DISPATCHER = "java.lang.UsageTelemetryDispatcher";
 
   /**
-   * The arguments of each copy that was attached to this JVM, in that order. The JVM puts each jar
-   * on the system class path, so all copies share this class, from the first jar, except for a
-   * {@link BrandedCopy}. The copy that reports looks at the arguments of the others: an opt-out
-   * counts even if its copy does not know this server.
+   * The arguments of each copy of the agent that was attached to this JVM, in order. The JVM puts
+   * each jar on the system class path, so all copies except a {@link BrandedCopy} share this class,
+   * from the first jar. The reporting copy reads the arguments of the others, because an opt-out
+   * counts even if it was given to a copy that does not know this server.
    */
   private static final List<String> ALL_ARGUMENTS = new CopyOnWriteArrayList<>();
 
-  /** The same for the copies that a program has loaded at run time, without an option. */
+  /**
+   * The arguments of the copies of the agent that a program attached at run time, and not with
+   * {@code -javaagent}.
+   */
   static final List<String> LOADED_AT_RUN_TIME = new CopyOnWriteArrayList<>();
 
-  /** The copies that have begun to wait for a server. */
+  /** The copies of the agent that have begun to wait for a server. */
   private static final List<Dormant> WATCHING = new CopyOnWriteArrayList<>();
 
-  /** Null unless a second option has found more than one jar of the agent. */
+  /** Null unless a second {@code -javaagent} option has found more than one jar of the agent. */
   private static volatile SeveralJars severalJars;
 
   private Premain() {}
@@ -68,8 +73,9 @@ public final class Premain {
   }
 
   /**
-   * Handles an option after the first one, unless it needs a second copy of this jar's code. An
-   * image names one jar in two variables, since a pod may replace either, and that is one copy.
+   * Handles a {@code -javaagent} option after the first. Returns false if the option needs a second
+   * copy of this jar's code. A repeated option counts as one copy: a container image names the jar
+   * in two environment variables, since a pod may replace either.
    */
   private static boolean joinsEarlierCopy(String arguments, Instrumentation instrumentation) {
     try {
@@ -87,7 +93,7 @@ public final class Premain {
     }
   }
 
-  /** The file of this class in each jar of the agent that is on the system class path. */
+  /** Returns the file of this class in each jar of the agent that is on the system class path. */
   static Enumeration<URL> classFileInEachJar() throws IOException {
     return ClassLoader.getSystemResources(
         Premain.class.getName().replace('.', '/').concat(".class"));
@@ -100,7 +106,8 @@ public final class Premain {
       if (severalJars != null && severalJars.passToBrandedCopy(text)) {
         return;
       }
-      // Asked here, since the class may be gone: somebody may have overwritten the jar.
+      // Check for a command's question here, since the class Question cannot be loaded if somebody
+      // has overwritten the jar.
       if (text.startsWith("?")) {
         Question.answer(text, ALL_ARGUMENTS, WATCHING);
       } else {
@@ -108,7 +115,7 @@ public final class Premain {
         enter(arguments, instrumentation);
       }
     } catch (Throwable unanswered) {
-      // The command line sees that there is no answer; the host sees nothing.
+      // The command line finds an empty answer file, and the host application sees nothing.
     }
   }
 
@@ -141,7 +148,10 @@ public final class Premain {
     return true;
   }
 
-  /** Such a host would log a warning for each thread, file and connection of the agent. */
+  /**
+   * Returns whether the host application is sandboxed in a way that would log a warning for each
+   * thread, file and connection of the agent.
+   */
   private static boolean isSandboxed() {
     for (String property : HookedClasses.SANDBOXES.split(",", -1)) {
       if (System.getProperty(property) != null) {
@@ -155,16 +165,20 @@ public final class Premain {
     return value != null && Typed.saysYes(value);
   }
 
-  /** An unreadable version counts as too old. */
+  /**
+   * Returns whether this Java version is too old for the agent. An unreadable version counts as too
+   * old.
+   */
   static boolean isTooOld(String specification) {
     return release(specification) < OLDEST;
   }
 
   /**
-   * Parses the version itself, since {@code Runtime.version()} came with Java 9.
+   * Parses a Java version to its feature release. {@code Runtime.version()} cannot be used, since
+   * it came with Java 9.
    *
    * @param specification such as {@code 1.8} or {@code 11}
-   * @return 0 if it is unreadable
+   * @return 0 if the version is unreadable
    */
   static int release(String specification) {
     try {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * Answers a question that the command line asks by attaching to a JVM: {@code ?preview:FILE}. The
- * answer goes into the file, which the command line has created so that only its user can read it.
- * The agent itself writes the answer, since a SecurityManager may forbid that to this class. If no
- * agent can answer, this class does, but only into an empty file that is not a link and has the
- * name that the command line uses.
+ * Answers a question that the command line asks by attaching to a JVM with arguments such as {@code
+ * ?preview:FILE}. The answer goes into the file, which the command line has created so that only
+ * its user can read it. A running agent writes the answer itself, since a SecurityManager may
+ * forbid this class to write. If no agent can answer, this class does, but only into an empty file
+ * that is not a link and has the name that the command line uses.
  *
  * <p>A question never starts the agent.
  */
@@ -30,10 +30,10 @@ final class Question {
   private Question() {}
 
   /**
-   * Passes the question to the agent, or answers for it.
+   * Passes the command line's question to the running agent, or else writes why no agent can
+   * answer.
    *
-   * @param copies the arguments of each agent that is attached; one that does not answer has seen
-   *     no server
+   * @param copies the arguments of each attached copy of the agent
    * @param watching the copies that have begun to wait for a server
    */
   static void answer(String arguments, List<String> copies, List<Dormant> watching)
@@ -51,7 +51,8 @@ final class Question {
         && Premain.isSwitchedOff(System.getenv(Premain.DISABLED))) {
       RefusalReasons.add(Premain.DISABLED + " switches it off");
     }
-    // A copy that stays off may have defined the dispatcher, which then answers nothing.
+    // A copy of the agent that stays off may have defined the dispatcher, which then writes no
+    // answer.
     if (!isAwake || RefusalReasons.hasAny()) {
       File file = new File(arguments.substring(arguments.indexOf(':') + 1));
       if (isMadeForAnAnswer(file)) {
@@ -67,8 +68,8 @@ final class Question {
   }
 
   /**
-   * The dispatcher of the copies that run this jar's code. It is found through this class's loader,
-   * since using the boot loader directly needs a permission.
+   * Returns the dispatcher class of the agent copies that run this jar's code. It is found through
+   * this class's loader, since using the boot loader directly needs a permission.
    */
   private static Class<?> dispatcher(List<Dormant> watching) throws ClassNotFoundException {
     for (Dormant copy : watching) {
@@ -92,7 +93,8 @@ final class Question {
               answer.getConstructor().newInstance())
           .apply(first.arguments(), first.properties());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownSettings) {
-      // The jar may be gone, or a SecurityManager may forbid a class loader.
+      // Answer without the settings: the agent's jar may be gone, or a SecurityManager may forbid a
+      // new class loader.
       return RefusalReasons.answer("dormant");
     }
   }

@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Remembers why copies of the agent stay off in this JVM, in case the command line asks later: the
- * line on standard error may be long gone. It is kept here since nothing else of the agent runs
- * then. Loaded only if a copy is off, or if somebody asks.
+ * line on standard error may be long gone. The reasons are kept in this package since no other part
+ * of the agent runs then. Loaded only if a copy is off, or if the command line asks.
  */
 final class RefusalReasons {
 
@@ -18,7 +18,10 @@ final class RefusalReasons {
     REASONS.add(reason);
   }
 
-  /** The answer in JSON: "off" with the first reason, or the given state if there is no reason. */
+  /**
+   * Returns the JSON answer for the command line: the state "off" with the first reason, or the
+   * given state if there is no reason.
+   */
   static String answer(String state) {
     return REASONS.isEmpty()
         ? "{\"state\": \"" + state + "\"}"
@@ -29,7 +32,10 @@ final class RefusalReasons {
     return !REASONS.isEmpty();
   }
 
-  /** The reason has no control characters, since it is one line of a log. */
+  /**
+   * Escapes a reason for a JSON string. A reason has no control characters, since it is one line of
+   * a log.
+   */
   private static String escaped(String reason) {
     return reason.replace("\\", "\\\\").replace("\"", "\\\"");
   }

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Handles the {@code -javaagent} options after the first one if the agent has several jars in this
- * JVM, as when a vendor's product runs on a base image. The branded jar reports its products, in
- * either order, and each copy gets the arguments of the others, since they may say no.
+ * Handles the {@code -javaagent} options after the first if this JVM has several jars of the agent,
+ * as when a vendor's product runs on a base image that has the plain jar. The vendor's branded jar
+ * reports the vendor's products, whichever jar comes first. Each copy of the agent gets the
+ * arguments of the others, since they may contain an opt-out.
  *
  * <p>The JVM does not say which jar an option names. It adds each jar to the class path before it
  * calls {@code premain} for it, so an option is taken to name a jar that no earlier option has
@@ -29,9 +30,10 @@ final class SeveralJars {
   private volatile BrandedCopy branded;
 
   /**
-   * Begins with the jar of this class as the only one that an option has named.
+   * Creates the handler, assuming that the options so far have named only the jar that holds this
+   * class.
    *
-   * @param allArguments the arguments of each copy so far; this class adds to the list
+   * @param allArguments the arguments of each copy of the agent so far; this class adds to the list
    * @param watching the copies that run the code of the first jar
    */
   SeveralJars(List<String> allArguments, List<Dormant> watching) throws IOException {
@@ -43,10 +45,11 @@ final class SeveralJars {
   }
 
   /**
-   * Passes on what was attached to the running JVM if a branded copy has to handle it: another
-   * copy's arguments, or a question about the vendor's product.
+   * Passes the arguments of a dynamic attach to the branded jar's agent if they concern it: they
+   * are either settings for another copy of the agent, or a command's question while the vendor's
+   * product runs here.
    *
-   * @return false if it is for the first jar's code
+   * @return false if the first jar's code must handle the arguments
    */
   boolean passToBrandedCopy(String arguments) throws ReflectiveOperationException {
     boolean isQuestion = arguments.startsWith("?");
@@ -60,18 +63,19 @@ final class SeveralJars {
   }
 
   /**
-   * Handles one option.
+   * Handles one {@code -javaagent} option.
    *
-   * @return false if the option is for a second copy of the first jar's code
+   * @return false if the option needs a second copy of the first jar's code
    */
   boolean attach(String arguments, Instrumentation instrumentation)
       throws IOException, ReflectiveOperationException {
     AgentJar jar = nextJar();
     boolean isBranded = jar != null && jar.isBranded();
-    // Such an option starts no copy. The branded one reads its arguments.
+    // A plain jar after a branded jar starts no agent. The branded jar's agent reads its arguments.
     boolean isPlainAfterBranded = jar != null && !isBranded && isFirstJarBranded;
     if (jar == null && allArguments.contains(arguments)) {
-      // An image names its jar in two variables, since a pod may replace either.
+      // A repeated option: a container image names its jar in two variables, since a pod may
+      // replace either.
       return true;
     } else if (branded != null) {
       if (isBranded || !arguments.isEmpty()) {
@@ -100,8 +104,8 @@ final class SeveralJars {
   }
 
   /**
-   * A jar that no earlier option has named, or null if there is none. A branded one comes first:
-   * Java 8 adds all jars to the class path at once.
+   * Returns an agent jar that no earlier option has named, or null if there is none. Prefers a
+   * branded jar, because Java 8 adds all jars to the class path at once, which hides their order.
    */
   private AgentJar nextJar() throws IOException {
     AgentJar next = null;

@@ -3,8 +3,9 @@ package dev.usagetelemetry.entry;
 import java.security.PrivilegedActionException;
 
 /**
- * The lines of this package, which say why the agent stays off, most of them with the switch that
- * silences them. All others are in {@code model.LogLine}. Loaded only if there is something to say.
+ * The lines with which this package says on standard error why the agent stays off, most of them
+ * with the variable that silences them. All other lines are in {@code model.LogLine}. Loaded only
+ * if there is something to print.
  */
 enum SteppingAside {
   TOO_OLD(
@@ -14,7 +15,9 @@ enum SteppingAside {
           + Premain.DISABLED
           + "=true silences this line."),
 
-  /** Names no switch, since the agent cannot read the environment either. */
+  /**
+   * This line names no variable to silence it, since the agent may not read the environment either.
+   */
   FORBIDDEN(
       "Usage telemetry stays off: the SecurityManager of this JVM forbids it. In the policy,"
           + " grant the agent's jar java.security.AllPermission, or remove -javaagent."),
@@ -24,18 +27,20 @@ enum SteppingAside {
           + Premain.DISABLED
           + "=true silences this line."),
 
-  /** Two copies must not report twice. */
+  /** A second copy of the agent stays off, so that the server is not reported twice. */
   ATTACHED_ALREADY(
       "Usage telemetry is already attached to this JVM: this second copy stays off."
           + " Remove one -javaagent option, or set "
           + Premain.DISABLED
           + "=true to disable both."),
 
-  /** The same if no option has attached the second. */
+  /** Like {@link #ATTACHED_ALREADY}, for a second copy that a program attached at run time. */
   LOADED_ALREADY(
       "Usage telemetry is already attached to this JVM: this second copy stays off."
           + " A program has loaded it at run time, and a JVM can have only one."),
-  /** {@link PackedJar} prints it itself, since this class may be gone by then. */
+  /**
+   * {@link PackedJar} prints this line itself, since this enum may no longer be loadable by then.
+   */
   JAR_OVERWRITTEN(PackedJar.OVERWRITTEN);
 
   private final String template;
@@ -44,7 +49,10 @@ enum SteppingAside {
     this.template = template;
   }
 
-  /** Names the class of the error, but not its message, which may hold a path or a name. */
+  /**
+   * Prints that the agent could not start. Names the class of the error but not its message, which
+   * may hold a path or a name.
+   */
   static void printFailure(Throwable failure) {
     if (failure instanceof PrivilegedActionException) {
       printFailure(failure.getCause());
@@ -63,7 +71,7 @@ enum SteppingAside {
     System.err.println(with(value));
   }
 
-  /** This line with the value of its placeholder. */
+  /** Returns this line with its placeholder replaced by the value. */
   String with(String value) {
     return template.substring(0, template.indexOf('{'))
         + value
@@ -74,7 +82,10 @@ enum SteppingAside {
     return template;
   }
 
-  /** For the user of the command line, and so not in a server's log. */
+  /**
+   * Returns the error for a user who runs the command line on a Java that is too old. It never
+   * appears in a server's log.
+   */
   static String tooOldForCommands(String specification) {
     return "The commands of this jar need Java "
         + Premain.OF_THE_SOURCE

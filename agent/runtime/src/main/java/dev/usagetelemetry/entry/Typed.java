@@ -1,11 +1,12 @@
 package dev.usagetelemetry.entry;
 
 /**
- * A value as people type it. Every setting, variable, property, argument and file passes through
- * here: {@code docker run --env-file} passes {@code "true"} on with its quotes, Notepad puts a byte
- * order mark before the first word, and values in a file from Windows end in a carriage return.
+ * Cleans up values as people type them. Every setting, variable, property, argument and file passes
+ * through here: {@code docker run --env-file} passes {@code "true"} on with its quotes, Notepad
+ * puts a byte order mark before the first word, and values in a file from Windows end in a carriage
+ * return.
  *
- * <p>The rest of the agent can use only this class and {@link AwakeAgent} of this package.
+ * <p>Of this package, the rest of the agent can use only this class and {@link AwakeAgent}.
  */
 public final class Typed {
 
@@ -17,7 +18,6 @@ public final class Typed {
 
   private Typed() {}
 
-  /** Whether a value clearly says yes. */
   public static boolean saysYes(String value) {
     String word = word(value);
     return word.equalsIgnoreCase("true")
@@ -26,7 +26,10 @@ public final class Typed {
         || word.equalsIgnoreCase("on");
   }
 
-  /** Whether a value clearly says no. An empty value does not: somebody has set the switch. */
+  /**
+   * Returns whether a value clearly means false. An empty value does not, since somebody has set
+   * the variable.
+   */
   public static boolean saysNo(String value) {
     String word = word(value);
     return word.equalsIgnoreCase("false")
@@ -35,12 +38,12 @@ public final class Typed {
         || word.equalsIgnoreCase("off");
   }
 
-  /** A single word, without any blanks and quotes around it. */
+  /** Strips all blanks and quotes around a single word. */
   public static String word(String value) {
     return bare(value, true);
   }
 
-  /** A text, without blanks and pairs of quotes around it. {@code Rock 'n'} keeps its quotes. */
+  /** Strips blanks and pairs of quotes around a text. {@code Rock 'n'} keeps its quotes. */
   public static String text(String value) {
     String text = bare(value, false);
     return isQuoted(text) ? text(text.substring(1, text.length() - 1)) : text;
@@ -70,7 +73,10 @@ public final class Typed {
     return isQuoted(text, DOUBLE_QUOTES) || isQuoted(text, SINGLE_QUOTES);
   }
 
-  /** Whether the first quote is closed by the last one, and not before, as in "A" and "B". */
+  /**
+   * Returns whether the text is enclosed in one pair of quotes. {@code "A" and "B"} is not, since
+   * its first quote closes early.
+   */
   private static boolean isQuoted(String text, String quotes) {
     int last = text.length() - 1;
     if (last < 1 || quotes.indexOf(text.charAt(0)) < 0 || quotes.indexOf(text.charAt(last)) < 0) {

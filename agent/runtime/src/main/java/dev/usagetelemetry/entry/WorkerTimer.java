@@ -33,7 +33,8 @@ final class WorkerTimer implements Runnable {
     try {
       timer.start();
     } catch (OutOfMemoryError noThread) {
-      // Servers are still recognized by their classes.
+      // Without the timer only workers go unreported. Servers are still recognized by their
+      // classes.
     }
   }
 
@@ -46,7 +47,7 @@ final class WorkerTimer implements Runnable {
         agent.reportIfWorker(startNanos);
       }
     } catch (Throwable ours) {
-      // The host's handler of uncaught exceptions must not hear of this thread.
+      // A failure here must not reach the host application's handler of uncaught exceptions.
     }
   }
 
@@ -55,7 +56,7 @@ final class WorkerTimer implements Runnable {
       try {
         Thread.sleep(left / 1_000_000 + 1);
       } catch (InterruptedException byTheHost) {
-        // Some hosts interrupt every thread that they find.
+        // Keep sleeping: some host applications interrupt every thread that they find.
       }
     }
   }

@@ -25,8 +25,11 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
     super(root(), work, name, 0);
   }
 
-  /** Java 8 lacks the constructor that passes on no thread locals. */
-  @SuppressWarnings("try") // The resource works by being open.
+  /**
+   * Creates a thread that inherits no thread locals. Java 8 lacks the constructor for that, so
+   * there the current thread's locals are hidden meanwhile.
+   */
+  @SuppressWarnings("try") // The resource is unused: it hides the thread locals while it is open.
   private static AgentThread withoutLocals(String name, Runnable work) {
     try {
       return new AgentThread(name, work);
@@ -39,12 +42,15 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
     }
   }
 
-  /** A thread that has not been started yet. */
+  /** Creates a thread without starting it. */
   public static AgentThread of(String name, Runnable work) {
     return Privileged.run(new Making(name, work));
   }
 
-  /** A privileged action, which hides the callers. */
+  /**
+   * Creates the thread in a privileged action, so that it does not keep the protection domains of
+   * the callers.
+   */
   private static final class Making implements PrivilegedAction<AgentThread> {
 
     private final String name;
@@ -56,7 +62,8 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
     }
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // Only a hint: the server goes first.
+    @SuppressWarnings(
+        "ThreadPriorityCheck") // The priority is only a hint that the server's threads go first.
     public AgentThread run() {
       var thread = withoutLocals(name, work);
       thread.setDaemon(true);
@@ -68,20 +75,23 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
   }
 
   /**
-   * Tells the work that nobody waits for it any more. Does not interrupt the thread, since an
-   * interrupt can close a file of the server. The work checks {@link #isCancelled} between two
-   * elements instead. Only a single call that hangs inside the server keeps its thread.
+   * Asks this thread to stop, because nobody waits for its result any more. Does not interrupt the
+   * thread, since an interrupt can close a file of the server. The task checks {@link #isCancelled}
+   * between two elements instead, so only a single call that hangs inside the server keeps the
+   * thread alive.
    */
   public void cancel() {
     cancelled = true;
   }
 
-  /** Whether the current thread should stop its work. */
   public static boolean isCancelled() {
     return Thread.currentThread() instanceof AgentThread current && current.cancelled;
   }
 
-  /** The group of the JVM's own threads, which nobody joins, counts or destroys. */
+  /**
+   * Returns the root thread group, which holds the JVM's own threads and which nobody joins, counts
+   * or destroys.
+   */
   private static ThreadGroup root() {
     var group = Thread.currentThread().getThreadGroup();
     while (group.getParent() != null) {
@@ -91,7 +101,8 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
   }
 
   /**
-   * Does nothing. The default handler is the server's, and may print a stack trace or halt the JVM.
+   * Ignores the error. The default handler is the server's, and may print a stack trace or halt the
+   * JVM.
    */
   @Override
   public void uncaughtException(Thread dying, Throwable failure) {}

@@ -33,10 +33,10 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
   /**
    * Makes a signal fire when a future completes normally.
    *
-   * @param captured the object that the hook captured; if that is the future itself, its value
-   *     counts
-   * @param last what the signal has waited for so far; null at first
-   * @return what it waits for now
+   * @param captured the object that the hook captured; if that is the future itself, the future's
+   *     value is captured instead
+   * @param last the completion that the signal has waited for so far; null at first
+   * @return the completion that the signal waits for now
    */
   static @Nullable Completion fireWhenComplete(
       @Nullable Object returned,
@@ -53,7 +53,10 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
     return completion;
   }
 
-  /** A method may return the same future again and again, and each call would add a callback. */
+  /**
+   * Returns whether this callback already waits for this future and object. A method may return the
+   * same future again and again, and each call would otherwise add a callback.
+   */
   private boolean isOf(CompletableFuture<?> future, @Nullable Object captured) {
     return this.future.get() == future && this.captured.get() == captured;
   }

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces the {@link Watcher} in a copy of the agent whose arguments are invalid. That copy stays
  * off and keeps every other copy in this JVM off, since the mistyped argument may have been an
- * opt-out. It weaves nothing.
+ * opt-out. It instruments nothing.
  *
- * <p>When the server loads a hooked class, this transformer defines the dispatcher, so that all
- * other copies stay off. It always runs first: the JVM calls transformers that cannot retransform
- * before those that can, such as the watcher of a copy. A copy that was active earlier, or that
- * knows a server which this one does not, reads the arguments of all copies before it sends, and so
- * sends nothing ({@code settings.Statements}). If the mistake is found only when a hooked class is
- * loaded, {@code Dormant} passes that class to this transformer.
+ * <p>When the server loads a hooked class, this transformer defines the dispatcher class, which
+ * makes all other copies stay off. It always runs first: the JVM calls transformers that cannot
+ * retransform before those that can, such as another copy's watcher. A copy that was active
+ * earlier, or that knows a server which this copy does not, reads the arguments of all copies
+ * before it sends, and so sends nothing ({@code settings.Statements}). If the mistake is found only
+ * when a hooked class is loaded, {@code Dormant} passes that class to this transformer.
  */
 public final class DisabledWatcher implements AwakeAgent {
 
@@ -26,9 +26,9 @@ public final class DisabledWatcher implements AwakeAgent {
   private boolean marked;
 
   /**
-   * Creates the transformer for a copy that stays off.
+   * Creates the transformer for a copy of the agent that stays off.
    *
-   * @param registered the transformer that the JVM calls, which passes classes on to this one
+   * @param registered the transformer that the JVM calls, which passes classes on to this object
    */
   public DisabledWatcher(
       HookIndex index, Instrumentation instrumentation, ClassFileTransformer registered) {
@@ -37,7 +37,6 @@ public final class DisabledWatcher implements AwakeAgent {
     this.registered = registered;
   }
 
-  /** Registers this transformer with the JVM. */
   public void register() {
     instrumentation.addTransformer(this, false);
   }
@@ -53,7 +52,7 @@ public final class DisabledWatcher implements AwakeAgent {
       try {
         Privileged.perform(this::mark);
       } catch (Throwable undefined) {
-        // As below.
+        // This copy of the agent stays off even if the dispatcher could not be defined.
       }
     }
     return null;
@@ -73,7 +72,7 @@ public final class DisabledWatcher implements AwakeAgent {
   @Override
   public void standBy() {}
 
-  /** Goes on keeping the branded copy off. */
+  /** Does nothing: a vendor's branded copy of the agent must stay off too. */
   @Override
   public void giveWay() {}
 
@@ -82,7 +81,10 @@ public final class DisabledWatcher implements AwakeAgent {
     return DispatcherBridge.CLASS_NAME;
   }
 
-  /** True only once, since the copy's other transformer may get the same class. */
+  /**
+   * Returns true only for the first call, since the same class may reach this object through two
+   * registered transformers.
+   */
   private synchronized boolean tryMark() {
     var first = !marked;
     marked = true;
@@ -98,7 +100,7 @@ public final class DisabledWatcher implements AwakeAgent {
             DispatcherBridge.CLASS_NAME, instrumentation, new SignalReceiver() {});
       }
     } catch (Exception undefined) {
-      // It stays off all the same.
+      // This copy of the agent stays off even if the dispatcher could not be defined.
     }
   }
 }

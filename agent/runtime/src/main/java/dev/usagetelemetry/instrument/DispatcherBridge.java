@@ -31,22 +31,23 @@ public final class DispatcherBridge
   static final String INTERNAL_NAME = "java/lang/UsageTelemetryDispatcher";
 
   /**
-   * The name that a plain jar gives its dispatcher if a branded jar may need the usual one. Both
-   * names have the same length, so that one can replace the other in the class file.
+   * The name that a plain agent jar gives its dispatcher class if a vendor's branded jar may need
+   * the usual name. Both names have the same length, so that one can replace the other in the class
+   * file.
    */
   static final String CLASS_NAME_BESIDE_A_BRAND = "java.lang.UsageTelemetryOfPlainJar";
 
   private static final String CLASS_FILE = "/" + INTERNAL_NAME + ".classdata";
 
-  /** The signal of each woven hook, by the hook's number. */
+  /** The handler of each woven hook, indexed by the hook's number. */
   private final List<Signal> signals = new CopyOnWriteArrayList<>();
 
   private final SignalReceiver receiver;
 
-  /** Takes the counters. */
+  /** The dispatcher in {@code java.lang}, as the receiver of each new array of counters. */
   private final Consumer<BiConsumer<?, ?>[]> dispatcher;
 
-  /** By the hook's number; null for hooks that do not count. */
+  /** The counter of each hook, indexed by the hook's number; null for hooks that do not count. */
   private BiConsumer<?, ?>[] counters = new BiConsumer<?, ?>[0];
 
   private DispatcherBridge(SignalReceiver receiver, Consumer<BiConsumer<?, ?>[]> dispatcher) {
@@ -97,7 +98,7 @@ public final class DispatcherBridge
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** Whether a copy of the agent has already defined a dispatcher with this name. */
+  /** Returns whether a copy of the agent has already defined a dispatcher with this name. */
   static boolean isDefined(String className) {
     try {
       Class.forName(className, false, null);
@@ -107,7 +108,10 @@ public final class DispatcherBridge
     }
   }
 
-  /** The number that identifies this hook in woven code. It never changes. */
+  /**
+   * Returns the number that identifies this hook in woven code, and registers the hook on first
+   * use. The number never changes.
+   */
   @Override
   public Integer apply(Hook hook) {
     for (var number = 0; number < signals.size(); number++) {
@@ -141,7 +145,10 @@ public final class DispatcherBridge
     }
   }
 
-  /** Called by the dispatcher, on the JVM thread that handles an attach. */
+  /**
+   * Answers a question of the command line. Called by the dispatcher, on the JVM thread that
+   * handles an attach.
+   */
   @Override
   public void accept(String question) {
     Privileged.perform(() -> receiver.answer(question));

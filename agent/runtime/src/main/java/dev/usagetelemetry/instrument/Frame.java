@@ -15,7 +15,9 @@ import net.bytebuddy.jar.asm.Type;
  */
 final class Frame {
 
-  /** Two values, the class and the hook's number. */
+  /**
+   * The extra stack slots that a hook's call needs: two values, the class and the hook's number.
+   */
   static final int DEEPEST_PUSH = 4;
 
   private final boolean isStatic;
@@ -35,7 +37,10 @@ final class Frame {
     return new Frame(method.is(Opcodes.ACC_STATIC), name.name(), name.descriptor());
   }
 
-  /** Whether this method has all values that the hook needs, at the point where it needs them. */
+  /**
+   * Returns whether this method has all values that the hook needs, at the point where it needs
+   * them.
+   */
   boolean hasValuesFor(Hook hook) {
     var condition = hook.condition();
     return (!hook.takesValue() || hasValuesFor(hook.valueToCapture(), hook.point()))

@@ -10,24 +10,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes to weave, with their hooks. Filled when the agent wakes up, and only read after that;
- * {@link #lines} is one {@link HashMap#get}.
+ * The classes to instrument, with their hooks. Filled when the agent wakes up, and only read after
+ * that; {@link #lines} is one {@link HashMap#get}.
  */
 public final class HookIndex {
 
-  /** The id of the built-in profile for a JVM that listens, and that no other profile knows. */
+  /**
+   * The id of the built-in fallback profile, for a JVM that listens on a port and that no other
+   * profile recognizes.
+   */
   public static final String UNKNOWN_SERVER = "jvm";
 
   private final Map<String, String> linesByInternalName = new HashMap<>();
 
-  /** The hooks of that profile. They are in the JDK's classes, so they are woven only on demand. */
+  /**
+   * The hooks of the profile {@link #UNKNOWN_SERVER}, by class name. They are in the JDK's server
+   * socket classes, so they are woven only on demand.
+   */
   private final Map<String, String> listeners = new HashMap<>(4);
 
   /**
    * Reads lines that {@link HookLineWriter#write} has written. It uses no reader and gives the
    * charset as a string, since a reader and {@code StandardCharsets} would load 12 more classes.
    */
-  @SuppressWarnings("StringCharset") // see above
+  @SuppressWarnings("StringCharset") // StandardCharsets would load more classes.
   public HookIndex read(InputStream index) throws IOException {
     var text = new String(index.readAllBytes(), "UTF-8");
     var from = 0;
@@ -77,7 +83,7 @@ public final class HookIndex {
     return listeners.get(internalName);
   }
 
-  /** The hooks of a profile that mean that it has started. */
+  /** Returns the hooks of a profile that signal the start of its server. */
   public List<Hook> startsOf(String profile) {
     var starts = new ArrayList<Hook>();
     for (var lines : linesByInternalName.values()) {

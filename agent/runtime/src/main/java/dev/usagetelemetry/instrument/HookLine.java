@@ -12,10 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hook as one line of the index, with tabs between its fields and the internal class name first.
+ * Parses a hook from one line of the hook index, which has tabs between its fields and the internal
+ * class name first.
  *
- * <p>The build writes the index, so that a start reads no profile. It looks only at the first
- * field, and parses the rest when that class is loaded.
+ * <p>The build writes the index, so that the agent reads no profile while a server starts. The
+ * agent looks only at a line's first field, and parses the rest when that class is loaded.
  */
 public final class HookLine {
 
@@ -23,12 +24,14 @@ public final class HookLine {
 
   private HookLine() {}
 
-  /** The internal name of the hooked class. */
   static String internalName(String line) {
     return line.substring(0, line.indexOf(TAB));
   }
 
-  /** Whether it reveals a server without a profile. */
+  /**
+   * Returns whether the line hooks a server socket class of the JDK, to detect a server that has no
+   * profile.
+   */
   static boolean isOfListener(String line) {
     return isOf(HookIndex.UNKNOWN_SERVER, line);
   }
@@ -39,8 +42,9 @@ public final class HookLine {
   }
 
   /**
-   * Whether a built-in hook makes way for another profile with this id. One that captures a
-   * configuration stays, so that an older or a leaner profile loses no opt-out.
+   * Returns whether a built-in hook is dropped when a custom profile with this id replaces the
+   * built-in profile. A hook that captures an application's configuration stays, so that an older
+   * or a smaller profile misses no opt-out.
    */
   public static boolean isReplacedBy(String profile, String line) {
     var hook = parse(line);

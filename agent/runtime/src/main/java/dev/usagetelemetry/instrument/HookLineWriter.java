@@ -5,7 +5,10 @@ import dev.usagetelemetry.model.Hook.Taken;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 
-/** Writes what {@link HookLine} reads. A start needs that only for an operator's own profiles. */
+/**
+ * Writes the lines that {@link HookLine} parses. It is a separate class because a server's start
+ * needs it only for an operator's own profiles.
+ */
 public final class HookLineWriter {
   private static final String TAB = HookLine.TAB;
 
@@ -39,9 +42,9 @@ public final class HookLineWriter {
   }
 
   /**
-   * The internal names of the classes that lines of the index hook, each once and after a blank,
-   * without the listeners. The entry looks up each class of a JVM in this list. A single blank if
-   * there are none.
+   * Returns the internal names of the classes that these index lines hook, without the JDK's server
+   * socket classes. Each name appears once, after a blank; a single blank means no names. {@code
+   * entry.Dormant} looks up each loaded class in this list.
    */
   public static String classNames(Collection<String> lines) {
     var names = new LinkedHashSet<String>();

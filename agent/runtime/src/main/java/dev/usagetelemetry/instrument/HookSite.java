@@ -5,15 +5,15 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether a class that the server has not loaded yet would get a hook. */
+/** Checks whether a hook could be placed in a class that the server has not loaded yet. */
 public final class HookSite {
 
   private HookSite() {}
 
   /**
-   * Weaves the class file for a trial, and loads nothing.
+   * Returns whether the hook's method exists, by weaving the class file as a trial. Loads no class.
    *
-   * @param loader of the server; null for the boot loader
+   * @param loader the server's class loader; null for the boot loader
    */
   public static boolean exists(Hook hook, @Nullable ClassLoader loader) {
     var file = hook.className().replace('.', '/') + ".class";
@@ -25,7 +25,7 @@ public final class HookSite {
     }
   }
 
-  /** The same for a class file that was found elsewhere. */
+  /** Returns whether the hook can be placed in this class file. */
   public static boolean isIn(byte[] classFile, Hook hook) {
     var weaver = new Weaver(DispatcherBridge.INTERNAL_NAME, any -> 0, new SignalReceiver() {});
     return weaver.weave(classFile, List.of(hook)) != null;

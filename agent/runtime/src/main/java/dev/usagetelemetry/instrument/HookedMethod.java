@@ -30,7 +30,10 @@ final class HookedMethod extends MethodVisitor {
   private final Hook hook;
   private final int number;
 
-  /** Null unless the method is a coroutine, whose calls begin and end somewhere inside. */
+  /**
+   * Null unless the method is a Kotlin coroutine, whose logical entry and exit lie inside its state
+   * machine.
+   */
   private final @Nullable StateMachine coroutine;
 
   private int returns;
@@ -97,7 +100,10 @@ final class HookedMethod extends MethodVisitor {
     call("signal", tested == null ? WITHOUT_CONDITION : WITH_CONDITION);
   }
 
-  /** A return value can only be copied while it is on top, so it comes first. */
+  /**
+   * Leaves the captured value and then the tested value on the stack. A return value can only be
+   * copied while it is on top of the stack, so it is pushed first.
+   */
   private void push(Hook.@Nullable Taken taken, Hook.@Nullable Taken tested) {
     if (taken == null || !taken.isReturn()) {
       push(tested);

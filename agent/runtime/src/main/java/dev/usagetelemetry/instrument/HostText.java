@@ -2,15 +2,21 @@ package dev.usagetelemetry.instrument;
 
 import org.jspecify.annotations.Nullable;
 
-/** The text of a value that a hook compares, on the server's own thread. */
+/**
+ * Converts a value of the host application to the text that a hook compares. Runs on the server's
+ * own thread.
+ */
 public final class HostText {
 
-  /** Set while an object of the host is asked for its text, which may run a hooked method. */
+  /**
+   * Guards against recursion: set during the {@code toString()} of a host object, which may run a
+   * hooked method.
+   */
   private static final ThreadLocal<Boolean> ASKING = new ThreadLocal<>();
 
   private HostText() {}
 
-  /** The name of an enum constant, or the text of any other value. */
+  /** Returns the name of an enum constant, or the text of any other value. */
   public static String of(@Nullable Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.name();

@@ -5,21 +5,23 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Opens packages to the agent only. */
+/** Opens packages of named modules for reflection, to the agent only. */
 public final class Modules {
 
   private Modules() {}
 
-  /** Opens the package of a class to the unnamed module of the isolated loader. */
+  /** Opens the package of a class for reflection by the agent's classes. */
   public static void open(Instrumentation instrumentation, Class<?> inPackage) {
-    // Map.of with one entry would load a class of its own at each start.
+    // Map.of with one entry would load one more class at each server start.
     var closed = new HashMap<String, Set<Module>>(2);
     closed.put(inPackage.getPackageName(), Set.of(Modules.class.getModule()));
     instrumentation.redefineModule(
         inPackage.getModule(), Set.of(), Map.of(), closed, Set.of(), Map.of());
   }
 
-  /** Opens all packages of a named module, unless they are open. Never those of java.base. */
+  /**
+   * Opens all closed packages of a named module to the agent, except those of {@code java.base}.
+   */
   public static void open(Instrumentation instrumentation, Module module) {
     var agent = Modules.class.getModule();
     var closed = new HashMap<String, Set<Module>>();

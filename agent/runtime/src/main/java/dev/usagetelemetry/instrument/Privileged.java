@@ -13,8 +13,8 @@ public final class Privileged {
   private Privileged() {}
 
   /**
-   * Whether there is a SecurityManager. Usually there is none, and a start then avoids loading a
-   * class for each action.
+   * Returns whether there is a SecurityManager. Usually there is none, and callers can then avoid
+   * loading a class for each privileged action.
    */
   public static boolean isNeeded() {
     try {
@@ -24,7 +24,7 @@ public final class Privileged {
     }
   }
 
-  /** Does something that has no result. */
+  /** Runs an action without a result with the agent's own permissions. */
   public static void perform(Runnable action) {
     var unused =
         run(
@@ -35,7 +35,6 @@ public final class Privileged {
                 });
   }
 
-  /** Runs a privileged action. */
   public static <T> T run(PrivilegedAction<T> action) {
     try {
       return AccessController.doPrivileged(action);

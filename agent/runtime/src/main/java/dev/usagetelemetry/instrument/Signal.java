@@ -22,13 +22,15 @@ final class Signal {
     this.receiver = receiver;
   }
 
-  /** Compares by identity: the first {@code equals} of a record costs a JVM 40 classes. */
-  @SuppressWarnings("ReferenceEquality") // see above
+  /**
+   * Returns whether this signal belongs to the hook. Compares by identity, since the first {@code
+   * equals} of a record makes a JVM load 40 classes.
+   */
+  @SuppressWarnings("ReferenceEquality") // A record's equals() would load 40 classes.
   boolean isOf(Hook other) {
     return hook == other;
   }
 
-  /** Fires a hook without a condition. */
   void fire(Class<?> host, @Nullable Object captured) {
     try {
       pass(host, captured);

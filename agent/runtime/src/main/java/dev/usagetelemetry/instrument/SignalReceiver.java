@@ -7,14 +7,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives events from hooks in the server, on the server's own threads. This one ignores them, for
- * a copy of the agent that stays off.
+ * Receives events from the hooks in the server, on the server's own threads. The default methods
+ * ignore all events, which suits a copy of the agent that stays off.
  */
 public interface SignalReceiver {
 
   /**
-   * A hook fired. Must return at once: no I/O and no lock of the server. It may only keep a
-   * reference and wake up a thread.
+   * Called when a hook fires. Must return at once, with no I/O and no lock of the server: it may
+   * only keep a reference and wake up a thread.
    *
    * @param host the woven class
    * @param captured the captured object; null for {@code this} in a static method
@@ -22,22 +22,24 @@ public interface SignalReceiver {
   default void fired(Hook hook, Class<?> host, @Nullable Object captured) {}
 
   /**
-   * What woven code calls for a hook that {@link Hook#counts}, with the taken and the tested value.
-   * Asked once, when its class is woven; null to count nothing.
+   * Returns the counter that woven code calls for a hook that {@link Hook#counts}, with the
+   * captured and the tested value, or null to count nothing. Called once, when the hook's class is
+   * woven.
    */
   default @Nullable BiConsumer<@Nullable Object, @Nullable Object> counterOf(Hook hook) {
     return null;
   }
 
   /**
-   * Answers a question from somebody who attached to this JVM, and so is the same user.
+   * Answers a question of the command line, which has attached to this JVM and so runs as the same
+   * user.
    *
    * @param question {@code WORD:FILE}, with the file for the answer
    */
   default void answer(String question) {}
 
   /**
-   * Whether a profile has captured this very object.
+   * Returns whether a profile has captured this very object.
    *
    * @param slot the name under which it was captured
    */
@@ -63,44 +65,59 @@ public interface SignalReceiver {
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 
-  /** Reports a hook whose method exists, but would mislead it. It is among the unavailable too. */
+  /**
+   * Reports a hook that was not placed although its method exists, because the hook would give
+   * wrong results there. {@link #woven} lists it as unavailable too.
+   */
   default void refused(Hook hook, Placement.Refused why) {}
 
-  /** The JVM is loading a class with this loader. Called for every class, so it must be cheap. */
+  /** Called with the loader of every class that the JVM loads, so it must be cheap. */
   default void loading(ClassLoader loader) {}
 
-  /** Whether to weave a class with which the JDK listens, now that it is being loaded. */
+  /** Returns whether to hook the JDK's server socket class that is being loaded now. */
   default boolean needsListeners() {
     return false;
   }
 
-  /** The place of a start was reached with an object that its {@code if} does not accept. */
+  /**
+   * Reports that a hook for a server's start was reached, but with an object that the hook's {@code
+   * if} condition rejects.
+   */
   default void declinedStart(Hook hook, Class<?> host, @Nullable Object captured) {}
 
-  /** Whether the settings let a process without a port count. */
+  /** Returns whether the settings allow reporting a worker (a service that listens on no port). */
   default boolean countsWorkers() {
     return false;
   }
 
-  /** Whether this process, which has run for a minute, is a service and does not report yet. */
+  /**
+   * Returns whether this process, which has run for a minute, is a worker (a service without a
+   * port) and does not report yet.
+   */
   default boolean isWorker() {
     return false;
   }
 
-  /** This process counts as a server, since this value of {@link System#nanoTime}. */
+  /** Treats this process as a server that started at this value of {@link System#nanoTime}. */
   default void workerRuns(long begin) {}
 
-  /** Whether a program has loaded a copy of the agent, for which there is no option to remove. */
+  /**
+   * Returns whether a program attached a copy of the agent at run time, so that there is no {@code
+   * -javaagent} option to remove.
+   */
   default boolean isAnyCopyLoadedAtRunTime() {
     return false;
   }
 
-  /** Whether this copy runs from a vendor's jar. */
+  /** Returns whether this copy of the agent runs from a jar that a vendor has branded. */
   default boolean isBranded() {
     return false;
   }
 
-  /** Another copy reports this JVM. This one must not disclose or send anything from now on. */
+  /**
+   * Shuts this copy of the agent down because another copy reports this JVM. It must not disclose
+   * or send anything from now on.
+   */
   default void giveWay() {}
 
   /** Reports an error that the agent caught and that the host must not see. */

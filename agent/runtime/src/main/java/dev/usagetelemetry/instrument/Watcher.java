@@ -31,7 +31,10 @@ public final class Watcher implements AwakeAgent {
   private final ClassFileTransformer registered;
   private final SignalReceiver receiver;
 
-  /** By their lines in the index, so that a class that is woven again gets the same hooks. */
+  /**
+   * The parsed hooks, by their lines in the index, so that a class that is woven again gets the
+   * same hook objects.
+   */
   private final Map<String, List<Hook>> parsed = new HashMap<>(0);
 
   private @Nullable Weaver weaver;
@@ -69,7 +72,7 @@ public final class Watcher implements AwakeAgent {
     if (lines == null) {
       return null;
     }
-    // The host's code is on the stack when it loads a class.
+    // Run privileged, since the host application's code is on the stack when it loads a class.
     return Privileged.isNeeded()
         ? Privileged.run((PrivilegedAction<byte @Nullable []>) () -> woven(lines, classFile))
         : woven(lines, classFile);
@@ -113,7 +116,8 @@ public final class Watcher implements AwakeAgent {
     try {
       return weaver.weave(classFile, hooks);
     } catch (RuntimeException | LinkageError unreadableClassFile) {
-      // For example, a class file that is too new for the weaver. The host runs it without hooks.
+      // The class file cannot be woven, for example because it is too new. The host application
+      // runs the class without hooks.
       receiver.recordError("weaving", unreadableClassFile);
       receiver.woven(List.of(), hooks);
       return null;
@@ -156,8 +160,9 @@ public final class Watcher implements AwakeAgent {
   }
 
   /**
-   * Whether the JVM is still starting its agents, so that a branded jar may yet follow. Another
-   * agent can wake this one that early, as an exporter of metrics does when it opens its port.
+   * Returns whether the JVM is still starting its agents, so that a vendor's branded jar may yet
+   * follow. Another Java agent can wake this agent that early, as a metrics exporter does when it
+   * opens its port.
    */
   private static boolean isInPremain() {
     for (var frame : new Throwable().getStackTrace()) {
@@ -198,7 +203,11 @@ public final class Watcher implements AwakeAgent {
         });
   }
 
-  /** No class of a worker is woven, but questions and other copies need the dispatcher too. */
+  /**
+   * Defines the dispatcher in a worker process, and returns whether this copy of the agent goes on.
+   * No class of a worker is woven, but the command line and other copies of the agent look for the
+   * dispatcher too.
+   */
   private synchronized boolean defineDispatcher() {
     try {
       if (isFirstCopy()) {
@@ -210,7 +219,7 @@ public final class Watcher implements AwakeAgent {
     return !gone;
   }
 
-  /** Another copy of the agent was first. */
+  /** Unregisters this watcher and prints why: another copy of the agent saw the server first. */
   private void stepAside() {
     leave();
     var line = receiver.isAnyCopyLoadedAtRunTime() ? LogLine.LOADED_TWICE : LogLine.ATTACHED_TWICE;

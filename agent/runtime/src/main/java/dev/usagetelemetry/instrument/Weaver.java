@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Weaver {
 
   /**
-   * The newest that ASM reads. Newer class files rarely contain anything new, so the weaver reads
-   * them as this version. If one does, ASM refuses it and the host runs it unchanged.
+   * The newest class file version that ASM reads. Newer class files rarely contain anything new, so
+   * the weaver reads them as this version. If ASM still refuses a file, the host runs that class
+   * unchanged.
    */
   private static final byte NEWEST_CLASS_FILE = Opcodes.V27;
 
@@ -41,9 +42,11 @@ final class Weaver {
   private final SignalReceiver receiver;
 
   /**
-   * @param dispatcher internal name of the class whose {@code signal} is called
+   * Creates a weaver.
+   *
+   * @param dispatcher the internal name of the class that woven code calls
    * @param numbers assigns a number to each hook
-   * @param receiver gets the result for the hooks
+   * @param receiver is told which hooks were placed
    */
   Weaver(String dispatcher, Function<Hook, Integer> numbers, SignalReceiver receiver) {
     this.dispatcher = dispatcher;
@@ -77,7 +80,8 @@ final class Weaver {
         new HookedClass(
             writer, hooks, needsReading(classFile, hooks) ? sites(reader, hooks) : null);
     reader.accept(hooked, 0);
-    // Before the hooks count as placed: a method that has grown too long fails only here.
+    // Write the class before reporting the hooks as placed: a method that has grown too long fails
+    // only here.
     var woven = hooked.placed.isEmpty() ? null : writer.toByteArray();
     var unavailable = new ArrayList<Hook>();
     for (var hook : hooks) {
@@ -90,10 +94,11 @@ final class Weaver {
   }
 
   /**
-   * Whether {@link SourceMethods} could put a hook anywhere but into the methods that it names.
-   * Most starts need not load its classes.
+   * Returns whether the class must be analyzed by {@link SourceMethods}, which may move a hook out
+   * of the method that it names. That happens only for counters, class files older than Java 5 and
+   * Kotlin coroutines, so most server starts need not load the analysis.
    */
-  @SuppressWarnings("deprecation") // decoding with a charset would load more classes
+  @SuppressWarnings("deprecation") // Decoding with a charset would load more classes.
   private static boolean needsReading(byte[] classFile, List<Hook> hooks) {
     for (var hook : hooks) {
       if (hook.counts()) {
@@ -104,7 +109,7 @@ final class Weaver {
         || new String(classFile, 0, 0, classFile.length).contains("kotlin/coroutines/");
   }
 
-  /** The sites of each hook, in their order. */
+  /** Returns the places at which to weave each hook, in the order of the hooks. */
   private List<List<Site>> sites(ClassReader classFile, List<Hook> hooks) {
     var source = new SourceMethods(ClassCode.read(classFile));
     var sites = new ArrayList<List<Site>>();
@@ -125,7 +130,10 @@ final class Weaver {
     private final List<Hook> hooks;
     private final List<Hook> placed = new ArrayList<>();
 
-    /** Null if each hook goes into the methods that it names. */
+    /**
+     * The places of each hook, in the order of the hooks; null if each hook goes into the methods
+     * that it names.
+     */
     private final @Nullable List<List<Site>> sites;
 
     HookedClass(ClassVisitor next, List<Hook> hooks, @Nullable List<List<Site>> sites) {

@@ -5,15 +5,19 @@ import dev.usagetelemetry.model.Hook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The applications of a framework in this JVM, whether or not they count as started. */
+/**
+ * Finds the configurations of a framework's applications in this JVM, whether or not the
+ * applications count as started.
+ */
 public final class Applications {
 
   private Applications() {}
 
   /**
-   * Their configurations. There are none once all applications are gone.
+   * Returns the configuration objects of a framework's applications; none once all applications are
+   * gone.
    *
-   * @throws ReadingFailed if an application may have one that was not captured
+   * @throws ReadingFailed if an application may have a configuration that was not captured
    */
   public static List<Object> configurationsIn(Server framework) {
     var all = new ArrayList<Object>();
@@ -36,7 +40,7 @@ public final class Applications {
     return all;
   }
 
-  /** Whether an application has started although no configuration was ever captured. */
+  /** Returns whether an application has started although no configuration was ever captured. */
   public static boolean runsUnseen(Server framework) {
     var isUnseen = framework.isRunning();
     for (var hook : framework.configurationHooks()) {
@@ -46,7 +50,9 @@ public final class Applications {
   }
 
   /**
-   * The hook itself does not count: it may be in place in another application's copy of a class.
+   * Returns whether another hook can capture the same configuration as a hook that was not placed.
+   * That hook itself does not count, although it may be in place in another application's copy of
+   * the class.
    */
   private static boolean hasAlternative(Hook hook, Server framework) {
     for (var other : framework.configurationHooks()) {

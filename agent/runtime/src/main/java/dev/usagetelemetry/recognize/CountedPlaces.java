@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Tells a feature that nobody has used from one that this version of the server does not have. Both
- * have counted nothing, but only the first is a zero.
+ * Distinguishes a feature that nobody has used from a feature that this version of the server does
+ * not have. Both counters have counted nothing, but only the first is reported as zero.
  */
 public final class CountedPlaces {
 
@@ -17,7 +17,9 @@ public final class CountedPlaces {
   private final JvmClasses jvm;
 
   /**
-   * @param hooks all of the profile
+   * Creates the check for one server.
+   *
+   * @param hooks all hooks of the server's profile
    */
   public CountedPlaces(List<Hook> hooks, Server server, JvmClasses jvm) {
     this.hooks = hooks;
@@ -26,8 +28,8 @@ public final class CountedPlaces {
   }
 
   /**
-   * Whether the hooks of a counter are in place, or would be if the server loaded their class. A
-   * peak needs its way down too.
+   * Returns whether the hooks of a counter are in place, or would be if the server loaded their
+   * class. A peak needs both the hook that increments and the hook that decrements.
    */
   public boolean exist(String capture) {
     var byEffect =

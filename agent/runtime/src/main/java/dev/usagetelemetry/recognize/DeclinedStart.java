@@ -6,10 +6,10 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of the method whose entry means "started", which the hook's condition has not accepted. A
- * framework declines an application without a port, since its runner may be a whole tool. If a
- * policy labels the process as a service and the method has not returned, the runner is the
- * service.
+ * A call of a method that signals a server's start, which the hook's condition has rejected. A
+ * framework's profile rejects an application without a port, since that may be a command-line tool.
+ * If a policy labels the process as a service and the method is still running, the start is
+ * accepted later.
  */
 public final class DeclinedStart {
   private final Hook hook;
@@ -18,7 +18,7 @@ public final class DeclinedStart {
   private final WeakReference<Thread> thread = new WeakReference<>(Thread.currentThread());
   private final long nanos = System.nanoTime();
 
-  /** Create it on the thread that has entered the method. */
+  /** Records the call. Must be called on the thread that has entered the method. */
   public DeclinedStart(Hook hook, Class<?> host, @Nullable Object captured) {
     this.hook = hook;
     this.host = new WeakReference<>(host);
@@ -29,12 +29,12 @@ public final class DeclinedStart {
     return hook;
   }
 
-  /** When the method was entered, as a value of {@link System#nanoTime}. */
+  /** Returns when the method was entered, as a value of {@link System#nanoTime}. */
   long nanos() {
     return nanos;
   }
 
-  /** Whether the thread is still inside the method. */
+  /** Returns whether the calling thread is still inside the hooked method. */
   boolean goesOn() {
     var caller = thread.get();
     for (var frame : caller == null ? new StackTraceElement[0] : caller.getStackTrace()) {
@@ -46,7 +46,7 @@ public final class DeclinedStart {
     return false;
   }
 
-  /** Keeps what the hook would have kept. */
+  /** Stores the object that the hook would have captured if it had accepted the start. */
   void keepIn(CapturedObjects objects) {
     var woven = host.get();
     if (woven != null) {

@@ -4,7 +4,7 @@ import dev.usagetelemetry.model.Hook;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Puts into words what has become of the hooks of a server. */
+/** Describes in words, for diagnostics, whether each hook of a server was placed and has fired. */
 public final class HookStates {
   private final Server server;
 
@@ -12,7 +12,7 @@ public final class HookStates {
     this.server = server;
   }
 
-  /** The outcome of one hook. */
+  /** Describes the state of one hook, such as "has fired" or "its class is not loaded". */
   public String of(Hook hook) {
     if (server.hasPlaced(hook) && hook.counts()) {
       return "in place, and counts";
@@ -22,7 +22,10 @@ public final class HookStates {
     return server.missed().contains(hook) ? server.whyMissed(hook) : "its class is not loaded";
   }
 
-  /** A hook at the end of a method cannot tell whether it still runs or was never called. */
+  /**
+   * Returns why a placed hook has not fired. For a hook at a method's exit, it is unknown whether
+   * the method still runs or was never called.
+   */
   private String whyNotTaken(Hook hook) {
     if (!server.isDue(hook)) {
       return hook.requiredSlot() + " was not captured before";
@@ -32,7 +35,9 @@ public final class HookStates {
     return hook.point() == Hook.Point.ENTRY ? "never called" : "never called, or it never returned";
   }
 
-  /** Captures that this version does not support, not even through an alternative hook. */
+  /**
+   * Returns the captures for which no hook fits this version of the server, each with the reason.
+   */
   public Map<String, String> missingCaptures() {
     var missing = new TreeMap<String, String>();
     for (var hook : server.missed()) {

@@ -14,12 +14,15 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the file of a class that is not loaded, in a module that has a class loader of its own. A
- * module of which no class is loaded is not there, as far as anybody can tell.
+ * Finds the class file of a class that is not loaded yet, in a plugin or module that has a class
+ * loader of its own. A module of which no class is loaded cannot be found.
  */
 final class ModuleClassFiles {
 
-  /** Fewer than in {@code com.example.reports} may be shared by unrelated projects. */
+  /**
+   * A package name needs this many segments, as in {@code com.example.reports}, to identify one
+   * module. Shorter names may be shared by unrelated projects.
+   */
   private static final int SEGMENTS_OF_A_MODULE = 3;
 
   private final JvmClasses jvm;
@@ -27,14 +30,20 @@ final class ModuleClassFiles {
   private Class<?> @Nullable [] loaded;
 
   /**
-   * @param hooked the names of the classes that the profile hooks, which show its modules too
+   * Creates the finder.
+   *
+   * @param hooked the names of the classes that the profile hooks, whose class loaders are searched
+   *     too
    */
   ModuleClassFiles(JvmClasses jvm, Collection<String> hooked) {
     this.jvm = jvm;
     this.hooked = hooked;
   }
 
-  /** Null unless the loader of a class near it has the file. */
+  /**
+   * Returns the class file, or null if no class loader of a loaded class in a related package has
+   * it.
+   */
   byte @Nullable [] find(String className) {
     if (loaded == null) {
       loaded = jvm.loaded();
@@ -52,7 +61,10 @@ final class ModuleClassFiles {
     return null;
   }
 
-  /** In the same package, in one above it, or in one beside it. */
+  /**
+   * Returns whether a loaded class may belong to the wanted class's module: it is in the same
+   * package, a parent package or a sibling package, or the profile hooks it.
+   */
   private boolean isNear(String name, String wanted) {
     var own = packageOf(wanted);
     var above = packageOf(own);
@@ -69,7 +81,8 @@ final class ModuleClassFiles {
   private static byte @Nullable [] read(ClassLoader loader, String file) {
     try {
       if (loader instanceof URLClassLoader ofUrls) {
-        // The loader of an undeployed application would complain in Tomcat's log.
+        // Read the loader's URLs directly: the class loader of an undeployed application would
+        // complain in Tomcat's log.
         return read(ofUrls.getURLs(), file);
       }
       try (var in = loader.getResourceAsStream(file)) {

@@ -25,10 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NamedServer {
 
-  /** The id of its profile. */
+  /**
+   * The id of the profile that is generated for a server which the setting {@code product} names.
+   */
   public static final String ID = "named-in-the-settings";
 
-  /** Where the JDK and Netty's native transports begin to listen. */
+  /**
+   * The template of the generated profile. It hooks the methods in which the JDK and Netty's native
+   * transports begin to listen.
+   */
   private static final String PROFILE =
       """
       {
@@ -49,24 +54,31 @@ public final class NamedServer {
       """;
 
   /**
-   * Containers that a named server reports in place of. Releases without these profiles have sent
-   * the server's own version, and that must not turn into its library's.
+   * The ids of the containers that a server named in the settings outranks. Releases without these
+   * profiles sent the named server's own version, which must not turn into the version of its
+   * library.
    */
   private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
 
   private NamedServer() {}
 
-  /** The profile of the server, if somebody has named it. */
+  /**
+   * Returns the generated profile for the server that the setting {@code product} names, if there
+   * is one.
+   */
   public static Optional<Profile> of(Settings settings) throws IOException {
     if (settings.product().isEmpty() || !settings.brandedFor().isEmpty()) {
-      // A vendor's jar reports only for its own products, whatever it calls them.
+      // A vendor's branded jar reports only the products that it is branded for, and uses the
+      // setting only to rename them.
       return Optional.empty();
     }
     return Optional.of(
         of(settings.product().get(), settings.version().orElseGet(NamedServer::ofTheMainJar)));
   }
 
-  /** The profile of a server with this name, and this version unless it is null. */
+  /**
+   * Generates the profile of a server with this name. It reports the version unless that is null.
+   */
   public static Profile of(String product, @Nullable String version) throws IOException {
     var text =
         version == null
@@ -97,7 +109,10 @@ public final class NamedServer {
     }
   }
 
-  /** The version in the jar that {@code java -jar} runs: then the class path is only that jar. */
+  /**
+   * Returns the version in the manifest of the jar that {@code java -jar} runs, in which case the
+   * class path is only that jar; otherwise null.
+   */
   private static @Nullable String ofTheMainJar() {
     var classPath = System.getProperty("java.class.path", "");
     if (!classPath.endsWith(".jar") || classPath.indexOf(File.pathSeparatorChar) >= 0) {
@@ -109,7 +124,7 @@ public final class NamedServer {
           manifest == null
               ? null
               : manifest.getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-      // No profile describes this text, so four short numbers may be an address.
+      // No profile vouches for this text, so reject four short numbers, which may be an IP address.
       return version == null
           ? null
           : VersionText.find(version).filter(text -> !VersionText.mayBeAddress(text)).orElse(null);

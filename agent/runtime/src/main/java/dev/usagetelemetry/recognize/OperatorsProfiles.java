@@ -20,18 +20,18 @@ import java.util.Map;
 /** Reads an operator's profiles in premain, so that mistakes are reported at once. */
 public final class OperatorsProfiles {
 
-  /** In bytes; the longest of ours has 13 KiB. */
+  /** The largest built-in profile has 13 KiB. */
   private static final int LONGEST = 1024 * 1024;
 
   private OperatorsProfiles() {}
 
   /**
-   * Reads all profiles.
+   * Reads the operator's profiles.
    *
    * @param given files, or folders in which every {@code .json} and {@code .jsonc} is read
-   * @param replaced receives a line for each profile that a later one replaces
-   * @return by their ids
-   * @throws BadSetting on the first that cannot be used
+   * @param replaced receives a log line for each profile that a later profile replaces
+   * @return the profiles by id
+   * @throws BadSetting on the first profile that cannot be used
    */
   static Map<String, Profile> read(List<File> given, List<LogText> replaced) throws BadSetting {
     var profiles = new LinkedHashMap<String, Profile>();
@@ -45,7 +45,7 @@ public final class OperatorsProfiles {
     return profiles;
   }
 
-  /** The files of the profiles, with each folder replaced by the profiles in it. */
+  /** Returns the files of the profiles, with each folder replaced by the profiles in it. */
   public static List<File> files(List<File> given) throws BadSetting {
     var files = new ArrayList<File>();
     for (var file : given) {
@@ -69,7 +69,10 @@ public final class OperatorsProfiles {
     return files;
   }
 
-  /** Leaves out the schema for editors, and what macOS and editors hide beside a file. */
+  /**
+   * Returns whether a file in a folder is a profile. The JSON schema for editors is not, and
+   * neither are the hidden files of macOS and editors.
+   */
   private static boolean isProfile(String name) {
     var lower = name.toLowerCase(Locale.ROOT);
     return (lower.endsWith(".json") || lower.endsWith(".jsonc"))

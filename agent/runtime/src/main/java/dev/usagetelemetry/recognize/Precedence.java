@@ -14,18 +14,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which server reports for this JVM. Several profiles may recognize one JVM, such as a
- * product and the container in it. Of those that have started, the one that contains the others
- * reports, else the one with the highest rank, else the one that started first. A component alone
- * never reports. Neither does a framework, a container or a part that a known product has started,
- * even if that product never reports from this process (contributing/decisions/0020).
+ * product and the container in it. Of the servers that have started, the one that contains the
+ * others reports, else the one with the highest rank, else the one that started first. A component
+ * alone never reports. Neither does a framework, a container or a part that a known product has
+ * started, even if that product never reports from this process (contributing/decisions/0020).
  *
- * <p>Parts start before the products that contain them. So if a class of a higher product has been
- * woven but that product has not started yet, it gets a minute after the part's start, and up to
- * half an hour while a thread is seen to be starting it. Nothing is disclosed in that time.
+ * <p>Parts start before the products that contain them. So if a class of a higher-ranking product
+ * has been instrumented but that product has not started yet, it gets a minute after the part's
+ * start, and up to half an hour while a thread is seen to be starting it. Nothing is disclosed in
+ * that time.
  *
- * <p>Some servers are only a guess: a JVM that listens, a worker, and a container such as Netty
- * that runs inside other containers. They report only if they still serve after a while, never in a
- * tool, and they wait longer for a higher server.
+ * <p>Some servers are only a guess: a JVM that listens on a port, a worker (a service without a
+ * port), and a container such as Netty that also runs inside other containers. They report only if
+ * they still serve after a while, never in a tool, and they wait longer for a higher-ranking
+ * server.
  */
 public final class Precedence {
 
@@ -33,7 +35,10 @@ public final class Precedence {
   private static final long PATIENCE_OF_A_FOUNDATION = Duration.ofSeconds(10).toNanos();
   private static final long PATIENCE_OF_A_GUESS = Duration.ofMinutes(10).toNanos();
 
-  /** A start may never return. This leaves time between the disclosure and the first message. */
+  /**
+   * The longest wait for a server that is still starting, since its start may never return. Half an
+   * hour leaves time between the disclosure and the first message.
+   */
   private static final long LONGEST_START = Duration.ofMinutes(30).toNanos();
 
   private static final long LOOK_AT_THREADS_AGAIN = Duration.ofSeconds(10).toNanos();
@@ -46,11 +51,12 @@ public final class Precedence {
   private final ProcessValues process;
 
   /**
-   * Chooses among these servers.
+   * Creates the rules for these servers.
    *
-   * @param servers by the id of their profile; the map grows
-   * @param brandedFor ids of the profiles that a vendor's jar is for; empty: for all
-   * @param countsUnknownServers whether a JVM reports that only listens
+   * @param servers the servers by profile id; the map grows
+   * @param brandedFor the ids of the profiles that a vendor's jar is branded for; empty for all
+   *     profiles
+   * @param countsUnknownServers whether a JVM reports that has no profile but listens on a port
    */
   public Precedence(
       Profiles profiles,
@@ -66,10 +72,11 @@ public final class Precedence {
   }
 
   /**
-   * Waits until a server has started that can report, or a start is overdue: the classes of a
-   * vendor's product are there, or something serves that cannot report.
+   * Waits until a server that can report has started, or until a start is overdue. A start is
+   * expected if the classes of a vendor's product are loaded, or if something serves that cannot
+   * report.
    *
-   * @return false if no start has come in a minute, and none is under way
+   * @return false if an expected start has not come within a minute, and none is in progress
    */
   public boolean awaitStart(Ticker ticker) throws IOException {
     var begin = ticker.nanos();
@@ -122,7 +129,10 @@ public final class Precedence {
     }
   }
 
-  /** A worker that runs inside a framework reports as that framework. */
+  /**
+   * Accepts the start of a framework whose application has no port, so that a worker process that
+   * runs inside a framework reports as that framework.
+   */
   private void acceptRunners() throws IOException {
     for (var server : servers.values()) {
       if (header(server).rank() == Rank.FRAMEWORK) {
@@ -131,7 +141,10 @@ public final class Precedence {
     }
   }
 
-  /** Whether a server is busy with its start that would report, in place of this one if any. */
+  /**
+   * Returns whether a thread is busy starting a server that would report. If {@code started} is not
+   * null, that server must also outrank it.
+   */
   private boolean isStartingAbove(@Nullable Server started) throws IOException {
     for (var server : servers.values()) {
       if (header(server).rank() != Rank.COMPONENT
@@ -153,15 +166,18 @@ public final class Precedence {
     return false;
   }
 
-  /** The highest known server, started or not; null if there is none. */
+  /**
+   * Returns the highest-ranking server that has started, or else the highest whose classes are
+   * loaded; null if there is none.
+   */
   public @Nullable Server highestKnown() throws IOException {
     var started = highest(true);
     return started == null ? highest(false) : started;
   }
 
   /**
-   * The known products that a server runs for: their code is the JVM's main class or has started
-   * the server, or their start script has set a property.
+   * Returns the known products that a server runs as a part of: their code is the JVM's main class
+   * or has started the server, or their start script has set a system property.
    */
   public List<ProfileHeader> owners(Server server) throws IOException {
     var classes = new ArrayList<>(server.starters());
@@ -189,7 +205,10 @@ public final class Precedence {
     return false;
   }
 
-  /** The launcher's command begins with a class, with {@code MODULE/CLASS}, or with a jar. */
+  /**
+   * Returns the JVM's main class, or an empty string for {@code java -jar}. The launcher's command
+   * begins with a class, with {@code MODULE/CLASS}, or with a jar.
+   */
   String mainClass() {
     var command = process.property("sun.java.command");
     if (command == null) {
@@ -205,7 +224,10 @@ public final class Precedence {
     return started == null || header(started).rank() == Rank.COMPONENT ? null : started;
   }
 
-  /** The product of a vendor's jar whose classes are there. */
+  /**
+   * Returns the name of a product that the vendor's jar is branded for and whose classes are
+   * loaded, if there is one.
+   */
   public Optional<String> brandedAndSeen() throws IOException {
     for (var id : brandedFor) {
       var server = servers.get(id);
@@ -219,7 +241,10 @@ public final class Precedence {
     return Optional.empty();
   }
 
-  /** How long to wait for a higher server. A guess waits even if none is in sight. */
+  /**
+   * Returns how many nanoseconds to wait for a server that outranks this one. A server that is only
+   * a guess waits even if no class of a higher server is loaded.
+   */
   private long patience(ProfileHeader started) throws IOException {
     var seen = highest(false);
     var isHigherExpected = seen != null && outranks(header(seen), started);
@@ -236,7 +261,10 @@ public final class Precedence {
         || (server.rank() == Rank.CONTAINER && profiles.isFoundation(server.id()));
   }
 
-  /** Of two containers, the one that is only a guess gives way. */
+  /**
+   * Returns whether one server takes precedence over the other. If their profiles do not decide
+   * that, a server that is only a guess loses.
+   */
   private boolean outranks(ProfileHeader one, ProfileHeader other) throws IOException {
     if (isNamedBesideCustom(one, other) || isNamedBesideCustom(other, one)) {
       return one.rank().compareTo(other.rank()) < 0;
@@ -244,7 +272,11 @@ public final class Precedence {
     return one.outranks(other) || (!other.outranks(one) && isGuess(other) && !isGuess(one));
   }
 
-  /** The parts of a named server are built-in profiles, not an operator's of the same id. */
+  /**
+   * Returns whether the first server is the one named in the settings and the second has an
+   * operator's profile. Only the ranks count then, since the named server's parts mean built-in
+   * profiles, and not an operator's profiles with the same ids.
+   */
   private boolean isNamedBesideCustom(ProfileHeader named, ProfileHeader other) {
     return named.id().equals(NamedServer.ID) && profiles.customIds().contains(other.id());
   }

@@ -9,22 +9,26 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 
 /**
- * Knows the shells, clients and launchers that come with servers, such as {@code zkCli.sh}. They
- * may run for hours in a service's container, and so have its label. A product's servers listen, so
- * a JVM without a port whose main class is of that product's project is one of its tools.
+ * Recognizes the shells, clients and launchers that come with servers, such as {@code zkCli.sh}.
+ * They may run for hours in a service's container, and so have its service label. A product's
+ * servers listen on a port, so a JVM without a port whose main class is from that product's
+ * packages is one of its tools.
  */
 public final class ProductTools {
-  /** Launchers that wait for a server in another JVM, and that no profile's packages reveal. */
+  /**
+   * The packages of launchers that wait for a server in another JVM, and that cannot be derived
+   * from any profile.
+   */
   private static final List<String> LAUNCHERS =
       List.of("org.eclipse.jetty.start.", "org.glassfish.admin.");
 
   private ProductTools() {}
 
   /**
-   * Whether a JVM without a port runs one of them.
+   * Returns whether a JVM without a port runs a tool of a known product.
    *
-   * @param command of the launcher: a class or a jar, then the arguments
-   * @param classPath which is that jar, if the command has one
+   * @param command the launcher's command: a class or a jar, then the arguments
+   * @param classPath the class path, which is just that jar if the command names a jar
    */
   public static boolean include(String command, String classPath) throws IOException {
     var projects = new ArrayList<>(LAUNCHERS);

@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The profiles for this JVM: the built-in ones and the operator's. Of the built-in ones, the agent
- * reads only the index of hooks until it needs a profile. It reads the operator's at once, to
- * report mistakes. They replace built-in profiles with the same id.
+ * The profiles for this JVM: the built-in profiles and the operator's. Of the built-in profiles,
+ * the agent reads only the index of hooks until it needs a whole profile. It reads the operator's
+ * profiles at once, to report mistakes. They replace built-in profiles with the same id.
  */
 public final class Profiles {
 
@@ -37,10 +37,10 @@ public final class Profiles {
   private final Map<String, Profile> operators;
   private final List<LogText> notes;
 
-  /** Of a product that does not state its own. */
+  /** The setting {@code version}, used for a product whose profile reads no version. */
   private final Optional<String> version;
 
-  /** The headers that were requested so far. */
+  /** A cache of the profile headers that were requested so far, by id. */
   private final Map<String, ProfileHeader> headers = new ConcurrentHashMap<>();
 
   private volatile @Nullable List<ProfileHeader> known;
@@ -66,10 +66,11 @@ public final class Profiles {
   }
 
   /**
-   * The same, plus the profile of a server that no other profile knows.
+   * Reads the index of hooks and the operator's profiles, and adds the profile of a server that
+   * only the settings name.
    *
-   * @param named the profile of the server that the settings name
-   * @param version of a product that does not state its own
+   * @param named the generated profile for the setting {@code product}
+   * @param version the version to report for a product whose profile reads none
    */
   public static Profiles read(List<File> given, Optional<Profile> named, Optional<String> version)
       throws IOException, BadSetting {
@@ -94,7 +95,6 @@ public final class Profiles {
     return new Profiles(index, operators, notes, version);
   }
 
-  /** The hooks of the built-in profiles. */
   public static HookIndex builtIn() throws IOException {
     try (var in = Profiles.class.getResourceAsStream(INDEX)) {
       if (in == null) {
@@ -104,12 +104,12 @@ public final class Profiles {
     }
   }
 
-  /** The headers of the built-in profiles, without their ways to the log. */
+  /** Returns the headers of the built-in profiles, without their {@code log} declarations. */
   public static List<ProfileHeader> builtInHeaders() throws IOException {
     return ProfileHeaderLine.allWithoutLog(text(HEADERS));
   }
 
-  /** What the operator should know about their profiles, a line each. */
+  /** Returns log lines about problems in the operator's profiles that do not stop the agent. */
   public List<LogText> notes() {
     return notes;
   }
@@ -118,14 +118,14 @@ public final class Profiles {
     return index;
   }
 
-  /** The ids of the operator's profiles, and of a server that only the settings name. */
+  /** Returns the ids of the operator's profiles, and of a server that only the settings name. */
   public Set<String> customIds() {
     return operators.keySet();
   }
 
   /**
-   * The header of the profile with this id. The build has written the headers of built-in profiles,
-   * so that the agent need not read a profile for it, unless a vendor has replaced it.
+   * Returns the header of the profile with this id. The build has written the headers of built-in
+   * profiles, so that the agent need not read a profile for it, unless a vendor has replaced it.
    *
    * @throws IOException when there is no such profile
    */
@@ -138,7 +138,10 @@ public final class Profiles {
     return known;
   }
 
-  /** The headers of all profiles, to tell whose process this is. Not for their ways to the log. */
+  /**
+   * Returns the headers of all profiles, for finding out which product this process belongs to. The
+   * built-in headers lack their {@code log} declarations.
+   */
   public List<ProfileHeader> known() throws IOException {
     var all = known;
     if (all == null) {
@@ -157,7 +160,10 @@ public final class Profiles {
     return all;
   }
 
-  /** Whether a built-in container lists this profile as a part, even if it has been replaced. */
+  /**
+   * Returns whether a built-in container, even a replaced one, lists this profile as its part.
+   * Netty is such a foundation of other containers.
+   */
   boolean isFoundation(String id) throws IOException {
     for (var header : operators.isEmpty() ? known() : builtInHeaders()) {
       if (header.rank() == Profile.Rank.CONTAINER && header.parts().contains(id)) {
@@ -176,7 +182,7 @@ public final class Profiles {
   }
 
   /**
-   * The profile of this id.
+   * Returns the profile with this id.
    *
    * @throws IOException if there is none, or it cannot be read
    */
@@ -188,7 +194,10 @@ public final class Profiles {
     return ProfileReader.readBuiltIn(builtInText(id)).withVersion(version);
   }
 
-  /** The same for reading its switch: the message may be missing. */
+  /**
+   * Returns a profile for reading the product's own telemetry switch. The profile's message fields
+   * may be missing, to save parsing them.
+   */
   public Profile forSwitch(String id) throws IOException {
     var own = operators.get(id);
     return own == null ? ProfileReader.readBuiltInForItsSwitch(builtInText(id)) : own;
@@ -202,7 +211,6 @@ public final class Profiles {
     return text;
   }
 
-  /** The ids of all profiles. */
   public Set<String> ids() throws IOException {
     var ids = new TreeSet<>(operators.keySet());
     for (var header : known()) {
@@ -211,7 +219,7 @@ public final class Profiles {
     return ids;
   }
 
-  /** The profiles that may add sections to another product's message. */
+  /** Returns the profiles that may add sections to another product's message. */
   public List<Profile> components() throws IOException {
     var byId = new TreeMap<String, Profile>();
     for (var id : ProfileHeaderLine.components(text(HEADERS))) {
@@ -227,7 +235,10 @@ public final class Profiles {
     return new ArrayList<>(byId.values());
   }
 
-  /** The sets of fields that earlier versions of this jar could send, a line each. */
+  /**
+   * Returns the sets of fields that earlier versions of this jar could send, one set a line; empty
+   * if the jar is unreadable.
+   */
   public String history() {
     try {
       return text(HISTORY);
@@ -236,7 +247,7 @@ public final class Profiles {
     }
   }
 
-  /** A resource of the jar; empty if it is not there. */
+  /** Reads a text resource of the agent's jar; empty if it is missing. */
   private static String text(String resource) throws IOException {
     try (var in = Profiles.class.getResourceAsStream(resource)) {
       return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -18,25 +18,23 @@ import org.jspecify.annotations.Nullable;
  * change it.
  *
  * <p>A start and a stop may come at the same time from two threads. Each holds this object's lock
- * for a few instructions and never waits inside, so that the later one wins.
+ * for a few instructions and never waits inside, so that the later event wins.
  */
 public final class Server {
 
   private final String profile;
   private final CapturedObjects captured = new CapturedObjects();
 
-  /** Hooks that are in place, those whose method does not exist, and those that have fired. */
+  /** The hooks that were woven into their method. */
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
 
   private final List<Hook> missed = new CopyOnWriteArrayList<>();
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
 
-  /** Why a hook was not placed although its method exists, by its slot. */
+  /** Why a hook was not placed although its method exists, by the name of its capture. */
   private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
 
-  /**
-   * The thread that has loaded the first of its classes, and the one that has signaled its start.
-   */
+  /** The thread that loaded the first of the server's hooked classes. */
   private volatile @Nullable WeakReference<Thread> firstThread;
 
   private volatile @Nullable WeakReference<Thread> startingThread;
@@ -51,12 +49,12 @@ public final class Server {
   private @Nullable Counters counters;
   private volatile @Nullable TelemetryLoop loop;
 
-  /** A server of which only a class has been seen so far. */
+  /** Creates the state of a server that has not started yet. */
   public Server(String profile) {
     this.profile = profile;
   }
 
-  /** The id of its profile. */
+  /** Returns the id of the server's profile. */
   public String profile() {
     return profile;
   }
@@ -65,7 +63,10 @@ public final class Server {
     return captured;
   }
 
-  /** Created when they are first needed: most starts weave no counter. */
+  /**
+   * Returns the server's counters. They are created lazily, since most server starts instrument no
+   * counter.
+   */
   public synchronized Counters counters() {
     if (counters == null) {
       counters = new Counters();
@@ -73,17 +74,17 @@ public final class Server {
     return counters;
   }
 
-  /** Whether a hook, or one that equals it, is in place. */
+  /** Returns whether this hook, or an equal hook, was woven into its method. */
   boolean hasPlaced(Hook hook) {
     return placed.contains(hook);
   }
 
-  /** Whether any hook of a capture is in place. */
+  /** Returns whether any hook of the named capture was woven into its method. */
   boolean hasPlaced(String slot) {
     return haveSlot(placed, slot);
   }
 
-  /** A hook is in place. */
+  /** Records that a hook was woven into its method. */
   public void recordPlaced(Hook hook) {
     if (firstThread == null && isOfThisProduct(hook)) {
       firstThread = new WeakReference<>(Thread.currentThread());
@@ -91,12 +92,15 @@ public final class Server {
     add(hook, placed);
   }
 
-  /** The method of a hook does not exist; fields that depend on its capture are absent. */
+  /**
+   * Records that a hook's method does not exist, so that fields which depend on its capture are
+   * absent.
+   */
   public void recordUnavailable(Hook hook) {
     add(hook, missed);
   }
 
-  /** Notes why a hook will be unavailable although its method exists. */
+  /** Records why a hook was not placed although its method exists. */
   public void recordRefusal(Hook hook, String why) {
     refusals.put(hook.slot(), why);
   }
@@ -111,17 +115,17 @@ public final class Server {
     }
   }
 
-  /** Whether the server's class exists, but not the method that would signal its start. */
+  /** Returns whether the server's class exists, but not the method that would signal its start. */
   public boolean cannotDetectStart() {
     return lacksStartMethod() && !signalsStart(placed);
   }
 
-  /** Whether a loaded class lacks the method that would signal its start. */
+  /** Returns whether a loaded class lacks the method that would signal the server's start. */
   boolean lacksStartMethod() {
     return signalsStart(missed);
   }
 
-  /** Whether a hook is in place that would signal its start. */
+  /** Returns whether a hook is in place that would signal the server's start. */
   boolean awaitsStart() {
     for (var hook : placed) {
       if (hook.meaning() == Hook.Meaning.STARTED && couldBeDue(hook)) {
@@ -131,12 +135,18 @@ public final class Server {
     return false;
   }
 
-  /** A hook with {@code after} is in a library, and says nothing without the one before it. */
+  /**
+   * Returns whether a hook can ever count. A hook with {@code after} is in a shared library, and
+   * counts only if the hook that must precede it is in place too.
+   */
   boolean couldBeDue(Hook hook) {
     return hook.requiredSlot().isEmpty() || haveSlot(placed, hook.requiredSlot());
   }
 
-  /** False once all the ports that have made it a server are closed again; a worker needs none. */
+  /**
+   * Returns false once all the ports that made this process a server are closed again. A worker
+   * needs no port.
+   */
   boolean stillServes() {
     for (var hook : fired) {
       if (hook.meaning() == Hook.Meaning.STARTED
@@ -166,8 +176,8 @@ public final class Server {
   }
 
   /**
-   * A hook has fired. Returns whether it counts: a hook that must come after another one does not
-   * count before it.
+   * Records that a hook has fired, and returns whether the call counts. A hook that must come after
+   * another hook is ignored until that hook has fired.
    */
   public boolean acceptSignal(Hook hook) {
     if (lacksOneBefore(hook)) {
@@ -177,7 +187,7 @@ public final class Server {
     return true;
   }
 
-  /** Whether the hook that has to come before this one, if any, has fired. */
+  /** Returns whether a hook counts yet: the hook that must fire before it, if any, has fired. */
   public boolean isDue(Hook hook) {
     return !lacksOneBefore(hook);
   }
@@ -186,7 +196,9 @@ public final class Server {
     return !hook.requiredSlot().isEmpty() && !haveSlot(fired, hook.requiredSlot());
   }
 
-  /** Whether a class has been woven that shows that this server may start. */
+  /**
+   * Returns whether a class was instrumented which shows that this server may be about to start.
+   */
   boolean isSeen() {
     for (var hook : placed) {
       if (isOfThisProduct(hook) && hook.meaning() != Hook.Meaning.CONFIGURATION) {
@@ -196,7 +208,7 @@ public final class Server {
     return false;
   }
 
-  /** Whether a class of this product is loaded, even one of a version that no hook fits. */
+  /** Returns whether a class of this product is loaded, even if no hook fits its version. */
   public boolean isAtWork() {
     for (var hook : hooks()) {
       if (isOfThisProduct(hook)) {
@@ -206,19 +218,22 @@ public final class Server {
     return false;
   }
 
-  /** Other servers may have the class of a counter, or of a hook that comes after another. */
+  /**
+   * Returns whether loading a hook's class shows that the product is present. The class of a
+   * counter, or of a hook that comes after another hook, may be in other servers too.
+   */
   static boolean isOfThisProduct(Hook hook) {
     return hook.requiredSlot().isEmpty() && !hook.counts();
   }
 
-  /** Those whose class is loaded, with or without their method. */
+  /** Returns the hooks whose class is loaded, whether or not that class has their method. */
   List<Hook> hooks() {
     var all = new ArrayList<>(placed);
     all.addAll(missed);
     return all;
   }
 
-  /** The hooks for the configuration of applications whose class is loaded. */
+  /** Returns the hooks that capture an application's configuration, and whose class is loaded. */
   public List<Hook> configurationHooks() {
     var hooks = new ArrayList<Hook>(0);
     for (var hook : hooks()) {
@@ -233,17 +248,20 @@ public final class Server {
     return fired.contains(hook);
   }
 
-  /** The hooks whose class is loaded, but lacks their method. */
+  /** Returns the hooks whose class is loaded, but lacks their method. */
   List<Hook> missed() {
     return missed;
   }
 
-  /** Whether a hook's capture has been taken, by this hook or by another. */
+  /** Returns whether this hook, or another hook of the same capture, has fired. */
   public boolean hasCaptured(Hook hook) {
     return haveSlot(fired, hook.slot());
   }
 
-  /** Notes which code has started it, from the stack of the thread that signals its first start. */
+  /**
+   * Records which classes have started the server, from the stack of the thread that signals its
+   * first start.
+   */
   public void recordStarters(StackTraceElement[] stack) {
     var classes = new ArrayList<String>(stack.length);
     for (var frame : stack) {
@@ -253,12 +271,15 @@ public final class Server {
     startingThread = new WeakReference<>(Thread.currentThread());
   }
 
-  /** The names of the classes that have started it; none before its start. */
+  /** Returns the class names on the stack when the server first started; none before its start. */
   List<String> starters() {
     return starters;
   }
 
-  /** The living threads that have had a part in its start. */
+  /**
+   * Returns the threads that loaded the server's first class or signaled its start, unless they
+   * were garbage collected.
+   */
   List<Thread> threads() {
     var threads = new ArrayList<Thread>(2);
     for (var reference : Arrays.asList(firstThread, startingThread)) {
@@ -274,30 +295,29 @@ public final class Server {
     return everStarted;
   }
 
-  /** Whether it has started and not stopped since. */
   public boolean isRunning() {
     return everStarted && !stopped;
   }
 
-  /** Whether this one has started, and the other later or never. */
+  /** Returns whether this server has started, and the other server later or never. */
   boolean startedBefore(Server other) {
     return everStarted && (!other.everStarted || startedAt - other.startedAt < 0);
   }
 
-  /** Nanoseconds since the latest start, negative if none was seen. */
+  /** Returns nanoseconds since the latest start, negative if none was seen. */
   public long uptimeNanos() {
     return everStarted ? System.nanoTime() - startedAt : -1;
   }
 
-  /** Nanoseconds since the first start, 0 before it. */
+  /** Returns nanoseconds since the first start, 0 before it. */
   public long nanosSinceFirstStart() {
     return everStarted ? System.nanoTime() - firstStartedAt : 0;
   }
 
   /**
-   * The started hook fired. After a stop, this is a restart within the JVM. While the server runs,
-   * it has only created one of its parts again, as ZooKeeper does after each election, so nothing
-   * changes.
+   * Records that the hook for the server's start has fired. After a stop, this is a restart within
+   * the JVM. While the server runs, it has only created one of its parts again, as ZooKeeper does
+   * after each election, so nothing changes.
    */
   public void started() {
     started(System.nanoTime());
@@ -317,23 +337,32 @@ public final class Server {
     }
   }
 
-  /** The process is a service without a port, since this value of {@link System#nanoTime}. */
+  /**
+   * Records that the process is a worker (a service without a port) that started at this value of
+   * {@link System#nanoTime}.
+   */
   public void startedAsWorker(long nanos) {
     isWorker = true;
     started(nanos);
   }
 
-  /** Whether it counts by its age and its service label, without a port. */
+  /**
+   * Returns whether the process has no port, and counts as a server because of its age and its
+   * service label.
+   */
   public boolean isWorker() {
     return isWorker;
   }
 
-  /** Keeps the latest one, in case this process turns out to be a worker. */
+  /**
+   * Stores the latest start that a hook's condition rejected, in case this process turns out to be
+   * a worker (a service without a port).
+   */
   public void recordDeclinedStart(DeclinedStart start) {
     declined = start;
   }
 
-  /** Takes a declined start for the real one, if its method is still running. */
+  /** Accepts a start that a hook's condition rejected earlier, if its method is still running. */
   void acceptDeclinedStart() {
     var start = declined;
     if (start != null && !everStarted && start.goesOn() && acceptSignal(start.hook())) {
@@ -342,7 +371,10 @@ public final class Server {
     }
   }
 
-  /** A stopping hook fired, or the JVM is shutting down; both may happen, and more than once. */
+  /**
+   * Records that a stopping hook fired or that the JVM is shutting down. Both may happen, and more
+   * than once.
+   */
   public synchronized void stopping() {
     stopped = true;
     var running = loop;
@@ -351,7 +383,10 @@ public final class Server {
     }
   }
 
-  /** From now on the loop hears of starts and stops, and of a stop that has already happened. */
+  /**
+   * Sets the reporting loop, which is notified of starts and stops from now on, and of a stop that
+   * has already happened.
+   */
   public synchronized void setLoop(TelemetryLoop loop) {
     this.loop = loop;
     if (stopped) {

@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods that would signal the start of one product, as the class files in this JVM have them.
+ * Checks whether the methods that would signal a product's start exist in the version that this JVM
+ * has.
  */
 final class StartMethods {
   private static final String APACHE = "org.apache.";
@@ -18,6 +19,8 @@ final class StartMethods {
   private final JvmClasses jvm;
 
   /**
+   * Creates the check for one product.
+   *
    * @param server null if none of the product's hooked classes is loaded
    */
   StartMethods(List<Hook> starts, @Nullable Server server, JvmClasses jvm) {
@@ -27,7 +30,8 @@ final class StartMethods {
   }
 
   /**
-   * Whether this version has none of them.
+   * Returns whether this version of the product has none of the methods that would signal its
+   * start.
    *
    * @param isAlone whether no known server reports, so that the product is not just a library
    */
@@ -40,7 +44,10 @@ final class StartMethods {
     return (lacksMethod || lacksClass) && !couldStart(loader);
   }
 
-  /** A product may own code that also runs without it, as Pulsar does BookKeeper's. */
+  /**
+   * Returns whether the main class is from the same project as a class that signals the start. A
+   * product may claim code that also runs without it, as Pulsar claims BookKeeper's.
+   */
   private boolean isOfOneProject(String mainClass) {
     var names = mainClass.startsWith(APACHE) ? APACHE.length() : 0;
     var project = mainClass.substring(0, mainClass.indexOf('.', names) + 1);
@@ -52,7 +59,10 @@ final class StartMethods {
     return false;
   }
 
-  /** In a system of modules, the class of the start may be where this loader cannot see it. */
+  /**
+   * Returns whether a class that this loader cannot find is really missing. In a module system, the
+   * class may just be in another module.
+   */
   private static boolean seesAllOfAProduct(@Nullable ClassLoader loader) {
     return loader == ClassLoader.getSystemClassLoader() || loader instanceof URLClassLoader;
   }
@@ -66,7 +76,10 @@ final class StartMethods {
     return false;
   }
 
-  /** The loader of one of its hooked classes, or else that of the main class. */
+  /**
+   * Returns the class loader of one of the product's hooked classes, or else the system class
+   * loader.
+   */
   private @Nullable ClassLoader loader() {
     if (server != null) {
       var loaded = jvm.loaded();

@@ -3,10 +3,10 @@ package dev.usagetelemetry.recognize;
 import java.util.Collection;
 import java.util.List;
 
-/** Tells from the stacks of threads who starts a server. */
+/** Finds out from thread stacks whether a server is starting, and which code has started it. */
 public final class Starters {
 
-  /** Code that starts servers without being one. */
+  /** The packages of code that starts servers without being a server. */
   private static final List<String> LAUNCHERS =
       List.of("java.", "jdk.", "sun.", "dev.usagetelemetry.", "org.apache.commons.daemon.");
 
@@ -15,9 +15,9 @@ public final class Starters {
   private Starters() {}
 
   /**
-   * Whether a server that has not started yet is busy with it: a thread is inside one of its hooked
-   * classes. Looks only at the threads that have loaded or started a server, since a dump of all
-   * threads would pause the host.
+   * Returns whether a server that has not started yet is starting: a thread is inside one of its
+   * hooked classes. Inspects only the threads that have loaded or started a server, since a dump of
+   * all threads would pause the host application.
    */
   static boolean isStarting(Server server, Collection<Server> all) {
     if (server.hasEverStarted() || server.cannotDetectStart()) {
@@ -44,10 +44,13 @@ public final class Starters {
     return false;
   }
 
-  /** Whether only the code of its own project has started it, from the main method on. */
+  /**
+   * Returns whether only code of the server's own project has started it, from the main method on,
+   * so that it is not embedded in an application.
+   */
   public static boolean isStandalone(Server server) {
     var stack = server.starters();
-    // On another thread, the stack does not show who is behind the start.
+    // If the start was not on the main thread, the stack does not show which code caused it.
     if (stack.isEmpty() || stack.get(stack.size() - 1).startsWith("java.")) {
       return false;
     }
@@ -63,7 +66,10 @@ public final class Starters {
     return !project.isEmpty();
   }
 
-  /** Such as {@code com.hazelcast.} or {@code org.eclipse.jetty.}. */
+  /**
+   * Returns the package prefix of a class's project, such as {@code com.hazelcast.} or {@code
+   * org.eclipse.jetty.}.
+   */
   static String projectOf(String className) {
     var from = Math.max(prefixOf(className, FOUNDATIONS).length(), className.indexOf('.') + 1);
     var end = className.indexOf('.', from);

@@ -1,8 +1,9 @@
 package dev.usagetelemetry.recognize;
 
 /**
- * Knows what listens on a port without being a server: the JVM's own services, other agents, build
- * tools with their daemons, compilers, shells and IDEs. A setting of a base image reaches them all.
+ * Recognizes what listens on a port without being a server: the JVM's own services, other agents,
+ * build tools with their daemons, compilers, shells and IDEs. An agent that is configured in a base
+ * image runs in all of them.
  */
 public final class Tools {
 
@@ -17,7 +18,7 @@ public final class Tools {
     "sun.instrument.",
     "jdk.internal.vm.VMSupport",
     "sun.nio.ch.PipeImpl",
-    // They listen on a thread of their own, after premain.
+    // These Java agents listen on a thread of their own, after premain.
     "io.prometheus.jmx.",
     "org.jolokia.",
     "org.jacoco.",
@@ -25,7 +26,10 @@ public final class Tools {
     "io.opentelemetry.exporter.prometheus."
   };
 
-  /** How the main classes of tools begin, and the names of the jars that they are started from. */
+  /**
+   * The prefixes of the main classes of tools, and of the names of the jars that tools are started
+   * from.
+   */
   private static final String[] TOOLS = {
     "org.gradle.",
     "worker.org.gradle.",
@@ -67,7 +71,10 @@ public final class Tools {
 
   private Tools() {}
 
-  /** Call this on the thread that begins to listen. */
+  /**
+   * Returns whether the socket that is being bound belongs to a server, and not to the JVM, another
+   * agent or a tool. Must be called on the thread that binds it.
+   */
   public static boolean isServerListening() {
     for (var frame : new Throwable().getStackTrace()) {
       if (beginsWithAny(OF_THE_JVM, frame.getClassName())) {
@@ -78,14 +85,15 @@ public final class Tools {
   }
 
   /**
-   * Whether a JVM runs a tool.
+   * Returns whether a JVM runs a tool.
    *
    * @param command of the launcher: a class, {@code MODULE/CLASS} or a jar, then the arguments
    */
   public static boolean isTool(String command) {
     var jar = command.indexOf(".jar");
     var blank = command.indexOf(' ');
-    // The path of a jar may have blanks, and the name of a class never has a separator before them.
+    // A jar's path may contain blanks. If the first word looks like a path, the program reaches up
+    // to ".jar" and not just to the first blank.
     var first = blank < 0 ? command : command.substring(0, blank);
     var isPath = jar >= 0 && (first.indexOf('\\') >= 0 || first.startsWith("/"));
     var program = isPath ? command.substring(0, jar + ".jar".length()) : first;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds known products in this JVM whose start the agent can never see, since their version has
- * none of the methods that would signal it. A product that could still start is none of them, and
- * neither is another process of a version that has such a method.
+ * none of the methods that would signal it. A product that could still start is not among them, and
+ * neither is another kind of process of a version that has such a method.
  */
 public final class UnfollowedVersions {
 
@@ -30,10 +30,12 @@ public final class UnfollowedVersions {
   }
 
   /**
-   * The names of those products.
+   * Returns the names of the products in this JVM whose version the agent cannot detect the start
+   * of.
    *
-   * @param reporting the server that reports, if any. In a product, another one is only a library.
-   *     In a framework or a container it may be, unless the class of its start is loaded
+   * @param reporting the server that reports, if any. Inside a product, another product is only a
+   *     library and is not listed. Inside a framework or a container it may be a library too, and
+   *     is listed only if the class of its start is loaded
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();
@@ -52,8 +54,8 @@ public final class UnfollowedVersions {
   }
 
   /**
-   * The products that are in this JVM, by a hooked class or by the main class, but have no hook in
-   * place that would signal their start.
+   * Returns the products that a hooked class or the main class shows to be in this JVM, but that
+   * have no hook in place to signal their start.
    */
   private List<ProfileHeader> withoutStartHook() throws IOException {
     var products = new ArrayList<ProfileHeader>(0);
@@ -69,7 +71,10 @@ public final class UnfollowedVersions {
     return products;
   }
 
-  /** Whether a known product is in this JVM, and no hook at all would wake the agent. */
+  /**
+   * Returns whether a known product is in this JVM although no placed hook would ever signal a
+   * start and so wake the agent.
+   */
   public boolean mayMissTheStart() throws IOException {
     for (var server : servers.values()) {
       if (server.awaitsStart() && reportsAsItself(profiles.header(server.profile()))) {

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a counting hook with its server. It has no lambdas: it runs while the JVM loads a class
- * of the server, maybe during its start.
+ * Connects a hook that counts calls with the state of its server. It uses no lambdas, since it runs
+ * while the JVM loads a class of the server, maybe during the server's start.
  */
 final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
 
@@ -30,7 +30,7 @@ final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
     return new CountingHook(hook, server.counters(), server.captured(), wiring, wiring);
   }
 
-  /** Whether the hook counts yet. */
+  /** Returns whether the hook should count calls yet. */
   @Override
   public boolean test(Hook hook) {
     return server.isDue(hook);

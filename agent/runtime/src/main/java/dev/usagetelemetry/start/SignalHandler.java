@@ -23,9 +23,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the signals of the woven classes, on the server's threads and in a few instructions
- * each. Keeps the captured objects. When a server starts for the first time, wakes the one thread
- * that does everything else.
+ * Receives the calls from the hooks in instrumented classes, on the server's own threads and in a
+ * few instructions each. Stores the objects that the hooks capture. When a server starts for the
+ * first time, starts the agent's thread, which does everything else.
  */
 final class SignalHandler implements SignalReceiver {
 
@@ -77,13 +77,17 @@ final class SignalHandler implements SignalReceiver {
       var server = server(hook);
       server.recordUnavailable(hook);
       if (server.cannotDetectStart() && context.settings().brandedFor().contains(hook.profile())) {
-        // The jar is for this product, but this version of it never signals its start.
+        // The jar is branded for this product, but no hook can detect this version's start. Wake
+        // the agent's thread so that it logs this.
         wake();
       }
     }
   }
 
-  /** Other places of a counter may stand in for a forwarder, but not for a method of its own. */
+  /**
+   * Records that a hook was not placed. A counter becomes unknown, unless the refused method only
+   * forwards to another method, whose calls the counter's other hooks may count.
+   */
   @Override
   public void refused(Hook hook, Placement.Refused why) {
     var server = server(hook);
@@ -94,7 +98,11 @@ final class SignalHandler implements SignalReceiver {
     }
   }
 
-  /** A named server has hooks of its own, and a vendor's jar is for its own products. */
+  /**
+   * Returns whether to hook the JDK's server socket classes. They are not needed if the setting
+   * {@code product} names the server, which then has its own hooks, or if a vendor's jar is branded
+   * for specific products.
+   */
   @Override
   public boolean needsListeners() {
     var settings = context.settings();
@@ -226,9 +234,10 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Whether the agent should keep what a hook has captured alive. A built-in server that is not on
-   * the class path was started by a launcher or a container, which keeps the server. Such a start
-   * then loads no class for this.
+   * Returns whether the agent must hold a strong reference to the object that a hook has captured.
+   * A server with a built-in profile that is not on the class path needs none: the launcher or
+   * container that started it keeps it alive. Its start then does not load the classes for
+   * retention.
    */
   private boolean needsKeeping(Hook hook, Class<?> host) {
     var settings = context.settings();
@@ -257,7 +266,10 @@ final class SignalHandler implements SignalReceiver {
     return other == null ? fresh : other;
   }
 
-  /** What has just arrived may say no, and be gone again before the next message. */
+  /**
+   * Makes the agent's thread check consent now. A server or configuration that has just appeared
+   * may hold an opt-out, and may be gone again before the next message.
+   */
   private void askForConsent() {
     var running = telemetry;
     if (running != null) {

@@ -28,38 +28,41 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the agent inside the isolated class loader: reads the settings and the index, and creates
- * the watcher. Runs when a server's class is first seen, on the thread that loads it, or in premain
- * if a setting must be read there. So it loads almost nothing and is silent, unless a setting is
- * bad.
+ * Starts the agent inside the isolated class loader: reads the settings and the index of hooks, and
+ * creates the {@link Watcher}. Runs when a server's class is first seen, on the thread that loads
+ * it, or in premain if a setting must be read there. So it loads almost nothing and is silent,
+ * unless a setting is bad.
+ *
+ * <p>It implements JDK interfaces because its caller is in another class loader: {@link #apply}
+ * starts the agent, and {@link #get} then says why the agent stays off.
  */
 public final class Start
     implements BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>, Supplier<String> {
 
   private String refusal = "";
 
-  /** The entry calls this by reflection. */
+  /** Called by reflection from {@code entry.Awakening}. */
   public Start() {}
 
   /**
    * Starts the agent.
    *
-   * @param given five things: the transformer to which the JVM passes each class; the agent's
+   * @param fromPremain five values: the transformer that is registered with the JVM; the agent's
    *     arguments, or null; the growing list of the arguments of every copy of the agent in this
-   *     JVM; the agent's system properties, as they were in premain; the growing list of the copies
-   *     that were loaded at run time
+   *     JVM; the agent's system properties, as they were in premain; the growing list of the
+   *     arguments of the copies that were attached at run time
    * @return the watcher, or a transformer that keeps other copies off; empty if there is neither
    */
   @Override
   public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] given) {
-    // The server may have installed a SecurityManager since premain.
+    // Run privileged if needed: the server may have installed a SecurityManager since premain.
     return Privileged.isNeeded()
         ? Privileged.run(
             (PrivilegedAction<Optional<AwakeAgent>>) () -> started(instrumentation, given))
         : started(instrumentation, given);
   }
 
-  /** Why the agent stays off, for {@code status}; empty if it runs. */
+  /** Returns why the agent stays off, for the command {@code status}; empty if the agent runs. */
   @Override
   public String get() {
     return refusal;
@@ -103,7 +106,10 @@ public final class Start
         swallowed(settings));
   }
 
-  /** Hardly anybody names a server, so the classes for it are loaded only then. */
+  /**
+   * Returns the profile for a server that the setting {@code product} names. The setting is rare,
+   * so {@link NamedServer} is loaded only if it is set.
+   */
   private static Optional<Profile> named(Settings settings) throws IOException {
     return settings.product().isPresent() ? NamedServer.of(settings) : Optional.empty();
   }
@@ -119,7 +125,10 @@ public final class Start
     }
   }
 
-  /** Another copy may be attached without the invalid arguments, and must stay off too. */
+  /**
+   * Registers a transformer that keeps all copies of the agent off. Another copy may be attached
+   * with valid arguments, but this copy's invalid arguments may have meant an opt-out.
+   */
   private static Optional<AwakeAgent> keepOthersOff(
       Instrumentation instrumentation, ClassFileTransformer registered) {
     try {
@@ -127,7 +136,8 @@ public final class Start
       disabled.register();
       return Optional.of(disabled);
     } catch (IOException unreadable) {
-      // A second copy does not start either: it is the same jar, without a readable index.
+      // A second copy of the agent cannot start either: it is the same jar, with the same
+      // unreadable index.
       return Optional.empty();
     }
   }

@@ -14,17 +14,19 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a process that has run for a minute is a worker: a service that needs no port, such
- * as a queue's consumer. The evidence is the label that its organization's policy gives it.
+ * Decides whether a process that has run for a minute is a worker: a service that needs no port,
+ * such as a queue's consumer. The evidence is the service label that its organization's policy
+ * gives it.
  */
 public final class Workers implements BiPredicate<@Nullable String, Map<String, String>> {
-  /** The entry calls this by reflection. */
+  /** Called by reflection from {@code entry.Dormant}. */
   public Workers() {}
 
   /**
-   * Answers for an agent that is still asleep. It prints nothing, not even about a bad setting.
+   * Returns whether this process is a worker, without waking the agent. Prints nothing, not even
+   * about a bad setting.
    *
-   * @param arguments of the agent
+   * @param arguments the agent's arguments
    * @param properties the agent's system properties, as they were in premain
    */
   @Override
@@ -41,7 +43,10 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
             });
   }
 
-  /** A tool inherits the label of the container that somebody runs it in. */
+  /**
+   * Returns whether this process counts as a worker: it has a service label and is no command-line
+   * tool. Tools are excluded because they inherit the label of the container that they run in.
+   */
   static boolean includeThisProcess(Settings settings) throws IOException {
     var command = System.getProperty("sun.java.command", "");
     return settings.countsWorkers()

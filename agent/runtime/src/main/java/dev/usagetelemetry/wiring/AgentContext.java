@@ -31,7 +31,7 @@ public final class AgentContext {
   private final SwallowedErrors swallowed;
   private final Map<String, Server> servers = new ConcurrentHashMap<>();
 
-  /** Created when it is first asked: a tool that only loads a server's class never asks. */
+  /** Created lazily, since a tool that only loads a server's class never needs consent. */
   private @Nullable ConsentState consent;
 
   private volatile boolean hasGivenWay;
@@ -39,7 +39,7 @@ public final class AgentContext {
   /**
    * Creates the context, with no server yet.
    *
-   * @param process its current properties and variables
+   * @param process the current system properties and environment variables
    * @param copies the arguments of each copy of the agent in this JVM; the list grows
    */
   public AgentContext(
@@ -69,17 +69,23 @@ public final class AgentContext {
     return instrumentation;
   }
 
-  /** Receives errors that the host must not see. */
+  /** Returns the sink for errors that the host application must not see. */
   public SwallowedErrors swallowed() {
     return swallowed;
   }
 
-  /** By the id of their profile; present as soon as one of their classes was woven. */
+  /**
+   * Returns the servers in this JVM by profile id. A server is present as soon as one of its
+   * classes was instrumented.
+   */
   public Map<String, Server> servers() {
     return servers;
   }
 
-  /** Notes that the copy of a branded jar reports this JVM, so that this copy stays silent. */
+  /**
+   * Notes that the agent in a vendor's branded jar reports this JVM, so that this copy of the agent
+   * stays silent.
+   */
   public void giveWay() {
     hasGivenWay = true;
   }
@@ -88,20 +94,23 @@ public final class AgentContext {
     return hasGivenWay;
   }
 
-  /** Whether a profile adds its sections to the messages of the server that it runs in. */
+  /**
+   * Returns whether a profile is a component (a library such as a connection pool) that adds its
+   * sections to the messages of the server that it runs in.
+   */
   boolean addsSections(ProfileHeader profile) {
     return profile.rank() == Profile.Rank.COMPONENT
         && (Brand.includes(settings.brandedFor(), profile.id())
             || profiles.customIds().contains(profile.id()));
   }
 
-  /** Decides which of the servers reports for this JVM. */
+  /** Returns the rules that decide which of the servers reports for this JVM. */
   public Precedence precedence() {
     return new Precedence(
         profiles, servers, settings.brandedFor(), settings.countsUnknownServers(), process);
   }
 
-  /** Finds the products in this JVM whose version no profile can follow. */
+  /** Returns a finder for the products in this JVM whose version their profile does not support. */
   public UnfollowedVersions unfollowed() {
     return new UnfollowedVersions(
         precedence(), profiles, servers, new InstrumentedClasses(instrumentation));
@@ -114,22 +123,31 @@ public final class AgentContext {
     return consent;
   }
 
-  /** A line for each setting that has come too late to have an effect. The list only grows. */
+  /**
+   * Returns a log line for each setting that was set too late to have an effect. The list only
+   * grows.
+   */
   public List<LogText> ignoredSettings() {
     return consent().ignoredSettings();
   }
 
-  /** Asks whether the messages of a product may be sent now. */
+  /** Decides whether the messages of a product may be sent now. */
   public Consent consentFor(ProfileHeader reporting) {
     return consent().decide(reporting, askedFields(reporting));
   }
 
-  /** What the answers so far mean until the restart, for its disclosure. */
+  /**
+   * Returns the consent decision that the opt-outs and opt-ins so far fix until the restart, which
+   * the disclosure describes.
+   */
   Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));
   }
 
-  /** Only an opt-in loads the classes for the fields. */
+  /**
+   * Returns the fields that the operator is asked to opt in to, or null if no opt-in is required.
+   * The classes that list the fields are thus loaded only for an opt-in.
+   */
   private OptIn.@Nullable Fields askedFields(ProfileHeader reporting) {
     return consent().requiresOptIn() ? ProductFields.forOptIn(this, reporting.id()) : null;
   }

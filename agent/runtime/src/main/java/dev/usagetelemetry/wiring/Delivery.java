@@ -17,7 +17,10 @@ import java.time.LocalDate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the messages of one server, and keeps the notices that come back. */
+/**
+ * Sends the messages of one server, and keeps the notices (advisories and support dates) that the
+ * endpoint returns.
+ */
 final class Delivery {
   private final AgentContext context;
   private final ProfileHeader header;
@@ -40,9 +43,10 @@ final class Delivery {
   }
 
   /**
-   * Makes one attempt.
+   * Makes one attempt to send the payload.
    *
-   * @param reporter that has made the message, and knows the exact versions
+   * @param reporter the reporter that made the message, which knows the exact versions to match
+   *     notices against
    */
   Outcome send(Consent.Granted consent, Payload payload, @Nullable Reporter reporter) {
     var ready = transmission;

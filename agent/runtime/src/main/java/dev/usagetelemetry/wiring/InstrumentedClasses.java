@@ -5,7 +5,10 @@ import dev.usagetelemetry.model.JvmClasses;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 
-/** The loaded classes of this JVM; a JVM that is exiting may return null for a list. */
+/**
+ * Lists the loaded classes of this JVM through {@link Instrumentation}. A JVM that is exiting may
+ * return null for a list, which becomes an empty array.
+ */
 public final class InstrumentedClasses implements JvmClasses {
 
   private final Instrumentation instrumentation;

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Tells a ledger why a message is sent or not. It looks up the opt-out variables again for each
- * message, since a product that starts later has one too.
+ * Supplies the evidence that the ledger file records about why a message is sent or not. It looks
+ * up the opt-out variables again for each message, since a product that starts later adds its own
+ * variable.
  */
 final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
 
@@ -27,7 +28,6 @@ final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
     this.header = header;
   }
 
-  /** Creates the listener that records a server's messages in a ledger file. */
   static CycleListener recorder(
       File file, AgentContext context, Reporting reporting, ProfileHeader header) {
     return new LedgerRecorder(

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds what has no effect in an organization's policy. */
+/** Finds the entries of an organization's policy file that have no effect or are suspicious. */
 final class PolicyNotes {
 
   private PolicyNotes() {}
 
-  /** A line for each such item. */
+  /** Returns a log line for each problem with the policy that the operator should correct. */
   static List<LogText> about(Policy policy, AgentContext context) throws IOException {
     var notes = new ArrayList<LogText>();
     if (context.settings().hasUntrustedPolicy()) {
@@ -33,7 +33,10 @@ final class PolicyNotes {
     return notes;
   }
 
-  /** Reads every profile if there is none, which only a policy with a mistake costs. */
+  /**
+   * Returns whether any profile has a top-level section of this name. A miss reads every profile,
+   * but only a policy with a mistake causes a miss.
+   */
   private static boolean hasSection(String name, AgentContext context) throws IOException {
     for (var id : context.profiles().ids()) {
       for (var field : new ProductFields(context, id).withEveryComponent().fields().keySet()) {

@@ -24,18 +24,25 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Has the type that its caller passes on, so that the JVM can verify that one without this class.
+   * Creates an instance. The return type is the interface, so that the JVM can verify the caller
+   * without loading this class.
    */
   static OptIn.Fields forOptIn(AgentContext context, String profile) {
     return new ProductFields(context, profile);
   }
 
-  /** None if somebody has overwritten the jar; then nobody can name them any more. */
+  /**
+   * Returns all fields that the product may send; empty if somebody has overwritten the jar, so
+   * that the profiles are unreadable.
+   */
   FieldSet all() {
     return with(component -> context.addsSections(component.header()));
   }
 
-  /** The same if a vendor's jar had the sections of all components, as up to 1.0.0-rc.2. */
+  /**
+   * Returns the fields including those of every component profile, as a vendor's jar sent them up
+   * to 1.0.0-rc.2.
+   */
   FieldSet withEveryComponent() {
     return with(component -> true);
   }
@@ -67,7 +74,10 @@ final class ProductFields implements OptIn.Fields {
         .orElse(Coverage.NONE);
   }
 
-  /** The schema of such a jar tells its collector that a list may lack the newer tokens. */
+  /**
+   * Returns whether the vendor built this jar to require an opt-in. The schema of such a jar tells
+   * its collector that a list may lack tokens that are newer than the opt-in.
+   */
   private static boolean jarAsksFirst() {
     try {
       return Brand.asksFirst(Brand.read());
@@ -76,7 +86,11 @@ final class ProductFields implements OptIn.Fields {
     }
   }
 
-  /** A vendor who has not changed the profile has had no reason for {@code brand --since}. */
+  /**
+   * Finds the field set that an earlier jar, which included every component, sent under this name.
+   * It is recomputed, since a vendor who has not changed the profile had no reason to record it
+   * with {@code brand --since}.
+   */
   private Optional<FieldSet> ofEarlierJar(String name) {
     var fields = withEveryComponent();
     return fields.name().equals(name) ? Optional.of(fields) : fields.before(name);

@@ -17,19 +17,28 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Tells consent what is in this JVM, since that package cannot see the servers. */
+/**
+ * Describes the products in this JVM to the package {@code consent}, which cannot see the servers
+ * itself.
+ */
 final class ProductsInJvm implements Products {
 
   private final AgentContext context;
 
-  /** Created for the first product that has a switch or a configuration. */
+  /**
+   * Created lazily, for the first product that has its own telemetry switch or application
+   * configuration to read.
+   */
   private @Nullable Switches switches;
 
   private ProductsInJvm(AgentContext context) {
     this.context = context;
   }
 
-  /** Returns the interface, so that the JVM can verify the caller without loading either type. */
+  /**
+   * Creates an instance. The return type is the interface, so that the JVM can verify the caller
+   * without loading either type.
+   */
   static Products of(AgentContext context) {
     return new ProductsInJvm(context);
   }
@@ -119,7 +128,10 @@ final class ProductsInJvm implements Products {
     return switches().owesAnswer(product.id());
   }
 
-  /** A profile that replaces a built-in one keeps that one's hooks for the configuration. */
+  /**
+   * Returns whether the product has an application configuration that may opt out. A custom profile
+   * that replaces a built-in profile keeps the built-in hooks for the configuration.
+   */
   @Override
   public boolean hasConfiguration(ProfileHeader product) {
     var server = context.servers().get(product.id());

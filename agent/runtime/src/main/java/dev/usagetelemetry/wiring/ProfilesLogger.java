@@ -58,7 +58,10 @@ final class ProfilesLogger implements LogRoute {
     return found == null ? null : new Line(this, found, text);
   }
 
-  /** Fresh readings, since a server may have created another logger since the last text. */
+  /**
+   * Returns a new reader of the server's objects, since the server may have created another logger
+   * since the last line.
+   */
   private Readings readings() {
     try {
       return reporting.readings();

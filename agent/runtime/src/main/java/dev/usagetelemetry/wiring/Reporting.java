@@ -33,14 +33,16 @@ public final class Reporting implements MessageSender {
   private volatile @Nullable Reports reports;
   private @Nullable Delivery delivery;
 
-  /** For a server and the header of its profile. */
   public Reporting(AgentContext context, Server server, ProfileHeader header) {
     this.context = context;
     this.server = server;
     this.header = header;
   }
 
-  /** The reporter, which creates one message at a time. A late restriction replaces it. */
+  /**
+   * Returns the reporter, which creates one message at a time. It is replaced when a setting
+   * restricts the messages after the start.
+   */
   public Reporter reporter() throws IOException {
     return reports().reporter();
   }
@@ -63,7 +65,8 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * What {@link #consent} has said last; null before the first time. Asks nobody, and never waits.
+   * Returns the last result of {@link #consent}, or null before the first call. Does not check
+   * consent again, and never blocks.
    */
   @Nullable Consent lastDecision() {
     return lastDecision;
@@ -80,8 +83,9 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * A component with ids may start at any time, so it counts from the start. Its pseudonyms are
-   * made with the key of the server around it.
+   * Returns which kind of ids the messages can hold. A component with ids may start at any time, so
+   * its ids count from the beginning. Its pseudonyms are made with the key of the server that
+   * contains it.
    */
   private Ids idsOfProfiles() throws IOException {
     if (header.ids() == Ids.NONE) {
@@ -116,17 +120,19 @@ public final class Reporting implements MessageSender {
     return lastDecision instanceof Consent.Over ? List.of() : reporter().newlyDeprecated();
   }
 
-  /** The deprecated features that were found in use so far. */
   public List<DeprecatedUse> deprecatedInUse() {
     return reports().deprecatedInUse();
   }
 
-  /** Name of the set of all fields that may be sent; empty if the jar is gone. */
+  /**
+   * Returns the name (a hash) of the set of all fields that may be sent; empty if the agent's jar
+   * has become unreadable.
+   */
   String fields() {
     return reports().fields();
   }
 
-  /** Fresh readings of the server. */
+  /** Returns a new reader of the server's objects, with nothing cached. */
   Readings readings() throws IOException {
     return new ServerReaders(context, server).readings();
   }
@@ -146,7 +152,10 @@ public final class Reporting implements MessageSender {
     delivery().logNotices(log);
   }
 
-  /** What is known about the server's version. */
+  /**
+   * Returns the notices about the server's version: advisories, newer versions and the end of
+   * support.
+   */
   public NoticeBoard notices() {
     return delivery().notices();
   }

@@ -32,7 +32,9 @@ final class Reports {
   private @Nullable Detail detailOfLastReport;
   private volatile @Nullable NamedFields fields;
 
-  /** Whether a field is marked as deprecated; true until the profiles have been read. */
+  /**
+   * Whether any profile in use marks a field as deprecated; true until the profiles have been read.
+   */
   private volatile boolean mayHaveMarks = true;
 
   private record NamedFields(Detail detail, String name) {}
@@ -44,8 +46,8 @@ final class Reports {
   }
 
   /**
-   * The reporter, which a late restriction replaces. This reads the profiles under a lock, so the
-   * MBean's getters must not call it.
+   * Returns the reporter, and replaces it if a setting has restricted the detail since. This reads
+   * the profiles under a lock, so the MBean's getters must not call it.
    */
   synchronized Reporter reporter() throws IOException {
     var ready = reporter;
@@ -60,7 +62,7 @@ final class Reports {
     return ready;
   }
 
-  /** The reporter that was used last; null before the first report. Never waits. */
+  /** Returns the reporter that was used last, or null before the first report. Never blocks. */
   @Nullable Reporter lastReporter() {
     return reporter;
   }
@@ -82,13 +84,14 @@ final class Reports {
         .alsoLeavingOut(new HookStates(server).missingCaptures());
   }
 
-  /** Whether a setting has restricted the messages since {@link #next} was last called. */
+  /** Returns whether a setting has restricted the messages since {@link #next} was last called. */
   boolean isLastTooDetailed() {
     return !detail().equals(detailOfLastReport);
   }
 
   /**
-   * Why the server's {@code pseudonymKey} is refused; empty if it is used, absent or unreadable.
+   * Returns why the server's {@code pseudonymKey} is refused; empty if it is used, absent or
+   * unreadable.
    */
   Optional<String> keyRefusal() throws IOException {
     var profile = context.profiles().get(server.profile());
@@ -108,13 +111,15 @@ final class Reports {
     return mayHaveMarks;
   }
 
-  /** The deprecated features that were found in use so far. */
   List<DeprecatedUse> deprecatedInUse() {
     var ready = reporter;
     return ready == null ? List.of() : ready.deprecatedInUse();
   }
 
-  /** Name of the set of all fields that may be sent; empty if the jar is gone. */
+  /**
+   * Returns the name (a hash) of the set of all fields that may be sent; empty if the agent's jar
+   * has become unreadable.
+   */
   String fields() {
     var known = fields;
     var detail = detail();

@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Creates what reads one server and the products inside it. */
+/**
+ * Creates the {@link Reporter} and the {@link Readings} for one server and for the products
+ * embedded in it.
+ */
 final class ServerReaders {
 
   private final AgentContext context;
@@ -45,15 +48,16 @@ final class ServerReaders {
         context.swallowed());
   }
 
-  /** Fresh readings of the server. */
+  /** Returns a new reader of the server's objects, with nothing cached. */
   Readings readings() throws IOException {
     return readings(context.profiles().get(server.profile()), false);
   }
 
   /**
-   * Fresh readings of the server, by its profile.
+   * Returns a new reader of the server's objects.
    *
-   * @param endsPeriod whether they go into a message, so that its counters begin again
+   * @param endsPeriod whether the values go into a message, so that the counters start again at
+   *     zero
    */
   Readings readings(Profile profile, boolean endsPeriod) {
     return readings(profile, endsPeriod, server.captured(), classes);
@@ -78,7 +82,10 @@ final class ServerReaders {
     return markingDistributors(profile, readings(profile, occasion == Occasion.MESSAGE));
   }
 
-  /** Whoever has written a profile or branded a jar for a product may also package it. */
+  /**
+   * Makes the readings mark a version that a distributor has repackaged. Skipped for a custom
+   * profile or a branded jar, whose author may be that distributor.
+   */
   private Readings markingDistributors(Profile profile, Readings readings) {
     if (!context.profiles().customIds().contains(profile.id())
         && !context.settings().brandedFor().contains(profile.id())
@@ -106,8 +113,8 @@ final class ServerReaders {
   }
 
   /**
-   * The other products that run in this JVM, in the same order for each message. Leaves out those
-   * that somebody has opted out of, and profiles that cannot be read any more.
+   * Returns the other products that run in this JVM, in the same order for each message. Leaves out
+   * products that somebody has opted out of, and profiles that cannot be read any more.
    */
   private List<Embedded> embedded(Occasion occasion) {
     var embedded = new ArrayList<Embedded>();
@@ -126,14 +133,17 @@ final class ServerReaders {
             }
           }
         } catch (IOException gone) {
-          // Somebody has replaced the jar while we run.
+          // Somebody has replaced the agent's jar while it runs, so this product is left out.
         }
       }
     }
     return embedded;
   }
 
-  /** Whether the server has any, or a component that may still start in it. */
+  /**
+   * Returns whether a field is marked as deprecated in the server's profile, or in the profile of a
+   * component that may still start in the server.
+   */
   boolean haveDeprecatedFields() throws IOException {
     return hasMarks(context.profiles().get(server.profile()))
         || context.profiles().components().stream()

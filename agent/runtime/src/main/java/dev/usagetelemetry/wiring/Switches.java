@@ -18,12 +18,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Reads a product's own switch, and the configuration of its applications. It decides nothing. */
+/**
+ * Reads a product's own telemetry switch, and the configuration of its applications, which may opt
+ * out. The package {@code consent} decides what the values mean.
+ */
 final class Switches {
 
   private static final Duration FOR_A_SWITCH = Duration.ofSeconds(2);
 
-  /** A server may have many applications, each with many sources, and be busy with their starts. */
+  /**
+   * Generous, since a server may have many applications, each with many configuration sources, and
+   * be busy starting them.
+   */
   private static final Duration FOR_CONFIGURATIONS = Duration.ofSeconds(10);
 
   private static final List<String> USUAL_NAMES =
@@ -34,13 +40,22 @@ final class Switches {
   private final SwitchReader configurations;
   private final Map<String, Profile> profiles = new HashMap<>();
 
-  /** By product, once its switch has answered or was asked while the product ran. */
+  /**
+   * Whether each product's telemetry switch has been read. False means that reading it was tried
+   * while the product ran, and has failed so far.
+   */
   private final Map<String, Boolean> hasAnswered = new HashMap<>();
 
-  /** The readers fill it, since a no counts even if it comes after the deadline. */
+  /**
+   * The products whose switch has opted out. The reader threads fill this set, since an opt-out
+   * counts even if it is read after the timeout.
+   */
   private final Set<String> haveSaidNo = ConcurrentHashMap.newKeySet();
 
-  /** By product and subject. */
+  /**
+   * The application configurations that have yet to be read, by product id and the subject of the
+   * search.
+   */
   private final Map<String, OwedAnswers> owed = new HashMap<>();
 
   Switches(AgentContext context) {
@@ -50,9 +65,9 @@ final class Switches {
   }
 
   /**
-   * Whether the switch of a product says no.
+   * Returns whether the product's own telemetry switch opts out.
    *
-   * @throws ReadingFailed if that is unknown
+   * @throws ReadingFailed if the switch cannot be read
    */
   synchronized boolean optsOut(String product) {
     var server = serverOf(product);
@@ -82,7 +97,8 @@ final class Switches {
     if (haveSaidNo.contains(profile.id()) || switches.read(profile.id() + ".optOut", reading)) {
       return true;
     } else if (!server.isRunning() && readings.lackAllCaptures(condition)) {
-      // "options exists and options.quiet" is false, too, before there are any options.
+      // A condition such as "options exists and options.quiet" is also false before the options are
+      // captured, so false proves nothing yet.
       throw new ReadingFailed("has no value");
     }
     return false;
@@ -110,9 +126,10 @@ final class Switches {
   }
 
   /**
-   * The values that the applications of a product have for some names.
+   * Returns the names and values of the matching properties in the configurations of a product's
+   * applications.
    *
-   * @throws ReadingFailed if the configuration of one of them is unknown
+   * @throws ReadingFailed if the configuration of any application cannot be read
    */
   synchronized List<Map.Entry<String, String>> configured(
       String product, String subject, Predicate<String> isSought) {

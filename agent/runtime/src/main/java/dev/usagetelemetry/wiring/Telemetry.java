@@ -48,19 +48,21 @@ public final class Telemetry implements Runnable {
     this.context = context;
   }
 
-  /** Starts the thread. */
   public Thread begin() {
     var thread = AgentThread.of("usage-telemetry", this);
     thread.start();
     return thread;
   }
 
-  /** The state of the telemetry; null until the agent knows which server this JVM is. */
+  /** Returns the state of the telemetry; null until the agent knows which server this JVM is. */
   public @Nullable TelemetryStatus status() {
     return status;
   }
 
-  /** Makes the thread ask for consent soon. Before the disclosure, it will do that anyway. */
+  /**
+   * Makes the agent's thread check consent soon. Does nothing before the reporting loop exists,
+   * since the loop begins with that check.
+   */
   public void askForConsent() {
     var loop = running;
     if (loop != null) {
@@ -83,14 +85,14 @@ public final class Telemetry implements Runnable {
       if (context.hasGivenWay()) {
         return;
       }
-      // Do not count from the start of this thread: a connection pool may have woken it long before
-      // the server started.
+      // Count from the server's start and not from this thread's: a connection pool may have
+      // started the thread long before the server started.
       var sinceTheStart = new Ticker(chosen.uptimeNanos());
       for (var note : notes(context)) {
         note.print();
       }
       var loop = loop(chosen, context.profiles().header(chosen.profile()), sinceTheStart);
-      // Until the loop existed, end() could not reach it.
+      // Check again, since end() had no effect before the loop existed.
       if (!context.hasGivenWay()) {
         loop.run();
       }
@@ -120,7 +122,10 @@ public final class Telemetry implements Runnable {
     return chosen;
   }
 
-  /** A vendor's jar says nothing about the products of others. */
+  /**
+   * Logs each product in this JVM whose version its profile does not support. A vendor's branded
+   * jar logs nothing about other products.
+   */
   private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
     if (context.settings().brandedFor().isEmpty() && !context.hasGivenWay()) {
       for (var product : context.unfollowed().beside(reporting)) {
@@ -129,7 +134,10 @@ public final class Telemetry implements Runnable {
     }
   }
 
-  /** What an operator should correct, although the agent runs. */
+  /**
+   * Returns log lines about problems in the profiles, settings and policy that the operator should
+   * correct, although the agent runs.
+   */
   static List<LogText> notes(AgentContext context) throws IOException {
     var notes = new ArrayList<>(context.profiles().notes());
     notes.addAll(context.settings().statements().notes());
@@ -141,7 +149,8 @@ public final class Telemetry implements Runnable {
   }
 
   private TelemetryLoop loop(Server server, ProfileHeader header, Ticker ticker) {
-    // The disclosure describes the messages with the restrictions that the server has set by now.
+    // Read the settings again, so that the disclosure reflects the restrictions that the server has
+    // set by now.
     context.consent().refresh();
     var settings = context.settings();
     var identity =
@@ -168,9 +177,12 @@ public final class Telemetry implements Runnable {
     return loop;
   }
 
-  /** Uses the logging frameworks that the profile names, or all if it names none. */
+  /**
+   * Creates the log, which writes through the logging frameworks that the profile names, or tries
+   * all frameworks if it names none.
+   */
   private TelemetryLog log(ProfileHeader header, Server server, Reporting reporting) {
-    // To see whether System.err still leads to standard error.
+    // Open java.io, so that the agent can check whether System.err still leads to standard error.
     Modules.open(context.instrumentation(), PrintStream.class);
     var order = new ArrayList<LogRoute>();
     for (var declaration : header.log()) {
@@ -193,7 +205,10 @@ public final class Telemetry implements Runnable {
         header.logReachesConsole());
   }
 
-  /** A random part for this process. Loads no random generator unless a spread is set. */
+  /**
+   * Returns a random delay of at most {@code spread} for this process. Loads no random generator
+   * unless a spread is set.
+   */
   private static Duration jitter(Optional<Duration> spread) {
     return spread.isEmpty()
         ? Duration.ZERO
@@ -201,8 +216,8 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * The ledger comes first, so that JMX only shows messages that are already recorded. A JVM with
-   * few modules may have no JMX.
+   * Returns the listeners for each reporting cycle, and registers the MBean if the JVM has JMX. The
+   * ledger comes first, so that JMX only shows messages that are already recorded.
    */
   private List<CycleListener> listeners(
       TelemetryStatus known, Reporting reporting, ProfileHeader header) {
@@ -233,8 +248,9 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * For servers that run none of their own methods on SIGTERM (ZooKeeper, H2): a report during the
-   * shutdown would show a half-stopped server. The hook sets a field and delays nothing.
+   * Registers a shutdown hook that marks the server as stopping. Some servers (ZooKeeper, H2) run
+   * none of their own methods on SIGTERM, and a report during the shutdown would show a
+   * half-stopped server. The hook sets a field and delays nothing.
    */
   private static void atShutdown(Server server) {
     try {

@@ -22,8 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the telemetry in this JVM, as JMX and {@code explain} show it. Monitors read all of
- * it at each scrape, so no getter asks the server or waits for it.
+ * The state of the telemetry in this JVM, as JMX and the command {@code explain} show it.
+ * Monitoring tools read every attribute at each scrape, so no getter reads from the server or waits
+ * for it.
  */
 public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
@@ -36,7 +37,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private volatile @Nullable Past last;
   private @Nullable Management management;
 
-  /** A message, its outcome, and the time. */
+  /** The last message, the outcome of sending it, and when that happened. */
   private record Past(Report report, String outcome, Instant at) {}
 
   TelemetryStatus(Server server, Identity identity, Reporting reporting, Clock clock) {
@@ -51,17 +52,19 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     return server;
   }
 
-  /** Makes the messages, one at a time. */
   public Reporting reporting() {
     return reporting;
   }
 
-  /** From now on, the time of the next report is known. */
+  /** Sets the reporting loop, which knows the time of the next report. */
   void setLoop(TelemetryLoop loop) {
     this.loop = loop;
   }
 
-  /** Shows this over JMX now or, if the server has not started JMX yet, after a later message. */
+  /**
+   * Registers this object as an MBean now or, if the server has not started JMX yet, after a later
+   * message.
+   */
   void exposeOverJmx(Management jmx) {
     management = jmx;
     jmx.tryRegister(this, server.profile());
@@ -89,17 +92,19 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     return clock.instant().truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Bytes of messages that the endpoint accepted. */
+  /** Returns the total size in bytes of the messages that the endpoint accepted. */
   public long sentBytes() {
     return sentBytes.get();
   }
 
-  /** Whether somebody has opted out; false if a source only cannot be read. */
+  /**
+   * Returns whether somebody has opted out. False if messages are held back only because a source
+   * of opt-outs is unreadable.
+   */
   public boolean hasOptedOut() {
     return reporting.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
   }
 
-  /** The variable that the disclosure names. */
   public String optOutVariable() {
     return identity.optOutVariable();
   }
