@@ -23,61 +23,72 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether messages may be sent. Only {@link #decide} decides this, and only it can create a {@link
- * Granted}. Code that sends needs a {@code Granted}, so code that has not asked for consent does
- * not compile. The agent, {@code status}, {@code explain} and {@code ledger send} all ask through
- * {@code ConsentState}.
+ * The decision whether messages may be sent. Only {@link #decide} makes it, and only that method
+ * can create a {@link Granted}. Code that sends needs a {@code Granted}, so code that has not
+ * checked consent does not compile. The agent and the commands {@code status}, {@code explain} and
+ * {@code ledger send} all go through {@code ConsentState}.
  *
- * <p>Three rules carry it. Precedence is for values only. A "no" counts from every place and at any
- * time, and stays until the restart. A "yes" counts from the operator's places and from the start
- * only. A source that cannot be read counts as a "no" until it can.
+ * <p>The precedence of the settings' sources applies to values only, not to consent. An opt-out
+ * counts from every source and at any time, and stays until the restart. An opt-in counts only from
+ * the operator's sources, and only at the start. A source that cannot be read counts as an opt-out
+ * until it can be read.
  */
 public sealed interface Consent {
 
-  /** The line above a message that is not sent in this state. */
+  /** Returns the log line that precedes a message that is not sent in this state. */
   LogText notSent();
 
-  /** The words of that line after "not sent, ". */
+  /** Returns why a message is not sent: the words of {@link #notSent} after "not sent, ". */
   default String because() {
     return notSent().body();
   }
 
   /**
-   * This state if messages may be sent, else null. Unlike {@code instanceof}, it loads no class.
+   * Returns this decision if messages may be sent, else null. Unlike {@code instanceof}, this loads
+   * no class.
    */
   default @Nullable Granted asGranted() {
     return null;
   }
 
-  /** The state in words, for an operator and for a ledger. */
+  /** Describes this decision in words, for an operator and for the ledger file. */
   String describe();
 
   /**
-   * Whether one field is in the part of a message that may be sent. If nothing may be sent, the
-   * message stays whole.
+   * Returns whether a field belongs to the part of a message that may be sent. If nothing may be
+   * sent, this is true for every field, so that the logged message stays whole.
    *
-   * @param field with its section, such as {@code cluster.nodeState}
+   * @param field the field with its section, such as {@code cluster.nodeState}
    */
   default boolean covers(String field) {
     return true;
   }
 
-  /** Whether a token may be sent in a field that it {@link #covers}. */
+  /**
+   * Returns whether a token (a word from the profile's fixed list) may be sent in a field that this
+   * consent {@link #covers}.
+   */
   default boolean coversToken(String field, String token) {
     return true;
   }
 
-  /** How to say yes to today's fields, if messages are sent under a yes to an earlier set. */
+  /**
+   * Returns a log line on how to opt in to today's fields, if messages are sent under an opt-in to
+   * an earlier set of fields.
+   */
   default Optional<LogText> renewal() {
     return Optional.empty();
   }
 
-  /** The line below a disclosure, if a product that runs has given no answer. */
+  /**
+   * Returns the log line that follows the disclosure if messages are held back because a running
+   * product's telemetry switch could not be read.
+   */
   default Optional<LogText> heldBack() {
     return Optional.empty();
   }
 
-  /** The sources that opt out although their value is neither yes nor no. */
+  /** Returns the sources that count as opt-outs because their value is neither true nor false. */
   default List<String> unclearOptOuts() {
     return List.of();
   }
@@ -102,29 +113,35 @@ public sealed interface Consent {
       return this;
     }
 
-    /** Whether the endpoint comes from the organization's policy. */
+    /** Returns whether the endpoint comes from the organization's policy file. */
     public boolean hasPolicyEndpoint() {
       return policy != null && policy.endpoint().isPresent();
     }
 
-    /** The format that the policy's endpoint takes; empty if the endpoint is not the policy's. */
+    /**
+     * Returns the message format that the policy's endpoint takes; empty if the endpoint does not
+     * come from the policy.
+     */
     public Optional<Format> policyFormat() {
       return policy != null && hasPolicyEndpoint()
           ? Optional.of(policy.format())
           : Optional.empty();
     }
 
-    /** Who has opted in, and how; empty if silence is consent. */
+    /** Returns who has opted in, and how; empty if no opt-in is required. */
     public Optional<OptIn.Yes> explicitOptIn() {
       return Optional.ofNullable(yes);
     }
 
-    /** The only endpoint to which messages may be posted. */
+    /** Returns the only endpoint to which messages may be posted. */
     public Endpoint endpoint() {
       return endpoint;
     }
 
-    /** With consent, only a missing disclosure holds a message back before it is logged. */
+    /**
+     * Returns the line for a missing disclosure, which is the only reason to announce a message as
+     * not sent once consent is granted.
+     */
     @Override
     public LogText notSent() {
       return LogLine.NOT_DISCLOSED.with();
@@ -155,21 +172,24 @@ public sealed interface Consent {
   }
 
   /**
-   * Somebody has opted out: the agent opens no socket and looks up no name.
+   * Somebody has opted out: the agent opens no socket and looks up no host name.
    *
-   * @param by the variable or setting that decided
-   * @param unclearOptOuts the sources whose value is neither yes nor no; each counts as opted out
+   * @param by the variable or setting that opted out
+   * @param unclearOptOuts the sources whose value is neither true nor false; each counts as an
+   *     opt-out
    * @param hasDeclinedOptIn whether an opt-in is required here, and an environment variable has
    *     opted out
    */
   record OptedOut(Statement by, List<String> unclearOptOuts, boolean hasDeclinedOptIn)
       implements Consent {
-    /** Copies the list. */
     public OptedOut {
       unclearOptOuts = List.copyOf(unclearOptOuts);
     }
 
-    /** Whether somebody has really opted out; false if a source only cannot be read or obeyed. */
+    /**
+     * Returns whether somebody has really opted out; false if the opt-out is only assumed because a
+     * source cannot be read or a setting came too late to be obeyed.
+     */
     public boolean isCertain() {
       return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
           && by.origin().kind() != Origin.Kind.LATE_SETTING
@@ -194,7 +214,7 @@ public sealed interface Consent {
     }
   }
 
-  /** An opt-in is required here, and nobody has clearly said yes to the question. */
+  /** An opt-in is required here, and nobody has clearly opted in. */
   record NotOptedIn(OptIn.No answer) implements Consent {
     @Override
     public LogText notSent() {
@@ -207,7 +227,7 @@ public sealed interface Consent {
     }
   }
 
-  /** The collection has reached its end date. */
+  /** Nothing is sent any more, because the date in the setting {@code until} has come. */
   record Over(LocalDate until) implements Consent {
     @Override
     public LogText notSent() {
@@ -233,7 +253,6 @@ public sealed interface Consent {
     }
   }
 
-  /** Nobody has opted out, but no endpoint is set. */
   record NoEndpoint() implements Consent {
     @Override
     public LogText notSent() {
@@ -246,13 +265,19 @@ public sealed interface Consent {
     }
   }
 
-  /** Whether an opt-in is required: any place can demand it, and no other can undo that. */
+  /**
+   * Returns whether an opt-in is required. Any source of settings can require it, and no other
+   * source can undo that.
+   */
   static boolean isAsked(Collection<Statement> statements, Settings settings) {
     return (settings.policy().isPresent() && settings.policy().get().requiresOptIn())
         || asks(statements, null);
   }
 
-  /** Whether a source with this authority demands an opt-in; if it is null, any source. */
+  /**
+   * Returns whether a source with the given authority requires an opt-in. A null authority matches
+   * any source.
+   */
   private static boolean asks(Collection<Statement> statements, @Nullable Authority by) {
     for (var each : statements) {
       if (each.key().equals(Key.CONSENT)
@@ -265,16 +290,16 @@ public sealed interface Consent {
   }
 
   /**
-   * Decides whether messages may be sent. Any "no" wins over any "yes", and over a missing
+   * Decides whether messages may be sent. Any opt-out wins over any opt-in, and over a missing
    * endpoint. A missing opt-in also wins over a missing endpoint: a message that only lacks an
-   * endpoint may be sent later, but one without consent may not.
+   * endpoint may be sent later, but a message without consent may not.
    *
-   * @param statements by anybody, until now, with what the {@link ProductVariables} say
-   * @param settings with the endpoint and the organization's policy: it may forbid sending or
-   *     replace a missing yes, but never overrules a "no"
-   * @param profile id of the profile that reports
-   * @param question needed if {@link #isAsked}; else null
-   * @param now in milliseconds since 1970; a collection ends at midnight UTC
+   * @param statements all settings from all sources so far, including the {@link ProductVariables}
+   * @param settings with the endpoint and the organization's policy, which may forbid sending or
+   *     supply a missing opt-in, but never overrules an opt-out
+   * @param profile the id of the profile that reports
+   * @param question the request for an opt-in if {@link #isOptInRequired}; else null
+   * @param now in milliseconds since 1970; the end date takes effect at midnight UTC
    */
   static Consent decide(
       Collection<Statement> statements,
@@ -284,7 +309,8 @@ public sealed interface Consent {
       long now) {
     var policy = settings.policy().orElse(null);
     var isAsked = isAsked(statements, settings);
-    // An operator who declines need not know that nobody asks, or that two copies do.
+    // Declining the opt-in counts as an opt-out if no opt-in is required, or if another copy of the
+    // agent or a late setting requires it. The operator need not know which case applies.
     var isNoOptOut = !isAsked || asks(statements, Authority.OPT_OUT_ONLY);
     var out = new ArrayList<Statement>(0);
     var notUnderstood = new ArrayList<String>(0);
@@ -308,7 +334,7 @@ public sealed interface Consent {
       return new Over(until.get());
     }
     var answer = isAsked ? requireNonNull(question).answer(statements, policy) : null;
-    // An organization's own collector needs no yes, but a "no" counts.
+    // An organization's own collector needs no opt-in, but an explicit refusal still counts.
     if (answer instanceof OptIn.No no && !(own.isPresent() && no.declinedBy() == null)) {
       return new NotOptedIn(no);
     }

@@ -24,10 +24,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that has been said about consent in this process so far. The agent and {@code ledger
- * send} ask here. Each question first looks at the sources that can change, and nothing is ever
- * removed: a "no" stays until the restart. A missing answer is not kept, so it holds back only the
- * message for which the question was asked. {@link OptOutScope} decides whose "no" counts.
+ * Holds all opt-outs and opt-ins seen in this process so far, for the agent and for the command
+ * {@code ledger send}. Each decision first rereads the sources that can change, and nothing is ever
+ * removed: an opt-out stays until the restart. A failure to read a source is not kept, so it holds
+ * back only the current message. {@link OptOutScope} decides whose opt-outs count.
  */
 public final class ConsentState {
 
@@ -38,23 +38,29 @@ public final class ConsentState {
   private final OptOutScope scope;
   private final List<Statement> statements;
 
-  /** The ids of the products whose "no" only takes them out of the messages. */
+  /**
+   * The ids of the embedded products that have opted out. Their parts are left out, but the
+   * messages are still sent.
+   */
   private final Set<String> excluded = new HashSet<>();
 
-  /** The profiles of other copies by the setting that names them, since files are read once. */
+  /**
+   * The profiles of other copies of the agent, cached by the value of the setting that names them,
+   * so that their files are read once.
+   */
   private final Map<String, List<ProfileHeader>> ofCopies = new HashMap<>(0);
 
   private int copiesRead;
 
-  /** Null until a setting has come late. */
+  /** Null until a setting is set after premain, or by another copy of the agent. */
   private @Nullable LateSettings late;
 
   /**
-   * Begins with what the settings were read from.
+   * Creates the state from the sources that the settings were read from.
    *
-   * @param process with its current properties and variables
-   * @param copies the arguments of each copy of the agent in this JVM, including this one; the list
-   *     grows
+   * @param process the current system properties and environment variables
+   * @param copies the arguments of each copy of the agent in this JVM, including this copy; the
+   *     list grows
    */
   public ConsentState(
       Settings settings, ProcessValues process, List<String> copies, Products products) {
@@ -67,26 +73,31 @@ public final class ConsentState {
     statements.addAll(TrialMark.ofThisProcess());
   }
 
-  /** Whether nothing is sent until somebody opts in. */
   public synchronized boolean requiresOptIn() {
     refresh();
     return Consent.isAsked(statements, settings);
   }
 
-  /** A line for each setting that has come too late to have an effect. The list only grows. */
+  /**
+   * Returns a log line for each setting that was set too late to have an effect. The list only
+   * grows.
+   */
   public synchronized List<LogText> ignoredSettings() {
     refresh();
     return late == null ? List.of() : late.ignored();
   }
 
-  /** The variables that opt out of a product's messages, the disclosed one first. */
+  /**
+   * Returns the environment variables that opt out of a product's messages. The variable that the
+   * disclosure names comes first.
+   */
   public synchronized Set<String> optOutVariables(ProfileHeader reporting) {
     var variables = ownVariables(reporting);
     variables.addAll(scope.variablesOfPossibleOwners(reporting));
     return variables;
   }
 
-  /** Those of the products that are known to be here. */
+  /** Returns the opt-out variables of the products that are known to be in this process. */
   private Set<String> ownVariables(ProfileHeader reporting) {
     refresh();
     var variables = new LinkedHashSet<String>();
@@ -97,31 +108,36 @@ public final class ConsentState {
   }
 
   /**
-   * Whether the messages of a product may be sent now.
+   * Decides whether the messages of a product may be sent now.
    *
-   * @param fields what an opt-in is about; if null, no yes to a named set of fields counts
+   * @param fields the fields that an opt-in would cover; if null, an opt-in to a named set of
+   *     fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(with(listen(reporting)), reporting, fields);
   }
 
   /**
-   * What the answers so far mean until the restart; asks no product. The disclosure comes once, so
-   * it does not say that nothing is sent only because a product gave no answer: an hour later, it
-   * may.
+   * Decides from only those opt-outs and opt-ins that last until the restart, without reading any
+   * product's switch. The disclosure is shown once, so it must not say that nothing is sent just
+   * because a switch is unreadable now: an hour later, the switch may be readable.
    */
   public synchronized Consent decideLasting(
       ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(statements, reporting, fields);
   }
 
-  /** Keeps what is said about a product's messages now, and returns what holds for now only. */
+  /**
+   * Reads the current opt-outs and opt-ins for a product's messages. Stores the lasting statements,
+   * and returns those that apply to this decision only.
+   */
   private List<Statement> listen(ProfileHeader reporting) {
     var variables =
         ProductVariables.ofMessage(
             ownVariables(reporting), scope.variablesOfPossibleOwners(reporting), optIn(reporting));
     if (reporting.rank() == Rank.COMPONENT) {
-      // A component's opt-out only takes its own part out of messages.
+      // The opt-out of a component (a library) only removes its own part from messages, so it is
+      // not stored.
       return variables.in(process);
     }
     var forNow = new ArrayList<Statement>(0);
@@ -129,7 +145,8 @@ public final class ConsentState {
     if (late != null) {
       add(late.objections(products.needsUnknownServers(reporting)));
     }
-    // After an opt-out, no source of a configuration gets a reason to open a socket.
+    // After an opt-out, do not read the applications' configurations: a configuration source might
+    // open a socket.
     if (!hasOptOut()) {
       keepLasting(scope.objections(reporting, variables), forNow);
     }
@@ -156,10 +173,12 @@ public final class ConsentState {
   }
 
   /**
-   * Whether a message that was made elsewhere may be sent from here. What the variables of its
-   * product say does not count for the next message, which may be of another one.
+   * Decides whether a message from a ledger file, which was made elsewhere, may be sent from this
+   * process. The variables of its product are not stored, since the next message may be of another
+   * product.
    *
-   * @param recorded the opt-out variables where it was made, the disclosed one first
+   * @param recorded the opt-out variables that applied where the message was made, the disclosed
+   *     variable first
    */
   public synchronized Consent decideForRecorded(
       String profile, Collection<String> recorded, OptIn.Fields fields) {
@@ -175,7 +194,10 @@ public final class ConsentState {
     return decide(with(answers), profile, optIn, fields);
   }
 
-  /** Whether a product has to stay out of the next message of the one around it. */
+  /**
+   * Returns whether an embedded product has opted out, and so must be left out of the reporting
+   * product's next message.
+   */
   public synchronized boolean excludes(ProfileHeader embedded, ProfileHeader reporting) {
     if (excluded.contains(embedded.id())) {
       return true;
@@ -193,7 +215,8 @@ public final class ConsentState {
   }
 
   /**
-   * The profiles of other copies. One that cannot be read may have said no, so it counts as one.
+   * Returns the headers of the profiles that other copies of the agent were given. An unreadable
+   * profile counts as an opt-out, since it may have defined one.
    */
   private List<ProfileHeader> profilesOfCopies() {
     var headers = new ArrayList<ProfileHeader>(0);
@@ -233,11 +256,14 @@ public final class ConsentState {
     return all;
   }
 
-  /** Adds what the server and other copies of the agent have said since the last time. */
+  /**
+   * Adds the settings that the server and other copies of the agent have set since the last call.
+   */
   public synchronized void refresh() {
     var properties = Statements.inCurrentProperties(process);
     addSettings(add(properties), false);
-    // Usually none of them is set, and then a start loads no class for the options.
+    // Usually none of the agent's properties is set, and then the classes that read the JVM's
+    // options are not loaded.
     if (!properties.isEmpty()) {
       add(LateStatements.inReplacedOptions(process));
     }
@@ -261,7 +287,10 @@ public final class ConsentState {
     }
   }
 
-  /** Keeps the statements that are new, with those in a file that they name, and returns them. */
+  /**
+   * Stores the statements that are new, and those in any configuration file that they name. Returns
+   * what was added.
+   */
   private List<Statement> add(List<Statement> later) {
     var before = statements.size();
     for (var each : later) {

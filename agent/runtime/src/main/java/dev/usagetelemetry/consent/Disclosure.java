@@ -4,8 +4,9 @@ import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogLine;
 
 /**
- * The text that the agent shows once the server has started: a heading, a rule and three sentences.
- * If an opt-in is required and a variable has answered it, the text is one line.
+ * The text with which the agent announces telemetry once the server has started: a heading, an
+ * underline and three sentences. If an opt-in is required and an environment variable has given or
+ * declined it, the text is one line.
  */
 public final class Disclosure {
 
@@ -25,12 +26,18 @@ public final class Disclosure {
 
   private Disclosure() {}
 
-  /** Whether two lines of a server's output begin the block. */
+  /**
+   * Returns whether two lines of a server's output are the heading and underline that begin the
+   * disclosure.
+   */
   public static boolean beginsWith(String first, String second) {
     return first.equals(HEADING) && second.equals(RULE);
   }
 
-  /** Whether a line of a server's output is of the block for an operator who has opted out. */
+  /**
+   * Returns whether a line of a server's output belongs to the disclosure that an operator sees
+   * after opting out.
+   */
   public static boolean hasLine(String line) {
     return line.equals(HEADING)
         || line.equals(RULE)
@@ -40,7 +47,10 @@ public final class Disclosure {
         || line.startsWith(MORE);
   }
 
-  /** The text for a state. Lines are separated by {@code \n}, without a final line end. */
+  /**
+   * Returns the disclosure for a consent decision. Lines are separated by {@code \n}, without a
+   * final line end.
+   */
   public static String text(Identity identity, Ids ids, Consent consent) {
     // Each instanceof loads a class while the server is starting, so the usual cases come first.
     var granted = consent.asGranted();
@@ -69,17 +79,23 @@ public final class Disclosure {
     return block(identity, will(identity, ids), NOT_SENT + ", " + consent.because() + ".");
   }
 
-  /** Avoids {@code String.format}, whose first call in a JVM loads 30 classes. */
+  /**
+   * Lays out the full disclosure. Avoids {@code String.format}, whose first call in a JVM loads 30
+   * classes.
+   */
   private static String block(Identity identity, String what, String choice) {
     return ("\n" + HEADING + "\n" + RULE + "\n")
         + what
         + (identity.asksForNotices() ? " " + NOTICES + "\n" : "\n")
         + (choice + "\n")
-        // No full stop: terminals and log viewers would make it part of the link.
+        // No period after the URL: terminals and log viewers would make it part of the link.
         + (MORE + more(identity));
   }
 
-  /** Without a page of the vendor, the jar itself tells. Its path is not shown, like any path. */
+  /**
+   * Returns where to find more information: the vendor's URL, or else a command of the agent's jar.
+   * The jar's path is left out, since the agent logs no paths.
+   */
   private static String more(Identity identity) {
     return identity.moreInformation().isEmpty()
         ? "what is collected: java -jar " + identity.jar() + " " + identity.command()
@@ -95,9 +111,9 @@ public final class Disclosure {
   }
 
   /**
-   * What the messages hold, in sentences that each follow a blank. Only strict messages are called
-   * "anonymous" instead: if ids last, two messages show whether they are from one server, and most
-   * servers are the only ones with their exact sizes.
+   * Returns the disclosure's sentences on what the messages hold, each preceded by a blank. Only
+   * messages with {@code privacy=strict} are called "anonymous" instead: lasting ids show whether
+   * two messages are from one server, and exact sizes are unique to most servers.
    */
   private static String promise(Identity identity, Ids ids) {
     var names =
@@ -110,7 +126,10 @@ public final class Disclosure {
         + (identity.until().isEmpty() ? "" : " This ends on " + identity.until() + ".");
   }
 
-  /** "At least", since ids change at each start if the cluster has no usable key. */
+  /**
+   * Returns the end of the sentence on addresses and ids. It says "at least" every 90 days, since
+   * ids change at each start if the cluster has no usable key.
+   */
   private static String addressesAnd(Ids ids) {
     return ids == Ids.NONE
         ? ", no addresses and no ids."
@@ -155,7 +174,10 @@ public final class Disclosure {
         : company;
   }
 
-  /** The question of a product that asks first, or the answer to it. Most starts load neither. */
+  /**
+   * The disclosures of a product that requires an opt-in: the request, or the confirmation of the
+   * answer. A separate class, so that most server starts do not load it.
+   */
   private static final class AskingFirst {
     private AskingFirst() {}
 
@@ -174,7 +196,10 @@ public final class Disclosure {
           + promise(identity, ids);
     }
 
-    /** Asks for an opt-in, and says that it can be limited to today's fields. */
+    /**
+     * Returns the sentence that asks for an opt-in, and says that the opt-in can be limited to
+     * today's fields.
+     */
     private static String question(Consent.NotOptedIn not) {
       var optIn = not.answer().question();
       var isUnclear = !not.answer().notUnderstood().isEmpty();

@@ -10,23 +10,23 @@ import java.net.URISyntaxException;
 import java.util.ArrayList;
 
 /**
- * Who collects data about which product, in the words of the disclosure: the settings first, then
- * the profile. Uses no lambdas, like all code that runs at a server's start: each costs the JVM a
- * class and often more.
+ * Who collects data about which product, in the words of the disclosure. Each value comes from the
+ * settings or else from the profile. Uses no lambdas, like all code that runs at a server's start:
+ * each costs the JVM at least one class.
  *
  * @param product the product as its users call it, such as {@code Apache Kafka}
  * @param company who collects the data
- * @param isEmbedded whether it is a framework or a container, in a product that the agent cannot
- *     name
+ * @param isEmbedded whether the product is a framework or a container inside an application that
+ *     the agent cannot name
  * @param moreInformation the URL with more information; empty if nobody has given one
  * @param command the command of the jar that shows what is collected
  * @param optOutVariable the environment variable that an operator sets to opt out
  * @param optOutSetting the product's own setting that opts out too; empty if it has none
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
  *     can be linked to the next
- * @param service the label of the messages; empty if they have none
- * @param until the day on which the collection ends; empty if it does not
- * @param asksForNotices whether the answer to a message can bring notices
+ * @param service the service label of the messages; empty if they have none
+ * @param until the day on which the collection ends; empty if it does not end
+ * @param asksForNotices whether the endpoint's response to a message can bring notices
  */
 public record Identity(
     String product,
@@ -43,27 +43,37 @@ public record Identity(
 
   private static final String STOCK_JAR = "usage-telemetry-agent.jar";
 
-  /** In the manifest of the agent's jar, whatever a vendor has baked in. */
+  /**
+   * The {@code Implementation-Title} in the manifest of the agent's jar, which stays the same in a
+   * vendor's branded jar.
+   */
   private static final String TITLE = "Usage Telemetry Agent";
 
-  /** Who collects the data if a policy redirects the messages. */
+  /**
+   * The disclosure's name for who collects the data if an organization's policy redirects the
+   * messages.
+   */
   static final String YOUR_ORGANIZATION = "your organization";
 
-  /** Follows the name of a setting that a framework reads. */
+  /**
+   * The words that follow the name of a setting which is read from a framework's application
+   * configuration.
+   */
   static final String IN_CONFIGURATION = " in the application's configuration";
 
   /**
-   * The names for a product, in words that are also true if its maker does not collect the data.
+   * Returns the names for a product's disclosure, in words that are also true if its maker does not
+   * collect the data.
    */
   public static Identity of(ProfileHeader header, Settings settings) {
     return of(header, settings, false);
   }
 
   /**
-   * The same for a server that has started.
+   * Returns the names for the disclosure of a server that has started.
    *
-   * @param isStandalone whether its own main class has started it. A framework with the
-   *     configuration of an application is a part of that application even then
+   * @param isStandalone whether the server's own main class has started it. A framework that has an
+   *     application's configuration counts as embedded even then
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());
@@ -88,20 +98,25 @@ public record Identity(
         settings.asksForNotices());
   }
 
-  /** The jar has no dictionary for an operator's profile, or for a server without a profile. */
+  /**
+   * Returns the command that shows what is collected. It is {@code preview} for an operator's
+   * profile and for a server without a profile, since the jar has no dictionary for these.
+   */
   private static String command(ProfileHeader header, Settings settings) {
     return settings.profiles().isEmpty() && header.rank() != Rank.UNKNOWN
         ? "dictionary " + header.id()
         : "preview PID";
   }
 
-  /** The name of the agent's jar, without its path, as one word for the shell. */
+  /** Returns the name of the agent's jar, without its path, as one word for the shell. */
   public String jar() {
     try {
       var source = Identity.class.getProtectionDomain().getCodeSource();
-      // The loader's own class is one of the few that are loaded from the jar as a jar.
+      // Take the package of the class loader, since that class is one of the few that are loaded
+      // with the jar's manifest.
       var entry = Identity.class.getClassLoader().getClass().getPackage();
-      // Merged into an application's jar, the agent has no commands: that jar starts the server.
+      // If the agent was merged into an application's jar, that jar starts the server and has no
+      // commands, so name the stock jar.
       return source != null && TITLE.equals(entry.getImplementationTitle())
           ? shellWord(
               new File(source.getLocation().toURI().getPath()).getName(), File.separatorChar)
@@ -112,15 +127,16 @@ public record Identity(
   }
 
   /**
-   * A file's name as {@code java -jar} takes it.
+   * Quotes a file name for {@code java -jar} in a shell. Returns the stock jar's name if the name
+   * cannot be quoted safely.
    *
-   * @param separator of paths, which tells Windows, where only double quotes work
+   * @param separator the path separator; a backslash means Windows, where only double quotes work
    */
   static String shellWord(String name, char separator) {
     var isPlain = true;
     for (var i = 0; i < name.length(); i++) {
       var c = name.charAt(i);
-      // A backtick would end a document's code span, and Windows expands the others in quotes too.
+      // A backtick would end a Markdown code span, and Windows expands % and $ even in quotes.
       if (c == '`' || (separator == '\\' && (c == '%' || c == '$'))) {
         return STOCK_JAR;
       }
@@ -129,7 +145,8 @@ public record Identity(
     if (!isPlain && !ShownText.isPrintable(name)) {
       return STOCK_JAR;
     }
-    // The launcher would take these for an option, or for a file of arguments.
+    // The java launcher would take a leading - for an option, and a leading @ for a file of
+    // arguments.
     var word = name.startsWith("-") || name.startsWith("@") ? "." + separator + name : name;
     if (isPlain) {
       return word;
@@ -137,20 +154,20 @@ public record Identity(
     return separator == '\\' ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /** Whether the product has a setting of its own that opts out. */
   public boolean hasOptOutSetting() {
     return !optOutSetting.isEmpty();
   }
 
-  /** The variable with which an operator opts in, if an opt-in is required. */
+  /** Returns the variable with which an operator opts in, if an opt-in is required. */
   public String optInVariable(String id) {
     return ProductVariables.optInOf(optOutVariable, product, id);
   }
 
   /**
-   * The profile's own variable if it has one, since the images of such products read variables with
-   * the usual prefix as settings. Next comes the renamed product's, then the one for the profile's
-   * id.
+   * Returns the opt-out variable that the disclosure names. Unless a setting gives one, the
+   * profile's own variable comes first, since the images of such products read variables with the
+   * usual prefix as settings. Next comes the variable for a renamed product, then the variable for
+   * the profile's id.
    */
   private static String optOutVariable(ProfileHeader header, Settings settings) {
     var variables = new ArrayList<String>();
@@ -166,8 +183,8 @@ public record Identity(
   }
 
   /**
-   * If a policy sends messages to the organization itself, the organization collects them. If
-   * nobody has named a company, the operator can at least see who receives them.
+   * Returns who collects the data. That is the operator's organization if its policy redirects the
+   * messages. If nobody has named a company, the endpoint's host at least shows who receives them.
    */
   private static String company(ProfileHeader header, Settings settings) {
     if (settings.policy().isPresent() && settings.policy().get().endpoint().isPresent()) {

@@ -10,14 +10,21 @@ import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks a product that is at work, and turns its answer into statements. No answer is a no. */
+/**
+ * Reads a product's own telemetry switch and its applications' configuration, and turns them into
+ * opt-out statements. A value that cannot be read counts as an opt-out.
+ */
 final class Objections {
 
   private final Products products;
   private final ProfileHeader product;
   private final ProfileHeader reporting;
 
-  /** For a product in the process in which another one, or itself, reports. */
+  /**
+   * Creates the reader for one product.
+   *
+   * @param reporting the product that reports for this process, which may be the same product
+   */
   Objections(Products products, ProfileHeader product, ProfileHeader reporting) {
     this.products = products;
     this.product = product;
@@ -25,7 +32,8 @@ final class Objections {
   }
 
   /**
-   * What its own switch says. A product that has stopped need not answer, unless it owes an answer.
+   * Returns an opt-out if the product's own telemetry switch is off or unreadable. An unreadable
+   * switch of a stopped product is ignored, unless it could never be read while the product ran.
    */
   List<Statement> ofItsSwitch() {
     if (activity() == Activity.NONE) {
@@ -44,8 +52,9 @@ final class Objections {
   }
 
   /**
-   * The noes in the configuration of its applications, however these spell the variables. Nothing
-   * else counts there: whoever ships an application cannot opt in for its operator.
+   * Returns the opt-outs in the configuration of the product's applications, however these spell
+   * the variables. Only opt-outs count there: whoever ships an application cannot opt in for its
+   * operator.
    */
   List<Statement> ofItsConfiguration(ProductVariables variables) {
     if (activity() == Activity.NONE) {
@@ -71,7 +80,10 @@ final class Objections {
     return products.activityOf(product, reporting);
   }
 
-  /** Holds back one message. The next one asks again. */
+  /**
+   * Returns a temporary opt-out for an unreadable source. It holds back one message, and the source
+   * is read again for the next.
+   */
   private List<Statement> unreadable(String what, ReadingFailed why) {
     var kind =
         activity() == Activity.RUNNING

@@ -16,11 +16,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The question whether usage data may be sent, if silence is not consent.
+ * The request for an opt-in, for a product that may send nothing without explicit consent.
  *
- * <p>Only a clear yes counts. A no or an unclear answer from any source prevents the opt-in,
- * whatever the other sources say. A yes may name a set of fields. Then it covers only these, and
- * later fields and tokens wait until it is renewed.
+ * <p>Only a clear opt-in counts. A refusal or an unclear value from any source prevents the opt-in,
+ * whatever the other sources say. An opt-in may name a set of fields. It then covers only these,
+ * and fields and tokens of later releases wait until it is renewed.
  */
 public final class OptIn {
 
@@ -30,10 +30,10 @@ public final class OptIn {
   private final Fields fields;
 
   /**
-   * Asks about one product.
+   * Creates the request for one product.
    *
-   * @param variable the environment variable that says yes for this product
-   * @param fields that would be sent
+   * @param variable the environment variable that opts in for this product
+   * @param fields the fields that would be sent
    */
   public OptIn(String variable, Fields fields) {
     this.variable = variable;
@@ -48,35 +48,45 @@ public final class OptIn {
     return fields;
   }
 
-  /** The question about these fields, or about fields that nobody can name. */
+  /**
+   * Creates the request for these fields. If they are null, the set has no name, so that only an
+   * unrestricted opt-in counts.
+   */
   static OptIn about(String variable, @Nullable Fields fields) {
     return new OptIn(variable, fields == null ? () -> "" : fields);
   }
 
-  /** The fields that need a yes. Read only when needed. */
+  /** The set of fields that needs an opt-in. It is computed only when needed. */
   public interface Fields {
 
-    /** Name of the set; empty if it has no name. */
+    /**
+     * Returns the name (a hash) of the set, which an operator can opt in with; empty if it has no
+     * name.
+     */
     String name();
 
-    /** What a yes to an earlier set covers; nothing if nobody knows that set. */
+    /**
+     * Returns which of today's fields an opt-in to the named earlier set covers; nothing if that
+     * set is unknown.
+     */
     default Coverage coveredBy(String earlier) {
       return Coverage.NONE;
     }
   }
 
-  /** The answer: a clear yes or none. */
+  /** The outcome of the request for an opt-in: clearly given, or not. */
   sealed interface Answer {}
 
   /**
-   * A clear yes.
+   * A clear opt-in.
    *
-   * @param by the variable or setting that said it; null for the organization's policy
-   * @param earlier null if it covers all of today's fields
+   * @param by the variable or setting that opted in; null for the organization's policy
+   * @param earlier the earlier set of fields that the opt-in is limited to; null if it covers all
+   *     of today's fields
    */
   public record Yes(@Nullable Statement by, @Nullable EarlierSet earlier) implements Answer {
 
-    /** Who said it, in words that can end "... by setting". */
+    /** Returns the source of the opt-in, in words that can follow "... by setting". */
     String source() {
       return by == null ? "optin in the policy of your organization" : by.source();
     }
@@ -93,31 +103,34 @@ public final class OptIn {
       return earlier == null || earlier.coverage().covers(field, token);
     }
 
-    /** The line that says how to renew a yes to an earlier set. */
+    /**
+     * Returns the log line that says how to renew an opt-in that was given for an earlier set of
+     * fields.
+     */
     Optional<LogText> renewal() {
       return Optional.ofNullable(earlier)
           .map(set -> LogLine.EARLIER_OPT_IN.with(set.namedBy().source(), set.today().name()));
     }
   }
 
-  /** A yes that names another set of fields than today's. */
+  /** The set of fields that an opt-in names, if it differs from today's set. */
   record EarlierSet(Statement namedBy, Coverage coverage, Fields today) {}
 
   /**
-   * No clear yes.
+   * There is no clear opt-in.
    *
-   * @param notSent the line above each message
-   * @param declinedBy what has said no; null if nothing has
-   * @param notUnderstood the sources whose answer is neither yes nor no
+   * @param notSent the log line above each message
+   * @param declinedBy the statement that refused the opt-in; null if there is none
+   * @param notUnderstood the sources whose value is neither true nor false
    */
   public record No(
       LogText notSent, @Nullable Statement declinedBy, List<String> notUnderstood, OptIn question)
       implements Answer {}
 
   /**
-   * Evaluates the answers.
+   * Evaluates all statements about the opt-in.
    *
-   * @param policy in which the organization may have said yes for everybody
+   * @param policy the organization's policy, which may opt in for all its servers
    */
   Answer answer(Collection<Statement> statements, @Nullable Policy policy) {
     var yes = new ArrayList<Statement>();

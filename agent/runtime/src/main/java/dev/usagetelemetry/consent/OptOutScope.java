@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides whose "no" counts for a message: which products' variables, which of their own switches,
- * and which configurations. It remembers nothing; {@link ConsentState} does.
+ * Decides whose opt-out counts for a message: which products' variables, which products' own
+ * telemetry switches, and which application configurations. It stores nothing; {@link ConsentState}
+ * does.
  *
- * <p>None of this depends on recognition (contributing/decisions/0026). A product is asked as soon
- * as it is at work, whether or not its profile has seen it start. If it cannot answer, that is a
- * no.
+ * <p>None of this depends on recognizing a server (contributing/decisions/0026). A product's switch
+ * is read as soon as its classes are loaded, whether or not its profile has seen it start. A switch
+ * that cannot be read counts as an opt-out.
  */
 final class OptOutScope {
 
@@ -24,7 +25,9 @@ final class OptOutScope {
   private final List<String> brandedFor;
 
   /**
-   * @param brandedFor ids of the profiles that a vendor's jar is for
+   * Creates the scope.
+   *
+   * @param brandedFor the ids of the profiles that a vendor's jar is branded for
    */
   OptOutScope(Products products, List<String> brandedFor) {
     this.products = products;
@@ -32,9 +35,9 @@ final class OptOutScope {
   }
 
   /**
-   * The opt-out variables that cover a process: those of the product that reports, and of each one
-   * that is present or that somebody expects there. An opt-out of a component only removes its own
-   * part.
+   * Returns the opt-out variables that cover a process: those of the reporting product, and of each
+   * product that is present or that somebody expects there. Components are left out, since a
+   * component's opt-out only removes its own part.
    *
    * @param ofCopies the profiles of other copies of the agent
    */
@@ -61,8 +64,9 @@ final class OptOutScope {
   }
 
   /**
-   * A framework, a container or a server without a profile may run for any product, so there the
-   * variables of all known products count too.
+   * Returns the opt-out variables of all known products if the reporting server is a framework, a
+   * container or a server without a profile, since such a server may run as a part of any product.
+   * Otherwise returns none.
    */
   Set<String> variablesOfPossibleOwners(ProfileHeader reporting) {
     var variables = new LinkedHashSet<String>();
@@ -76,15 +80,18 @@ final class OptOutScope {
     return variables;
   }
 
-  /** The names of a server that only the settings name are in the settings. */
+  /**
+   * Returns whether a product's opt-out variables cover the whole process. A component's do not,
+   * and a server that only the setting {@code product} names gets its variables from the settings.
+   */
   private boolean hasVariables(ProfileHeader product) {
     return product.rank() != Rank.COMPONENT
         && !(product.rank() == Rank.UNKNOWN && products.hasCustomProfile(product));
   }
 
   /**
-   * The variables for a message that was made elsewhere, besides those that its ledger names: a
-   * forged line, or one of an early version, may lack them.
+   * Returns the opt-out variables for a message from a ledger file, in addition to those that the
+   * ledger entry names: a forged entry, or an entry of an early version, may lack them.
    */
   Set<String> variablesOfRecorded(String profile) {
     var variables = new LinkedHashSet<String>();
@@ -99,9 +106,11 @@ final class OptOutScope {
   }
 
   /**
-   * What the products in this process say against the messages of one of them.
+   * Returns the opt-outs against the reporting product's messages from the switches and application
+   * configurations of all products in this process.
    *
-   * @param variables that count for these messages, however an application spells them
+   * @param variables the variables that count for these messages, however an application spells
+   *     them
    */
   List<Statement> objections(ProfileHeader reporting, ProductVariables variables) {
     var statements = new ArrayList<Statement>(0);
@@ -115,9 +124,11 @@ final class OptOutScope {
   }
 
   /**
-   * What is said about a product's part in another one's message.
+   * Returns the statements that decide whether an embedded product's part may be in the reporting
+   * product's message.
    *
-   * @param asksConfigurations false once nothing is sent anyway
+   * @param asksConfigurations whether to read application configurations; false once nothing is
+   *     sent anyway
    */
   List<Statement> aboutEmbedded(
       ProfileHeader embedded,
@@ -151,10 +162,11 @@ final class OptOutScope {
   }
 
   /**
-   * Whether a product's switch only takes that product out of the message. A maker who embeds
-   * Hazelcast turns its call home off, and that is no operator's "no" to the maker. In a framework
-   * or a container the agent knows of no maker, and a built-in product that does not list it may
-   * run it for an application.
+   * Returns whether a product's telemetry switch removes only that product's part, and does not
+   * stop the whole message. A vendor who embeds Hazelcast turns Hazelcast's own telemetry off,
+   * which is no operator's opt-out from the vendor's telemetry. The switch does stop the message in
+   * a framework or a container, where the agent knows of no vendor, and in a built-in product that
+   * does not list the product as its part and so may run it for an application.
    */
   private boolean isOnlyEmbedded(ProfileHeader product, ProfileHeader reporting) {
     if (product.id().equals(reporting.id()) || product.isOptOutForWholeJvm()) {
@@ -175,7 +187,10 @@ final class OptOutScope {
     to.addAll(new Objections(products, product, reporting).ofItsSwitch());
   }
 
-  /** An application speaks for the whole JVM, also in a server that it is deployed into. */
+  /**
+   * Adds the opt-outs in the configuration of a product's applications. An application opts out for
+   * the whole JVM, even for a server that it is deployed into.
+   */
   private void addConfiguration(
       ProfileHeader product,
       ProfileHeader reporting,

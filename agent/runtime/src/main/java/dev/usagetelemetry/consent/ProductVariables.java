@@ -19,19 +19,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The environment variables with which operators answer for some products, such as {@code
- * KAFKA_TELEMETRY_OPTOUT} and {@code KAFKA_TELEMETRY_OPTIN}, and those that answer for all.
+ * The environment variables with which operators opt out or in for specific products, such as
+ * {@code KAFKA_TELEMETRY_OPTOUT} and {@code KAFKA_TELEMETRY_OPTIN}, and those that apply to all
+ * products.
  *
- * <p>A product has several, and each of them counts: those for its profile's id, for its usual name
- * and for any name in the settings, and the one that the profile gives. So a vendor who renames a
- * product does not cancel an operator's opt-out.
+ * <p>A product has several, and each of them counts: the variables for its profile's id, for its
+ * usual name and for any name in the settings, and the variable that the profile gives. So a vendor
+ * who renames a product does not cancel an operator's opt-out.
  *
- * <p>Misspelled ones count too, also among the system properties and in the configuration of an
+ * <p>Misspelled names count too, also among the system properties and in the configuration of an
  * application: {@code USAGE_TELEMETRY_OPT_OUT}, {@code do_not_track}, {@code
  * -Dusage.telemetry.opt-out}. An operator who has set one wants to opt out, and nothing would say
  * that it has no effect. The same goes for a name that somebody has guessed ({@link SwitchName}).
  *
- * <p>Uses no streams or lambdas, since every start runs this.
+ * <p>Uses no streams or lambdas, since every server start runs this.
  */
 public final class ProductVariables {
 
@@ -40,8 +41,9 @@ public final class ProductVariables {
   private static final String OPT_IN_FOR_ALL = "USAGE_TELEMETRY_OPTIN";
 
   /**
-   * This agent's own, https://consoledonottrack.com, the agent's switch if its value is unclear,
-   * and the one with which Red Hat's builds of many servers stop their reports.
+   * The variables that opt out of every product: the agent's own, that of
+   * https://consoledonottrack.com, the agent's off switch (which gets here only with an unclear
+   * value), and the variable that stops the reports of Red Hat's builds of many servers.
    */
   private static final List<String> FOR_ALL =
       List.of(
@@ -53,10 +55,13 @@ public final class ProductVariables {
   private final String subject;
   private final String optIn;
 
-  /** The setting that each documented name stands for, by its spelling. */
+  /**
+   * Maps the normalized spelling of each documented variable to its setting, {@code optout} or
+   * {@code optin}.
+   */
   private final Map<String, String> keys = new HashMap<>();
 
-  /** The variables after which an operator may have guessed a name. */
+  /** The documented opt-out variables from which an operator may have guessed a similar name. */
   private final List<String> models;
 
   private ProductVariables(String subject, Set<String> own, String optIn) {
@@ -67,11 +72,13 @@ public final class ProductVariables {
   }
 
   /**
-   * The variables that count for a message: these, and those that answer for every product.
+   * Returns the variables that count for a message: the given variables, and those that apply to
+   * every product.
    *
-   * @param own the opt-outs of the products that are here
-   * @param others opt-outs that count only under their documented names
-   * @param optIn the variable that says yes, empty if none can
+   * @param own the opt-out variables of the products in this process
+   * @param others opt-out variables that count only under their documented names, and not under
+   *     guessed names
+   * @param optIn the variable that opts in; empty if there is none
    */
   static ProductVariables ofMessage(Set<String> own, Set<String> others, String optIn) {
     var variables = new ProductVariables("", own, optIn);
@@ -84,12 +91,12 @@ public final class ProductVariables {
     return variables;
   }
 
-  /** Those that take a component's part out of a message. */
+  /** Returns the variables that remove a component's part from a message. */
   static ProductVariables ofEmbedded(ProfileHeader component) {
     return new ProductVariables(component.id(), of(component), "");
   }
 
-  /** Each opt-out has an opt-in beside it. */
+  /** Registers opt-out variables, and for each the opt-in variable with the matching name. */
   private void addKeys(Collection<String> optOuts) {
     for (var variable : optOuts) {
       keys.put(Key.spelling(variable), Key.OPTOUT);
@@ -99,12 +106,15 @@ public final class ProductVariables {
     }
   }
 
-  /** The id of the component that they are about; empty for the whole message. */
+  /**
+   * Returns the id of the component that these variables apply to; empty if they apply to the whole
+   * message.
+   */
   String subject() {
     return subject;
   }
 
-  /** Whether somebody means one of them with this name. */
+  /** Returns whether a name is one of these variables, or a misspelling or a guess of one. */
   boolean hasName(String name) {
     var spelling = Key.spelling(name);
     return keys.containsKey(spelling)
@@ -112,7 +122,10 @@ public final class ProductVariables {
             && SwitchName.of(spelling, models) != SwitchName.NONE);
   }
 
-  /** What they say in a process. */
+  /**
+   * Reads these variables from the environment and the system properties of a process. An
+   * unreadable source counts as an opt-out.
+   */
   List<Statement> in(ProcessValues process) {
     var statements = new ArrayList<Statement>(0);
     try {
@@ -123,7 +136,8 @@ public final class ProductVariables {
     try {
       addProperties(process, statements);
     } catch (RuntimeException unreadable) {
-      // Unlike the environment, they may be readable again for the next message.
+      // This opt-out is temporary: unlike the environment, the system properties may be readable
+      // again for the next message.
       statements.add(
           optOut(Origin.named(Origin.Kind.UNREADABLE_PRODUCT_SETTING, "the system properties")));
     }
@@ -149,7 +163,7 @@ public final class ProductVariables {
 
   private void addProperties(ProcessValues process, List<Statement> to) {
     for (var name : process.properties()) {
-      // These two are settings, and have been read.
+      // Skip these two properties, which were already read as settings.
       var isKnown = name.equals("usage.telemetry.optout") || name.equals("usage.telemetry.optin");
       if (!isKnown && hasName(name)) {
         var origin = Origin.named(Origin.Kind.PROPERTY, name);
@@ -162,9 +176,9 @@ public final class ProductVariables {
   }
 
   /**
-   * What a value says under a name that it {@linkplain #hasName has}. A misspelled or guessed name
-   * can only say no. An empty value is not clearly "no", and neither is one that has been removed
-   * meanwhile.
+   * Turns the value of a variable that {@link #hasName} accepts into a statement. A misspelled or
+   * guessed name can only opt out. An opt-out variable with an empty value opts out, and so does
+   * one that has been removed meanwhile.
    */
   Statement statement(String name, @Nullable String value, Origin origin) {
     var text = value == null ? "" : value;
@@ -173,7 +187,8 @@ public final class ProductVariables {
       var meant = SwitchName.of(Key.spelling(name), models).asOptOut(text);
       return new Statement(Key.OPTOUT, meant, origin, Authority.OPT_OUT_ONLY);
     }
-    // A server can set system properties at any time.
+    // Only an environment variable with the exact name may opt in, since a server can set system
+    // properties at any time.
     var mayConsent =
         origin.kind() == Origin.Kind.VARIABLE
             && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
@@ -185,7 +200,8 @@ public final class ProductVariables {
   }
 
   /**
-   * The opt-out variables of one product, for each of its names, with the one to disclose first.
+   * Returns the opt-out variables of one product, for each of its names. The variable that the
+   * disclosure names comes first.
    */
   public static Set<String> of(ProfileHeader header) {
     var variables = new LinkedHashSet<String>();
@@ -197,7 +213,10 @@ public final class ProductVariables {
     return variables;
   }
 
-  /** Adds the variables for the names that anybody has given to the product. */
+  /**
+   * Adds the opt-out variables that follow from the settings {@code opt-out-variable} and {@code
+   * product}, from any source.
+   */
   static void addConfigured(Collection<Statement> statements, Collection<String> to) {
     for (var each : statements) {
       if (each.key().equals(Key.OPT_OUT_VARIABLE) && !each.value().isEmpty()) {
@@ -209,10 +228,10 @@ public final class ProductVariables {
   }
 
   /**
-   * Adds the variable for a name, {@code <PRODUCT>_TELEMETRY_OPTOUT} in upper snake case: {@code my
-   * server} gives {@code MY_SERVER_TELEMETRY_OPTOUT}. If it would begin with a digit, it gets a
-   * leading underscore, since no shell can set such a variable. A name without an ASCII letter or
-   * digit has none; a profile's id always has one.
+   * Adds the opt-out variable for a product name, {@code <PRODUCT>_TELEMETRY_OPTOUT} in upper snake
+   * case: {@code my server} becomes {@code MY_SERVER_TELEMETRY_OPTOUT}. A variable that would begin
+   * with a digit gets a leading underscore, since no shell could set it otherwise. A name without
+   * an ASCII letter or digit gets no variable; a profile's id always gets one.
    */
   public static void addNamed(String product, Collection<String> to) {
     var name = new StringBuilder();
@@ -230,12 +249,12 @@ public final class ProductVariables {
   }
 
   /**
-   * The opt-in variable: {@code KAFKA_TELEMETRY_OPTIN} for {@code KAFKA_TELEMETRY_OPTOUT}. No
-   * setting can choose it freely, since a variable that every image sets ({@code PATH}, {@code CI})
-   * must not count as a yes.
+   * Returns the opt-in variable: {@code KAFKA_TELEMETRY_OPTIN} for {@code KAFKA_TELEMETRY_OPTOUT}.
+   * No setting can choose it freely, since a variable that every image sets ({@code PATH}, {@code
+   * CI}) must not count as an opt-in.
    *
-   * @param names of the product, if the opt-out variable has another shape; the first that can give
-   *     a variable does
+   * @param names names of the product, used if the opt-out variable has another shape; the first
+   *     name that yields a variable wins
    */
   static String optInOf(String optOutVariable, String... names) {
     var variables = new ArrayList<String>(1);

@@ -10,79 +10,95 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The products in a process, and what they say. These are facts; {@link OptOutScope} decides what
- * follows from them. By default no product is there, as in {@code ledger send}.
+ * The products in a process, with their telemetry switches and application configurations. These
+ * are facts; {@link OptOutScope} decides what follows from them. The default methods describe a
+ * process without products, such as the command {@code ledger send}.
  */
 public interface Products {
 
-  /** How far a product has come in this process. */
+  /** The life cycle state of a product in this process. */
   enum Activity {
-    /** Nothing shows that it works here. */
+    /** Nothing shows that the product is in use in this process. */
     NONE,
-    /** Its code is there, but its start was not seen: it is starting, or its profile is blind. */
+    /**
+     * The product's code is loaded, but its start was not seen: it is still starting, or its
+     * profile cannot detect the start.
+     */
     AT_WORK,
     RUNNING,
     STOPPED
   }
 
-  /** The headers of all profiles. */
   List<ProfileHeader> known();
 
   /**
-   * The ids of the products that have an operator's profile or a loaded class, and of those that
-   * the reporting one runs for.
+   * Returns the ids of the products in this process: those that have an operator's profile or a
+   * loaded class, and those that the reporting server runs as a part of.
    */
   default Set<String> around(ProfileHeader reporting) {
     return Set.of();
   }
 
   /**
-   * The profiles that a setting of another copy of the agent names; empty if they are unreadable.
+   * Returns the profiles that the setting {@code profiles} of another copy of the agent names;
+   * empty if they are unreadable.
    */
   default Optional<List<ProfileHeader>> namedBy(Statement profiles) {
     return Optional.empty();
   }
 
-  /** Whether somebody has given the agent a profile for a product. */
+  /**
+   * Returns whether the product's profile was supplied through the settings, and is not built in.
+   */
   default boolean hasCustomProfile(ProfileHeader product) {
     return false;
   }
 
-  /** Whether this process reports only because of the setting {@code unknown-servers}. */
+  /** Returns whether this process reports only because of the setting {@code unknown-servers}. */
   default boolean needsUnknownServers(ProfileHeader reporting) {
     return false;
   }
 
-  /** How far a product has come, in the process in which another one reports. */
+  /**
+   * Returns the life cycle state of a product, in the process for which {@code reporting} reports.
+   */
   default Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
     return Activity.NONE;
   }
 
   /**
-   * Whether the product's own switch says no.
+   * Returns whether the product's own telemetry switch opts out.
    *
-   * @throws ReadingFailed if that is unknown
+   * @throws ReadingFailed if the switch cannot be read
    */
   default boolean switchOptsOut(ProfileHeader product) {
     return false;
   }
 
-  /** Whether its switch was asked while it ran, and has never answered. */
+  /**
+   * Returns whether reading the product's telemetry switch was tried while the product ran, and has
+   * never succeeded.
+   */
   default boolean owesAnswer(ProfileHeader product) {
     return false;
   }
 
-  /** Whether a product brings the configuration of an application. */
+  /**
+   * Returns whether a product has an application configuration that can opt out, as Spring Boot
+   * has.
+   */
   default boolean hasConfiguration(ProfileHeader product) {
     return false;
   }
 
   /**
-   * The values that the applications of a product have for some names, each with its name.
+   * Returns the names and values of the matching properties in the configurations of a product's
+   * applications.
    *
-   * @param subject what the names are about: an answer about one subject is none about another
-   * @throws ReadingFailed if the configuration of one of them is unknown, also if that one has gone
-   *     without ever answering
+   * @param subject the component that the names are about, or empty for the whole message; each
+   *     subject must be read separately
+   * @throws ReadingFailed if any application's configuration cannot be read, or if an application
+   *     has gone before its configuration was ever read
    */
   default List<Map.Entry<String, String>> configured(
       ProfileHeader product, String subject, Predicate<String> isSought) {

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What a name means that nobody has documented, but that an operator would guess, such as {@code
+ * The meaning of an undocumented variable name that an operator might guess, such as {@code
  * USAGE_TELEMETRY_ENABLED} or {@code DISABLE_KAFKA_TELEMETRY}.
  *
  * <p>A name is a switch if it has the word "telemetry", the name of a product or "usage", and
@@ -18,17 +18,20 @@ enum SwitchName {
   TURNS_ON,
   TURNS_OFF;
 
-  /** A constant, so that a start can look for it without loading this class. */
+  /**
+   * A compile-time constant, so that callers can search a name for this word without loading this
+   * class.
+   */
   static final String TELEMETRY = "telemetry";
 
-  /** Limits the depth of the search. */
+  /** Longer names are ignored, which limits the recursion that splits a name into words. */
   private static final int LONGEST = 200;
 
   private static final List<String> OFF =
       words(
           "disable disabled deactivate deactivated inactive off no not dont never skip suppress optout optedout");
 
-  /** Words for "on", and words that change nothing. */
+  /** Words in a variable's name that mean "on", and filler words that do not change the meaning. */
   private static final List<String> ON =
       words(
           "enable enabled activate activated active on allow allowed consent optin optedin send sending collect"
@@ -38,11 +41,11 @@ enum SwitchName {
   private static final List<String> REFUSALS = words("disable disabled none never n deny denied");
 
   /**
-   * Reads a name.
+   * Returns whether a guessed name turns telemetry on, turns it off, or is no switch.
    *
-   * @param spelling of the name, as {@link Key#spelling} gives it
-   * @param variables documented opt-outs; what is left of each without "telemetry" and "optout" is
-   *     a product's name
+   * @param spelling the name, normalized by {@link Key#spelling}
+   * @param variables the documented opt-out variables; each yields a product's name once
+   *     "telemetry" and "optout" are removed
    */
   static SwitchName of(String spelling, Collection<String> variables) {
     if (!spelling.contains(TELEMETRY) || spelling.length() > LONGEST) {
@@ -80,8 +83,9 @@ enum SwitchName {
   }
 
   /**
-   * The value of {@code optout} that says the same. Under a name for "on", only a clear no counts:
-   * {@code USAGE_TELEMETRY} may as well hold the path of the jar.
+   * Translates the value of a guessed variable into a value of the setting {@code optout}. If the
+   * name means "on", only a clear "off" value opts out, since {@code USAGE_TELEMETRY} may as well
+   * hold the path of the jar.
    */
   String asOptOut(String value) {
     return this == TURNS_OFF

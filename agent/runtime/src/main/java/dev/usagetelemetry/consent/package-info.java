@@ -1,4 +1,4 @@
-/** Decides whether messages may be sent, and says so to operators. */
+/** Decides whether messages may be sent, and words the disclosure that tells operators so. */
 @NullMarked
 package dev.usagetelemetry.consent;
 

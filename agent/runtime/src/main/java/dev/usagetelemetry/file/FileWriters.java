@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether any local user could have written a file. It uses {@code java.nio.file}, so it must
- * not run before the server has started.
+ * Checks whether any local user could have written a file. It uses {@code java.nio.file}, so it
+ * must not run before the server has started.
  */
 public final class FileWriters {
 
@@ -33,7 +33,10 @@ public final class FileWriters {
 
   private FileWriters() {}
 
-  /** Also true if that cannot be found out. */
+  /**
+   * Returns whether any local user could have written or replaced the file. Also true if that
+   * cannot be found out.
+   */
   public static boolean mayBeAnybody(File file) {
     try {
       var path = file.toPath().toAbsolutePath();
@@ -45,16 +48,21 @@ public final class FileWriters {
     }
   }
 
-  /** Whoever can replace a link can lead it elsewhere, so both the name and its target count. */
+  /**
+   * Returns whether any user can replace the file. Both the path and its link target are checked,
+   * since whoever can replace a link can point it elsewhere.
+   */
   static boolean isOpenOnUnix(Path file, Mounts mounts) throws IOException {
     return isReplaceable(file, mounts) || isReplaceable(file.toRealPath(), mounts);
   }
 
   /**
-   * In a sticky folder such as /tmp, everybody may create a file, but only its owner replace it.
+   * Returns whether any user can write the file, or replace it through a parent folder. In a sticky
+   * folder such as /tmp, everybody may create a file, but only its owner may replace it.
    */
   private static boolean isReplaceable(Path file, Mounts mounts) throws IOException {
-    // Not even on a read-only mount: such a file can be changed from outside the container.
+    // A world-writable file is unsafe even on a read-only mount, since it can be changed from
+    // outside the container.
     if ((mode(file) & WRITABLE_BY_OTHERS) != 0) {
       return true;
     }
@@ -70,8 +78,9 @@ public final class FileWriters {
   }
 
   /**
-   * A folder's permissions give nothing on a read-only mount, such as a ConfigMap's mode 777,
-   * unless others can also reach the folder through a mount that can be written.
+   * Returns whether other users can write into a folder. Its permissions grant nothing on a
+   * read-only mount, such as a ConfigMap's mode 777, unless others can also reach the folder
+   * through a writable mount.
    */
   private static boolean isWritableByOthers(Path path, Mounts mounts) throws IOException {
     if ((mode(path) & WRITABLE_BY_OTHERS) == 0) {
@@ -89,7 +98,10 @@ public final class FileWriters {
     return false;
   }
 
-  /** From the root down, since this process may not look into a closed folder either. */
+  /**
+   * Returns whether other users may traverse a folder and all its parents. Checks from the root
+   * down, since this process may be unable to look into a closed folder too.
+   */
   private static boolean isReachableByOthers(@Nullable Path folder) throws IOException {
     return folder == null
         || (isReachableByOthers(folder.getParent()) && (mode(folder) & SEARCHABLE_BY_OTHERS) != 0);
@@ -99,7 +111,10 @@ public final class FileWriters {
     return (Integer) Files.getAttribute(path, "unix:mode");
   }
 
-  /** By numbers: a user's name would be looked up, maybe in a directory service. */
+  /**
+   * Returns whether root or this process's user owns the path. Compares numeric ids, since a user's
+   * name would be looked up, maybe in a directory service.
+   */
   private static boolean isRootsOrOurs(Path path) throws IOException {
     var owner = Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
     var self = Path.of("/proc/self");
@@ -108,14 +123,18 @@ public final class FileWriters {
   }
 
   /**
-   * Whoever may write this file is an administrator, and can redirect every connection anyway. The
-   * names of their groups differ with the language of Windows.
+   * Returns Windows's hosts file, whose writers are taken to be the administrators: they can
+   * redirect every connection anyway. The names of administrator groups differ with the language of
+   * Windows.
    */
   private static Path systemFile() {
     return Path.of(String.valueOf(System.getenv("SystemRoot")), "System32/drivers/etc/hosts");
   }
 
-  /** The owner counts, since it can change the list. */
+  /**
+   * Returns who may write a file on Windows. The owner is included, since the owner can change the
+   * access control list.
+   */
   private static Set<UserPrincipal> writersOnWindows(Path file) throws IOException {
     var view = Files.getFileAttributeView(file, AclFileAttributeView.class);
     var writers = new HashSet<UserPrincipal>();

@@ -20,7 +20,7 @@ public final class Mounts {
    */
   private record Mount(String device, Path root, Path point, boolean isReadOnly) {}
 
-  /** In the order of mounting. */
+  /** The mounts, in the order in which they were mounted. */
   private final List<Mount> mounts = new ArrayList<>();
 
   /** Reads a table in the format of proc_pid_mountinfo(5). */
@@ -35,7 +35,10 @@ public final class Mounts {
     }
   }
 
-  /** None on a system without that table, where only permissions count. */
+  /**
+   * Reads this process's mounts. There are none on a system without {@code /proc/self/mountinfo},
+   * where only file permissions count.
+   */
   public static Mounts ofThisProcess() {
     try {
       return new Mounts(SystemFile.text(new File("/proc/self/mountinfo")));
@@ -44,7 +47,10 @@ public final class Mounts {
     }
   }
 
-  /** The kernel writes blanks and backslashes as octal escapes, and other bytes as they are. */
+  /**
+   * Decodes a path from the mount table, in which the kernel writes white space and backslashes as
+   * octal escapes, and other bytes as they are.
+   */
   private static Path path(String field) {
     var bytes =
         field
@@ -55,7 +61,7 @@ public final class Mounts {
     return Path.of(new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
   }
 
-  /** Whether nobody can write through this path, which has no links. */
+  /** Returns whether a path without symbolic links is on a read-only mount. */
   boolean isReadOnly(Path real) {
     return mountOf(real).filter(Mount::isReadOnly).isPresent();
   }
@@ -65,7 +71,7 @@ public final class Mounts {
     return mountOf(real).map(Mount::device);
   }
 
-  /** The other paths that lead to one file, and that are on a mount that can be written. */
+  /** Returns the other paths that lead to the same file through a writable mount. */
   List<Path> writableAliasesOf(Path real) {
     var aliases = new ArrayList<Path>();
     var own = mountOf(real).orElseThrow();
@@ -83,7 +89,10 @@ public final class Mounts {
     return aliases;
   }
 
-  /** The deepest mount above a path; of several at one point, the last one hides the others. */
+  /**
+   * Returns the deepest mount that contains a path. Of several mounts at one point, the last hides
+   * the others.
+   */
   private Optional<Mount> mountOf(Path real) {
     var found = Optional.<Mount>empty();
     for (var mount : mounts) {

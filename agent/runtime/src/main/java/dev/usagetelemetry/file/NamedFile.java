@@ -26,13 +26,16 @@ public final class NamedFile {
 
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
-  /** The problem of a file that fails {@link #canBeNamed}. */
+  /** The error text for a path that fails {@link #canBeNamed}. */
   public static final String NO_LOCALE =
       "has characters in its path that the locale of this process lacks; set LANG=C.UTF-8";
 
   private NamedFile() {}
 
-  /** Whether the JVM can hand a path to the system. Without a locale, it has to be ASCII. */
+  /**
+   * Returns whether the JVM can encode a path for the operating system. Without a locale, the path
+   * has to be ASCII.
+   */
   public static boolean canBeNamed(String path) {
     String encoding = System.getProperty("sun.jnu.encoding", "UTF-8");
     return File.separatorChar == '\\'
@@ -41,11 +44,10 @@ public final class NamedFile {
   }
 
   /**
-   * The whole file, decoded as UTF-8, or as UTF-16 if it begins with the mark that PowerShell and
-   * Notepad write; without a byte order mark.
+   * Reads the whole file as UTF-8, or as UTF-16 if it begins with the byte order mark that
+   * PowerShell and Notepad write. The result has no byte order mark.
    *
-   * @param atMost bytes
-   * @throws UnusableFile also when it is not UTF-8
+   * @throws UnusableFile also if the file is not valid text
    */
   public static String text(File file, int atMost) throws UnusableFile {
     ByteBuffer bytes = ByteBuffer.wrap(bytes(file, atMost));
@@ -66,18 +68,15 @@ public final class NamedFile {
     }
   }
 
-  /**
-   * The whole file.
-   *
-   * @param atMost bytes
-   */
+  /** Reads the whole file, and refuses a file that is larger than the limit. */
   public static byte[] bytes(File file, int atMost) throws UnusableFile {
     long length = usableLength(file);
     if (length > atMost) {
       throw new UnusableFile("is larger than ".concat(size(atMost)));
     }
     if (length == 0) {
-      // Not opened: files in /proc report a length of 0, and some block a reader forever.
+      // Do not open an empty file: files in /proc report a length of 0, and some block a reader
+      // forever.
       return new byte[0];
     }
     try (FileInputStream in = new FileInputStream(file)) {
@@ -93,11 +92,7 @@ public final class NamedFile {
     }
   }
 
-  /**
-   * The first bytes of a file of any length, or all of it if it is shorter.
-   *
-   * @param atMost bytes
-   */
+  /** Reads the first bytes of a file of any length, or the whole file if it is shorter. */
   public static byte[] firstBytes(File file, int atMost) throws UnusableFile {
     if (usableLength(file) == 0) {
       return new byte[0];

@@ -18,12 +18,18 @@ public final class OpenFiles {
 
   private static final int STANDARD_STREAMS = 3;
 
-  /** {@code O_WRONLY | O_RDWR} of Linux. */
+  /**
+   * Linux's open flags {@code O_WRONLY | O_RDWR}, either of which means that a descriptor is open
+   * for writing.
+   */
   private static final int WRITABLE = 03;
 
   private OpenFiles() {}
 
-  /** The file, pipe or terminal behind a descriptor of this process, where these can be seen. */
+  /**
+   * Returns the link in {@code /proc/self/fd} to the file, pipe or terminal behind a descriptor of
+   * this process.
+   */
   public static File descriptor(int number) {
     return new File(DESCRIPTORS, Integer.toString(number));
   }
@@ -33,10 +39,11 @@ public final class OpenFiles {
   }
 
   /**
-   * Whether this process writes to a file or has locked it. True if the open files cannot be read,
-   * and false on systems that do not list them.
+   * Returns whether this process writes to a file or has locked it. True if the open files cannot
+   * be read, and false on systems that do not list them.
    *
-   * <p>A broker has thousands of them, so ask only about a file that may be the host's.
+   * <p>A broker has thousands of open files, so call this only for a file that may be the host
+   * application's.
    */
   public static boolean isInUse(File file) {
     if (!isSupported()) {
@@ -57,8 +64,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Whether a path leads to the host's standard input, output or error, directly or through links
-   * such as {@code /dev/stdout}. Scripts read these files. They are empty at first, so their
+   * Returns whether a path leads to the host's standard input, output or error, directly or through
+   * links such as {@code /dev/stdout}. Scripts read these files. They are empty at first, so their
    * content does not show whose they are.
    */
   public static boolean isStandardStream(File file) {
@@ -71,7 +78,7 @@ public final class OpenFiles {
       }
       return false;
     } catch (IOException unknown) {
-      // If in doubt, it is the host's.
+      // If in doubt, treat the file as a standard stream of the host application.
       return true;
     }
   }

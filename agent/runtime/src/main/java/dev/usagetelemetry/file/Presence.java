@@ -13,9 +13,11 @@ import java.io.File;
  * folder can be searched and listed, and does not contain the next name of the path.
  */
 public enum Presence {
-  /** Something of any kind is there. */
+  /** A file, a folder or something else exists at the path. */
   THERE("exists"),
-  /** Proven: the nearest existing parent does not contain this name. */
+  /**
+   * The path is proven not to exist: its nearest existing parent does not contain the next name.
+   */
   NOT_THERE("does not exist"),
   /**
    * The name exists but leads to nothing that this user can see: {@code java.io} follows a link and
@@ -24,7 +26,10 @@ public enum Presence {
   LEADS_NOWHERE(
       "is a broken link or one that this user cannot follow,"
           + " or is below such a link or a file"),
-  /** The user of this process may not search or list a parent. */
+  /**
+   * It is unknown whether the path exists, since this process's user may not search or list a
+   * parent folder.
+   */
   OUT_OF_SIGHT("is in a folder that this user cannot access");
 
   private final String words;
@@ -33,12 +38,15 @@ public enum Presence {
     this.words = words;
   }
 
-  /** A description that follows the name of the file. */
+  /** Returns words that follow the name of the file in an error message. */
   public String description() {
     return words;
   }
 
-  /** Checks a path. A relative path starts at the working directory of the process. */
+  /**
+   * Finds out whether a path exists. A relative path starts at the working directory of the
+   * process.
+   */
   public static Presence of(File path) {
     if (path.exists()) {
       return THERE;
@@ -50,7 +58,8 @@ public enum Presence {
       parent = child.getParentFile();
     }
     if (parent == null) {
-      // A drive that this machine does not have; there is always a root on other systems.
+      // The path is on a Windows drive that this machine does not have. Other systems always have a
+      // root.
       return NOT_THERE;
     }
     if (!parent.canExecute()) {

@@ -20,12 +20,14 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
 
   private static final String PROBE = "TELEMETRY_OPTOUT=1";
 
-  /** The environment as it was when the process started. */
+  /** Returns the environment as it was when the process started. */
   public static ProcessEnvironment ofThisProcess() {
     return new ProcessEnvironment(decodedWith(), System.getenv().keySet(), stored());
   }
 
-  /** The entries on Linux, each after a zero byte; empty elsewhere. */
+  /**
+   * Reads the raw environment on Linux, with a zero byte before each entry; empty on other systems.
+   */
   private static String stored() {
     try (var in = new FileInputStream("/proc/self/environ")) {
       return '\0' + new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -35,8 +37,8 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
   }
 
   /**
-   * Whether a variable is set twice, with different values. The JVM sees the first and a shell the
-   * last, so nobody can know which one was meant.
+   * Returns whether a variable is set twice, with different values. The JVM sees the first and a
+   * shell the last, so nobody can know which one was meant.
    */
   public boolean hasConflictingValues(String name) {
     var entry = '\0' + name + '=';
@@ -57,9 +59,9 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
   }
 
   /**
-   * Does nothing if variables can be looked up.
+   * Checks that environment variables can be looked up by their names.
    *
-   * @throws IllegalStateException when the environment cannot be decoded
+   * @throws IllegalStateException if the JVM has decoded the environment wrongly
    */
   public void requireDecoded() {
     if (!keepsAscii() || !hasAsciiName()) {
@@ -81,7 +83,8 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
   }
 
   /**
-   * A shell, a service manager and a container always set one. An empty environment also passes.
+   * Returns whether any variable has an ASCII name, as a shell, a service manager and a container
+   * always set one. An empty environment also passes.
    */
   private boolean hasAsciiName() {
     for (var name : names) {

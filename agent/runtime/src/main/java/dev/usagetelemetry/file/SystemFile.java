@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads files of the system and of the JDK, not those that a setting names. They are small, and
- * those in {@code /proc} do not tell their length.
+ * Reads files of the operating system and of the JDK, not files that a setting names. They are
+ * small, and those in {@code /proc} do not report their length.
  */
 public final class SystemFile {
 
   private SystemFile() {}
 
-  /** The whole file. */
+  /** Reads the whole file as ISO-8859-1. */
   public static String text(File file) throws IOException {
     try (var in = new FileInputStream(file)) {
       return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -21,13 +21,15 @@ public final class SystemFile {
   }
 
   /**
-   * One value of a table in {@code /proc}, which has a line {@code name: value} for each fact.
+   * Returns one value of a table in {@code /proc}, which has a line {@code name: value} for each
+   * fact.
    *
    * @return without surrounding blanks
    * @throws IOException if there is no such table, or no such line in it
    */
   public static String value(String table, String name) throws IOException {
-    // No streams or lambdas, because this runs during a start (decision 0012).
+    // No streams or lambdas, because this runs while the server starts
+    // (contributing/decisions/0012).
     var text = "\n".concat(text(new File("/proc", table)));
     var line = "\n".concat(name).concat(":");
     var begin = text.indexOf(line) + line.length();

@@ -14,7 +14,6 @@ public final class UnusableFile extends IOException {
     super(problem);
   }
 
-  /** The problem, never null. */
   public String problem() {
     return String.valueOf(getMessage());
   }

@@ -1,6 +1,6 @@
 /**
- * Reads files: the only package that reads those named in settings, and that checks whether the
- * server's log has written a text.
+ * Reads files safely. It is the only package that reads the files which settings name, and it also
+ * reads the operating system's files about this process.
  */
 @NullMarked
 package dev.usagetelemetry.file;

@@ -10,17 +10,21 @@ import java.text.Normalizer;
 import java.util.List;
 
 /**
- * Mends a name in a service without a locale, as in most images. Its JVM decodes each byte of a
- * variable or an option that is not ASCII as {@code U+FFFD}, and prints such letters as "?".
+ * Repairs a non-ASCII setting in a process without a locale, as in most container images. Its JVM
+ * decodes each non-ASCII byte of a variable or an option as {@code U+FFFD}, and prints such letters
+ * as "?".
  */
 final class AsciiLocale {
 
-  /** A constant, so that testing for it does not load this class. */
+  /** A compile-time constant, so that testing for this character does not load this class. */
   static final char UNDECODED = '\uFFFD';
 
   private AsciiLocale() {}
 
-  /** The text as it was typed, but without accents; unchanged if Linux does not have its bytes. */
+  /**
+   * Recovers a garbled text from its bytes in {@code /proc}, and removes its accents. Returns the
+   * text unchanged if the bytes are not found.
+   */
   static String readable(String garbled) {
     for (var table : List.of("/proc/self/environ", "/proc/self/cmdline")) {
       try {

@@ -15,7 +15,7 @@ public final class BadSetting extends Exception {
 
   private final transient LogText line;
 
-  /** Empty if the problem is in something that a setting names. */
+  /** The key of the bad setting; empty if the problem is in a file that a setting names. */
   private final String key;
 
   private final String problem;
@@ -32,13 +32,13 @@ public final class BadSetting extends Exception {
     this.problem = problem;
   }
 
-  /** For a file that a setting names, wherever it was set. */
+  /** Creates the exception for an unusable file that a setting names, whichever source set it. */
   public static BadSetting ofFile(String key, String problem) {
     return new BadSetting(printable(LogLine.BAD_FILE, key, problem), "", problem);
   }
 
   /**
-   * For an operator's profile.
+   * Creates the exception for an operator's profile that cannot be used.
    *
    * @param problem begins with the name of the file
    */
@@ -47,23 +47,24 @@ public final class BadSetting extends Exception {
   }
 
   /**
-   * The message for a caller that has passed the setting on from somewhere else, such as an option.
+   * Returns the message with another source named in it, for a caller that took the setting from
+   * somewhere else, such as a command-line option.
    */
   public String messageIn(String source) {
     return (key.isEmpty() ? line : printable(LogLine.BAD_SETTING, key, source, problem)).body();
   }
 
-  /** What the agent prints for it. */
+  /** Returns the line that the agent prints for this bad setting. */
   public LogText line() {
     return line;
   }
 
-  /** Whether a line of a JVM's output is such a {@link #line}. */
+  /** Returns whether a line of a JVM's output reports a bad setting or a bad profile. */
   public static boolean isPrintedLine(String output) {
     return LogLine.BAD_SETTING.begins(output) || LogLine.BAD_PROFILE.begins(output);
   }
 
-  /** A line with values that somebody else may have chosen. */
+  /** Fills a log line with untrusted values, after making them safe to print. */
   static LogText printable(LogLine line, String... values) {
     var shown = new String[values.length];
     for (var i = 0; i < values.length; i++) {

@@ -7,22 +7,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings that a supplier has built in, which operators override. A vendor writes them into
- * its own copy of the agent's jar. Our jar has an empty file, since the JVM would search all its
- * modules for a missing one.
+ * The default settings that a vendor has built into its own copy of the agent's jar, which
+ * operators can override. The plain jar has an empty file, since the JVM would search all its
+ * modules for a missing resource.
  */
 public final class Brand {
 
-  /** The file, at the root of the isolated class loader. */
+  /** The resource with the vendor's settings, at the root of the isolated class loader. */
   public static final String RESOURCE = "/brand.properties";
 
   /**
-   * Not a setting: the ids of the profiles that the brand is for, separated by commas. Only present
-   * if the vendor has named any.
+   * A key of the brand file that is no setting: the ids of the profiles that the jar is branded
+   * for, separated by commas. Only present if the vendor has named any.
    */
   public static final String PROFILES_OF_THE_BRAND = "profiles-of-the-brand";
 
-  /** Not a setting: the first day without support for the release that the jar comes with. */
+  /**
+   * A key of the brand file that is no setting: the first day without support for the product
+   * release that the jar comes with.
+   */
   public static final String SUPPORT_ENDS = "support-ends";
 
   private static final List<String> OF_OPERATORS =
@@ -30,7 +33,7 @@ public final class Brand {
 
   private Brand() {}
 
-  /** Reads the file; empty in a jar without a brand. */
+  /** Reads the vendor's settings from the jar; empty in a plain jar. */
   public static Map<String, String> read() throws BadSetting {
     try (var in = Brand.class.getResourceAsStream(RESOURCE)) {
       return in == null || in.available() == 0
@@ -41,35 +44,44 @@ public final class Brand {
     }
   }
 
-  /** Whether a value of {@code consent} requires an opt-in; it does if it is unclear. */
+  /**
+   * Returns whether a value of the setting {@code consent} requires an opt-in. An unclear value
+   * does.
+   */
   public static boolean requiresOptIn(String consent) {
     return !Typed.word(consent).isEmpty() && !TypedKeys.isLike(consent, "opt-out");
   }
 
-  /** Whether the jar itself requires an opt-in. Its schemas say so too. */
+  /**
+   * Returns whether the vendor has built the jar to require an opt-in. The schemas that the jar
+   * writes say so too.
+   */
   public static boolean asksFirst(Map<String, String> brand) {
     return requiresOptIn(brand.getOrDefault(Key.CONSENT, ""));
   }
 
-  /** The ids of the profiles that the brand is for; empty: for all. */
+  /**
+   * Returns the ids of the profiles that the jar is branded for; empty if it is for all profiles.
+   */
   public static List<String> productsOf(Map<String, String> brand) {
     String ids = brand.getOrDefault(PROFILES_OF_THE_BRAND, "").replace(" ", "");
     return ids.isEmpty() ? List.of() : List.of(ids.split(",", -1));
   }
 
   /**
-   * Whether a built-in component adds its sections to messages. A vendor answers for every field,
-   * so a jar for named products has only those of the components that are named too.
+   * Returns whether a built-in component adds its sections to messages. A vendor is responsible for
+   * every field, so a jar that is branded for named products includes only the components that are
+   * named too.
    *
-   * @param named what {@link #productsOf} gives
+   * @param named the result of {@link #productsOf}
    */
   public static boolean includes(List<String> named, String component) {
     return named.isEmpty() || named.contains(component);
   }
 
   /**
-   * Whether this brand is for servers that no profile knows, and so decides what a server is. Then
-   * the agent has to read it in every JVM.
+   * Returns whether the jar is branded for servers that no profile knows, and so changes what
+   * counts as a server. The agent then has to read the brand in every JVM.
    */
   public static boolean namesUnknownProduct(Map<String, String> brand) {
     return (brand.containsKey(Key.PRODUCT) || brand.containsKey(Key.UNKNOWN_SERVERS))
@@ -77,8 +89,9 @@ public final class Brand {
   }
 
   /**
-   * Whether a supplier may set this. Suppliers set permanent facts, but not where an operator's
-   * files are, and nothing that speaks for the operator or silences the agent.
+   * Returns whether a vendor or a distribution may supply this setting. They may set permanent
+   * facts, but not the paths of an operator's files, and nothing that opts out or in for the
+   * operator or silences the agent.
    */
   public static boolean mayHold(String key, String value) {
     return Key.all().contains(key)

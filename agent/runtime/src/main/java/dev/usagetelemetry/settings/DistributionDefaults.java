@@ -5,13 +5,13 @@ import java.io.File;
 import java.util.List;
 
 /**
- * The file of a distribution that packages a server for an operating system. It overrides the
- * {@link Brand}.
+ * Reads the default settings of a distribution that packages a server for an operating system. They
+ * override the vendor's settings in the {@link Brand}.
  */
 final class DistributionDefaults {
   private DistributionDefaults() {}
 
-  /** Reads the file. If it is invalid, the agent stays off. */
+  /** Reads the distribution's defaults file. If it is invalid, the agent stays off. */
   static List<Statement> read(File defaults) throws BadSetting {
     var origin = Origin.of(Origin.Kind.DISTRIBUTION);
     var named = new Statement("defaults", defaults.getPath(), origin, Authority.VALUE_ONLY);

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The names of the settings, and the only list of them: the build writes premain's from it. They
- * are texts, since the same readers also serve files with other keys, such as a policy.
+ * The names of the settings. This is the only list of them: the build generates premain's list from
+ * it. They are strings and no enum, since the same readers also serve files with other keys, such
+ * as a policy.
  */
 public final class Key {
 
@@ -43,10 +44,13 @@ public final class Key {
 
   static final String PROPERTY = "usage.telemetry.";
 
-  /** Not a setting, and refused: an operator who names a policy here would get no policy. */
+  /**
+   * This property is no setting, and is refused: an operator who names a policy file in it would
+   * otherwise silently get no policy.
+   */
   static final String POLICY_PROPERTY = "usage.telemetry.policy";
 
-  /** Stands after the last key. */
+  /** The keys of all settings. This field must be declared after the last key. */
   static final String[] ALL = DECLARED.toArray(new String[0]);
 
   private Key() {}
@@ -56,14 +60,14 @@ public final class Key {
     return key;
   }
 
-  /** All of them, for the command line. */
+  /** Returns the keys of all settings, for the command line. */
   public static List<String> all() {
     return List.of(ALL);
   }
 
   /**
-   * The letters and digits of a name, in one case: equal for names that are {@linkplain
-   * TypedKeys#isLike alike}.
+   * Normalizes a name to its letters and digits, in one case. Names that are {@linkplain
+   * TypedKeys#isLike alike} have the same result.
    */
   public static String spelling(String name) {
     char[] letters = name.toCharArray();
@@ -76,17 +80,20 @@ public final class Key {
     return new String(letters, 0, length);
   }
 
-  /** In ASCII, one bit tells lower case from upper case. */
+  /**
+   * Folds the case of a letter by setting the bit that distinguishes lower case from upper case in
+   * ASCII.
+   */
   static int withoutCase(char letter) {
     return (letter < 128 ? letter : Character.toUpperCase(letter)) | 0x20;
   }
 
-  /** The system property for a key, such as {@code usage.telemetry.first-report}. */
+  /** Returns the system property for a key, such as {@code usage.telemetry.first-report}. */
   static String propertyOf(String key) {
     return PROPERTY.concat(key);
   }
 
-  /** The environment variable for a key, such as {@code USAGE_TELEMETRY_FIRST_REPORT}. */
+  /** Returns the environment variable for a key, such as {@code USAGE_TELEMETRY_FIRST_REPORT}. */
   static String variableOf(String key) {
     return "USAGE_TELEMETRY_".concat(key.toUpperCase(Locale.ROOT).replace('-', '_'));
   }

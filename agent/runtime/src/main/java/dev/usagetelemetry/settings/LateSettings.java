@@ -15,31 +15,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what becomes of a setting that cannot set a value: a system property that the server sets
+ * Handles the settings that come too late to set a value: a system property that the server sets
  * after premain, an argument of another copy of the agent, or a line in a file that either names.
  *
  * <p>A restriction takes effect. Any other setting is ignored, and gets a line for the log and for
- * {@code status}. If ignoring a setting could send what the operator meant to keep back, nothing is
- * sent. Most starts have no such setting, and do not load this class. Not thread-safe.
+ * the command {@code status}. If ignoring a setting could send what the operator meant to keep
+ * back, nothing is sent. Most server starts have no such setting, and do not load this class. Not
+ * thread-safe.
  */
 public final class LateSettings {
 
   private final Settings settings;
 
-  /** By key and source, so that a property whose value keeps changing is named once. */
+  /**
+   * The warnings about ignored settings, by key and source, so that a property whose value keeps
+   * changing is logged once.
+   */
   private final Map<String, LogText> ignored = new LinkedHashMap<>();
 
   private final List<Statement> objections = new ArrayList<>();
   private @Nullable Statement otherEndpoint;
   private @Nullable Statement withoutUnknownServers;
 
-  /** Creates the record for the settings that it will restrict. */
   public LateSettings(Settings settings) {
     this.settings = settings;
   }
 
   /**
-   * Obeys a setting, or notes that it is ignored.
+   * Applies a late setting if it restricts the agent, or else notes that it is ignored.
    *
    * @param isOfAnotherCopy whether it comes from the arguments of another copy of the agent
    */
@@ -55,7 +58,8 @@ public final class LateSettings {
           late.exactSource(),
           BadSetting.printable(
               line, late.key(), late.origin().exact(), Key.variableOf(late.key())));
-      // Two copies may each have an endpoint of the operator's. A supplier's is only a default.
+      // Ignoring a different endpoint stops all sending, except when two copies of the agent each
+      // have an endpoint from the operator. A vendor's endpoint is only a default.
       if (late.key().equals(Key.ENDPOINT)
           && inEffect != null
           && (!isOfAnotherCopy || inEffect.authority() == Authority.VALUE_ONLY)) {
@@ -64,13 +68,17 @@ public final class LateSettings {
     }
   }
 
-  /** Applies a restriction, and returns whether the statement is one that is now in effect. */
+  /**
+   * Applies a late setting if it is a restriction, and returns whether the setting is now in
+   * effect.
+   */
   private boolean obey(Statement late) {
     if (late.key().equals(Key.UNKNOWN_SERVERS) && !Typed.saysYes(late.value())) {
       withoutUnknownServers = late;
     }
     try {
-      // Consent acts on the first three. The lines of a configuration file come here one by one.
+      // The package consent acts on the first three cases. The lines of a configuration file come
+      // here one by one.
       return late.optsOut()
           || late.declines()
           || (late.key().equals(Key.CONSENT) && Brand.requiresOptIn(late.value()))
@@ -84,10 +92,12 @@ public final class LateSettings {
   }
 
   /**
-   * Applies a statement as far as it makes messages coarser, their ids shorter or their end sooner.
+   * Applies a statement as far as it makes messages coarser, their ids shorter-lived or the end
+   * date earlier.
    *
-   * @return whether the value in effect is now the one that the statement asks for
-   * @throws BadSetting if the statement is about one of these, but its value is invalid
+   * @return whether the value in effect is now the value that the statement asks for
+   * @throws BadSetting if the statement sets the precision, the ids or the end date to an invalid
+   *     value
    */
   private boolean restrict(Statement late) throws BadSetting {
     var asked = new SettingsReader(new Statements(late.by(Authority.FULL)));
@@ -102,20 +112,26 @@ public final class LateSettings {
         || (late.key().equals(Key.UNTIL) && until.equals(asked.until()));
   }
 
-  /** A line for each setting that has no effect, in the order in which they were found. */
+  /**
+   * Returns a log line for each late setting that has no effect, in the order in which they were
+   * found.
+   */
   public List<LogText> ignored() {
     return List.copyOf(ignored.values());
   }
 
   /**
-   * The opt-outs that these settings amount to. Not to be asked before a server has started.
+   * Returns an opt-out for each late setting that could not be obeyed and must not be ignored. Must
+   * not be called before a server has started.
    *
-   * @param needsUnknownServers whether this process reports only because of that setting
+   * @param needsUnknownServers whether this process reports only because of the setting {@code
+   *     unknown-servers}
    */
   public List<Statement> objections(boolean needsUnknownServers) {
     var all = new ArrayList<>(objections);
     var policy = settings.policy();
-    // A policy that redirects would have overridden the other endpoint too.
+    // If a policy redirects the messages, the ignored endpoint does not matter: the policy would
+    // have overridden it too.
     if (otherEndpoint != null && (policy.isEmpty() || policy.get().endpoint().isEmpty())) {
       all.add(objection(otherEndpoint, "could not replace the endpoint"));
     }

@@ -6,19 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the sources that set no value, but can still say no: replaced options of the JVM, other
- * copies of the agent, and a file that is named after premain. One that cannot be read has said no.
- * Most starts have none of them, and do not load this class.
+ * Reads the sources that set no value but can still opt out: JVM options that a later option has
+ * replaced, other copies of the agent, and a configuration file that is named after premain. A
+ * source that cannot be read counts as an opt-out. Most server starts have none of them, and do not
+ * load this class.
  */
 public final class LateStatements {
 
-  /** The settings that can say no. */
+  /** The settings that can opt out or require an opt-in, directly or through a file. */
   private static final List<String> OF_CONSENT =
       List.of(Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG);
 
   private LateStatements() {}
 
-  /** If an option is given twice, as by an image and a start script, the JVM shows the last one. */
+  /**
+   * Returns the consent settings in {@code -D} options that a later option has replaced. If an
+   * option is given twice, as by an image and a start script, the system property shows only the
+   * last value.
+   */
   public static List<Statement> inReplacedOptions(ProcessValues process) {
     var statements = new ArrayList<Statement>();
     try {
@@ -35,7 +40,10 @@ public final class LateStatements {
     return statements;
   }
 
-  /** Usually none is set, and then a start loads none of the JDK's classes for the options. */
+  /**
+   * Returns whether any system property about consent is set. Usually none is, and the JDK's
+   * classes for reading the JVM's options are then not loaded.
+   */
   private static boolean isAnySet(ProcessValues process) {
     for (var key : OF_CONSENT) {
       if (process.property(Key.propertyOf(key)) != null) {
@@ -45,7 +53,10 @@ public final class LateStatements {
     return false;
   }
 
-  /** The same for a property that is no setting; none if this runtime cannot show its options. */
+  /**
+   * Returns the values of a system property in {@code -D} options that a later option has replaced;
+   * none if this runtime cannot list its options.
+   */
   public static List<String> replacedValuesOf(String property, ProcessValues process) {
     try {
       return replaced(property, process);
@@ -66,7 +77,11 @@ public final class LateStatements {
     return values;
   }
 
-  /** An operator who adds {@code optout=true} may not know of another copy in the image. */
+  /**
+   * Returns the settings in the arguments of another copy of the agent, which can only opt out or
+   * restrict. An operator who adds {@code optout=true} to one copy may not know that the image has
+   * another.
+   */
   public static List<Statement> inArgumentsOfCopy(String arguments) {
     try {
       return ListedSettings.inArguments(
@@ -76,14 +91,19 @@ public final class LateStatements {
     }
   }
 
-  /** The jar of any copy can require an opt-in. */
+  /**
+   * Returns a statement that requires an opt-in if the jar of any copy of the agent was branded to
+   * require it.
+   */
   public static List<Statement> inJarsOfCopies() {
     return anyJarRequiresOptIn()
         ? List.of(statement(Key.CONSENT, "opt-in", Origin.Kind.JAR_OF_A_COPY))
         : List.of();
   }
 
-  /** What the file says that {@code config} names. */
+  /**
+   * Reads the file that the setting {@code config} names. An unreadable file counts as an opt-out.
+   */
   public static List<Statement> inFile(Statement config) {
     try {
       return ListedSettings.inFile(config);
@@ -97,8 +117,8 @@ public final class LateStatements {
   }
 
   /**
-   * Whether the jar of any copy of the agent requires an opt-in. All copies share the classes of
-   * the first jar, but the JVM puts each jar on the system class path.
+   * Returns whether the jar of any copy of the agent requires an opt-in. All copies share the
+   * classes of the first jar, but the JVM puts each jar on the system class path.
    */
   private static boolean anyJarRequiresOptIn() {
     try {

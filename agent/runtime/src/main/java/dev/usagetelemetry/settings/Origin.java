@@ -1,16 +1,17 @@
 package dev.usagetelemetry.settings;
 
 /**
- * Where something was said about a setting. Code decides by the {@link Kind}; the words are only
- * for people.
+ * The source of a setting's value. Code decides by the {@link Kind}; the descriptions are only for
+ * people.
  *
- * @param name of the variable, the property or the file; empty if the kind says all
- * @param line in the file, from 1; 0 for anything else
- * @param isUnreadable whether the statement stands for a file that is named here and cannot be read
+ * @param name the name of the variable, the property or the file; empty if the kind needs none
+ * @param line the line in the file, from 1; 0 for any other source
+ * @param isUnreadable whether the statement replaces a file that this source names and that cannot
+ *     be read
  */
 public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
 
-  /** The sources of settings and of answers about consent. */
+  /** The sources of settings, opt-outs and opt-ins. */
   public enum Kind {
     ARGUMENTS("the agent's arguments"),
     PROPERTIES("the system properties"),
@@ -25,19 +26,34 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     ARGUMENTS_OF_A_COPY("the arguments of another copy"),
     UNREADABLE_ARGUMENTS_OF_A_COPY("arguments of a second copy that cannot be understood"),
     JAR_OF_A_COPY("the jar of another copy"),
-    /** One that opts out or in. An operator who has set it needs no full disclosure. */
+    /**
+     * An environment variable that opts out or in. An operator who has set it needs no full
+     * disclosure.
+     */
     VARIABLE("the environment variable"),
-    /** One that is spelled like a variable that opts out or in. */
+    /** A system property that is spelled like an environment variable that opts out or in. */
     PROPERTY("the system property"),
-    /** See {@link TrialMark}. */
+    /**
+     * The mark that opts out a process which the command {@code preview} or {@code verify} has
+     * started; see {@link TrialMark}.
+     */
     TRIAL_MARK("the mark of preview or verify in coredump_filter"),
-    /** The product's own switch, or a name in the configuration of an application. */
+    /** The product's own telemetry switch, or a property in the configuration of an application. */
     PRODUCT_SETTING(""),
-    /** One of those that gave no answer this time. */
+    /**
+     * A product's telemetry switch or an application's configuration that could not be read this
+     * time.
+     */
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
-    /** The same, of a product that has not started, so that nothing is amiss yet. */
+    /**
+     * An unreadable switch or configuration of a product that has not started, so that nothing is
+     * wrong yet.
+     */
     UNREADY_PRODUCT_SETTING("the agent cannot read"),
-    /** A setting that came too late and must not just be ignored. The name says which, and why. */
+    /**
+     * A setting that came too late to be obeyed and must not just be ignored. The origin's name
+     * says which setting, and why.
+     */
     LATE_SETTING(""),
     UNREADABLE_ENVIRONMENT("the environment of this process cannot be read");
 
@@ -48,12 +64,11 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     }
   }
 
-  /** A source that needs no name. */
   public static Origin of(Kind kind) {
     return named(kind, "");
   }
 
-  /** One variable or property. */
+  /** Returns the origin for one named variable or property. */
   public static Origin named(Kind kind, String name) {
     return new Origin(kind, name, 0, false);
   }
@@ -62,7 +77,10 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     return new Origin(kind, name, line, true);
   }
 
-  /** Whether it already says what was set, so that no key has to stand before it. */
+  /**
+   * Returns whether this origin's description already names the setting, so that no key has to
+   * precede it.
+   */
   boolean namesTheSetting() {
     return kind == Kind.VARIABLE
         || kind == Kind.PROPERTY
@@ -74,7 +92,10 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
         || kind == Kind.UNREADY_PRODUCT_SETTING;
   }
 
-  /** Like {@code equals}, whose first call on a record loads dozens of classes. */
+  /**
+   * Compares like {@code equals}, but avoids that method, whose first call on a record loads dozens
+   * of classes.
+   */
   boolean isSameAs(Origin other) {
     return kind == other.kind
         && name.equals(other.name)
@@ -82,12 +103,15 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
         && isUnreadable == other.isUnreadable;
   }
 
-  /** In words, without a file's name and line. */
+  /** Describes the source in words, without a file's name and line number. */
   String brief() {
     return line > 0 ? kind.words : exact();
   }
 
-  /** In words, for somebody who has to correct it. */
+  /**
+   * Describes the source in words, with a file's name and line number, for somebody who has to
+   * correct the setting.
+   */
   String exact() {
     var detail = line > 0 ? " (" + name + ", line " + line + ")" : name.isEmpty() ? "" : " " + name;
     return (kind.words + detail).stripLeading()

@@ -28,7 +28,7 @@ final class PolicyFile {
   /**
    * Reads the policy in effect, if there is one.
    *
-   * @param notes receives what can match nothing
+   * @param notes receives a log line for each list item that can never match
    * @param sources receives each file that was read
    */
   static Optional<Policy> read(ProcessValues process, List<LogText> notes, List<File> sources)
@@ -39,7 +39,8 @@ final class PolicyFile {
           Origin.of(Origin.Kind.PROPERTIES),
           "works only as the variable ".concat(VARIABLE));
     }
-    // Not by os.name: the host can change a property before the agent reads the policy.
+    // Do not detect macOS by os.name: the host application can change that property before the
+    // agent reads the policy.
     var isMac = new File("/System/Library/CoreServices").isDirectory();
     return read(
         standardPlaces(File.separatorChar, isMac, process),
@@ -49,9 +50,9 @@ final class PolicyFile {
   }
 
   /**
-   * The standard places of the policy, which depend on the operating system. On Windows, a variable
-   * says where the folder is, so the usual folder counts as well: whoever starts a server could
-   * change the variable.
+   * Returns the standard places of the policy, which depend on the operating system. On Windows, a
+   * variable says where the folder is, so the usual folder counts as well: whoever starts a server
+   * could change the variable.
    */
   static File[] standardPlaces(char separator, boolean isMac, ProcessValues process) {
     if (separator == '\\') {
@@ -84,7 +85,8 @@ final class PolicyFile {
             "policy", Origin.of(Origin.Kind.POLICY_LOCATION), presence.description());
       }
     }
-    // On Windows, any user can create the standard file, which must not lift another policy.
+    // The standard file wins over the variable, except on Windows: any user can create the standard
+    // file there, so both policies apply.
     if (named == null || named.isBlank() || (policy.isPresent() && File.separatorChar != '\\')) {
       return policy;
     }

@@ -54,8 +54,8 @@ final class PolicyReader {
   /**
    * Reads a policy file.
    *
-   * @param origin where the file's name comes from, for the operator
-   * @param notes receives what can match nothing
+   * @param origin where the file's name comes from, for error messages
+   * @param notes receives a log line for each list item that can never match
    */
   static Policy read(File file, Origin origin, List<LogText> notes) throws BadSetting {
     var reader = new PolicyReader(new LinkedHashMap<>(), notes);
@@ -121,14 +121,18 @@ final class PolicyReader {
     }
     var optIn = statements.get(Key.OPTIN);
     if (optIn != null && !Typed.saysYes(optIn.value())) {
-      // A no could mean that nobody may send, or that everybody decides for themselves.
+      // optin=false is ambiguous: it could mean that nobody may send, or that each operator
+      // decides.
       throw optIn.bad("can only be true; to send nothing, set mode=log-only");
     }
     return new Policy(
         Mode.ALLOW, null, Format.JSON, products, endpoints, sections, optIn != null, List.of(), "");
   }
 
-  /** The items of a list. Notes each that cannot match anything. */
+  /**
+   * Splits a comma-separated list. Adds a note for each item that lacks the expected shape and so
+   * can never match.
+   */
   private Set<String> items(@Nullable Statement given, String shape, String what)
       throws BadSetting {
     Set<String> items = new LinkedHashSet<>();

@@ -9,50 +9,46 @@ import org.jspecify.annotations.Nullable;
 /** The system properties and environment variables of a process; by default none is set. */
 public interface ProcessValues {
 
-  /** A system property, null when it is not set. */
   default @Nullable String property(String name) {
     return null;
   }
 
-  /** An environment variable, null when it is not set. */
   default @Nullable String variable(String name) {
     return null;
   }
 
   /**
-   * The options that the JVM was started with, from the command line and from variables such as
-   * {@code JAVA_TOOL_OPTIONS}. If a property is set twice, {@link #property} has only the last
-   * value.
+   * Returns the options that the JVM was started with, from the command line and from variables
+   * such as {@code JAVA_TOOL_OPTIONS}. If a property is set twice, {@link #property} has only the
+   * last value.
    */
   default List<String> options() {
     return List.of();
   }
 
-  /** The names of all environment variables, to find misspelled ones. */
+  /** Returns the names of all environment variables, to find misspelled ones. */
   default Set<String> variables() {
     return Set.of();
   }
 
-  /** The names of all system properties whose values are texts. */
+  /** Returns the names of all system properties whose values are texts. */
   default Set<String> properties() {
     return Set.of();
   }
 
-  /** The current values of this process. */
   static ProcessValues ofThisProcess() {
     return new OfThisProcess(null);
   }
 
-  /** The values of this process. */
   final class OfThisProcess implements ProcessValues {
 
     private final @Nullable Map<String, String> inPremain;
 
     /**
-     * Reads them when asked.
+     * Creates a live view of this process's properties and variables.
      *
      * @param inPremain the agent's system properties as they were in premain, since a server may
-     *     have set others; null for the current ones
+     *     have set others; null for the current properties
      */
     public OfThisProcess(@Nullable Map<String, String> inPremain) {
       this.inPremain = inPremain;
@@ -64,7 +60,8 @@ public interface ProcessValues {
         return inPremain.get(name);
       }
       var text = System.getProperty(name);
-      // getProperty ignores other types, and a host may have put a Boolean there.
+      // getProperty() ignores values that are not strings, and the host application may have put a
+      // Boolean there.
       return text == null && System.getProperties().get(name) instanceof Boolean flag
           ? flag.toString()
           : text;

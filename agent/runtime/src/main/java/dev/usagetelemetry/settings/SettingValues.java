@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Parses the value of a setting. A start in which none of these is set does not load this class.
+ * Parses the values of settings such as durations, dates and files. A server start without such
+ * settings does not load this class.
  */
 public final class SettingValues {
 
-  /** The names that every shell can set. */
+  /** The pattern of the environment variable names that every shell can set. */
   static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
 
   private SettingValues() {}
 
-  /** One line of text, since it is shown to the operator. */
+  /**
+   * Returns the value, which must be one line of printable text since it is shown to the operator.
+   */
   static String text(Statement statement) throws BadSetting {
     String text = statement.value();
     if (text.indexOf(AsciiLocale.UNDECODED) >= 0) {
@@ -43,7 +46,10 @@ public final class SettingValues {
     return text(statement);
   }
 
-  /** Accepts names that every shell can set, but no opt-in variable. */
+  /**
+   * Parses the name of an opt-out variable. Accepts names that every shell can set, but no opt-in
+   * variable.
+   */
   static String variable(Statement statement) throws BadSetting {
     if (!statement.value().matches(VARIABLE)) {
       throw statement.bad("is not the name of an environment variable");
@@ -55,7 +61,7 @@ public final class SettingValues {
 
   static Duration duration(Statement statement) throws BadSetting {
     if (statement.key().equals(Key.SPREAD) && statement.value().matches("0|(?i:P0D|PT0[SMH])")) {
-      // Overrides a vendor's spread.
+      // Zero is allowed for the spread, so that an operator can turn a vendor's spread off.
       return Duration.ZERO;
     }
     try {
@@ -65,7 +71,7 @@ public final class SettingValues {
         return duration;
       }
     } catch (RuntimeException notADuration) {
-      // Reported below, with what is allowed.
+      // The exception below names the allowed values.
     }
     throw statement.isNot("an ISO-8601 duration from PT0.1S to P3650D, such as PT24H");
   }
@@ -86,7 +92,10 @@ public final class SettingValues {
     return version.get();
   }
 
-  /** Header fields hold secret keys, and every user of a machine can read a command line. */
+  /**
+   * Parses HTTP header fields. They are refused in agent arguments and system properties, since
+   * they hold secret keys and every user of a machine can read a command line.
+   */
   static List<HeaderField> headers(Statement statement) throws BadSetting {
     Origin.Kind kind = statement.origin().kind();
     if (kind == Origin.Kind.ARGUMENTS || kind == Origin.Kind.PROPERTIES) {
@@ -100,8 +109,8 @@ public final class SettingValues {
   }
 
   /**
-   * The files that a setting lists. They are separated as in a class path, since paths may contain
-   * blanks. A comma or semicolon separates too if there is no file with this name.
+   * Returns the files that a setting lists. They are separated as in a class path, since paths may
+   * contain blanks. A comma or semicolon separates too if there is no file with this name.
    */
   public static List<File> files(Statement statement) throws BadSetting {
     List<File> files = new ArrayList<>(0);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of vendor and operator. If a value is empty, the profile or a default applies.
  *
- * <p>A few values can become stricter while the server runs ({@link LateSettings}), so do not keep
+ * <p>A few values can become stricter while the server runs ({@link LateSettings}), so do not cache
  * them from one message to the next. No value ever becomes less strict.
  */
 public final class Settings {
@@ -126,7 +126,10 @@ public final class Settings {
     until = earlier;
   }
 
-  /** Turns a switch off, and returns whether the key names one that restricts when it is off. */
+  /**
+   * Turns a boolean setting off if that restricts the agent, and returns whether the key is such a
+   * setting.
+   */
   boolean turnOff(String key) {
     if (key.equals(Key.RECEIPT)) {
       hasReceipt = false;
@@ -141,27 +144,27 @@ public final class Settings {
     return true;
   }
 
-  /** Where messages are posted; empty: nothing is sent. */
+  /** Returns where messages are posted. If it is empty, nothing is sent. */
   public Optional<Endpoint> endpoint() {
     return Optional.ofNullable(endpoint);
   }
 
-  /** The product, as the disclosure names it. */
+  /** Returns the product, as the disclosure names it. */
   public Optional<String> product() {
     return Optional.ofNullable(product);
   }
 
-  /** Who collects the data, as the disclosure names it. */
+  /** Returns who collects the data, as the disclosure names them. */
   public Optional<String> company() {
     return Optional.ofNullable(company);
   }
 
-  /** An {@code http} or {@code https} URL with more information. */
+  /** Returns an {@code http} or {@code https} URL with more information. */
   public Optional<String> moreInformation() {
     return Optional.ofNullable(moreInformation);
   }
 
-  /** The environment variable with which the operator opts out. */
+  /** Returns the environment variable with which the operator opts out. */
   public Optional<String> optOutVariable() {
     return Optional.ofNullable(optOutVariable);
   }
@@ -171,44 +174,44 @@ public final class Settings {
     return profiles;
   }
 
-  /** From the server's start to the first message; empty: one hour. */
+  /** Returns the time from the server's start to the first message; empty means one hour. */
   public Optional<Duration> firstReport() {
     return Optional.ofNullable(firstReport);
   }
 
-  /** From one message to the next; empty: 24 hours. */
+  /** Returns the time from one message to the next; empty means 24 hours. */
   public Optional<Duration> interval() {
     return Optional.ofNullable(interval);
   }
 
-  /** The version of a product that does not state its own. */
+  /** Returns the version to report for a product whose profile reads no version. */
   public Optional<String> version() {
     return Optional.ofNullable(version);
   }
 
-  /** How exact the values in a message are. */
   public Precision precision() {
     return precision;
   }
 
-  /** Any text; changing it changes all pseudonyms at once. */
+  /**
+   * Returns a text that is mixed into all pseudonyms, so that changing it changes them all at once.
+   */
   public Optional<String> rotation() {
     return Optional.ofNullable(rotation);
   }
 
-  /** The file that keeps every message. */
+  /** Returns the ledger file, in which the agent records every message. */
   public Optional<File> ledger() {
     return Optional.ofNullable(ledger);
   }
 
-  /** Whether the organization's policy switches the agent off. */
   public boolean isOffByPolicy() {
     return policy != null && policy.isOff();
   }
 
   /**
-   * The organization's policy. If any local user could have written it, only what it forbids. Not
-   * to be asked before a server has started.
+   * Returns the organization's policy, or only its restrictions if any local user could have
+   * written its file. Must not be called before a server has started.
    */
   public Optional<Policy> policy() {
     return policy != null && hasUntrustedPolicy()
@@ -216,7 +219,10 @@ public final class Settings {
         : Optional.ofNullable(policy);
   }
 
-  /** Whether the policy would redirect or say yes, but any local user could have written it. */
+  /**
+   * Returns whether the policy would redirect messages or opt in, but any local user could have
+   * written its file.
+   */
   public synchronized boolean hasUntrustedPolicy() {
     if (policy == null || !policy.grants()) {
       return false;
@@ -229,90 +235,106 @@ public final class Settings {
     return isPolicyUntrusted;
   }
 
-  /** The label that a trusted policy asks for. Not to be asked before a server has started. */
+  /**
+   * Returns the service label, from the environment variable that a trusted policy names. Must not
+   * be called before a server has started.
+   */
   public Optional<ServiceLabel> service() {
     return service == null || hasUntrustedPolicy() ? Optional.empty() : ServiceLabel.in(service);
   }
 
-  /** Whether lines go to the console as well. */
+  /** Returns when the agent's log lines also go to the console. */
   public ConsoleMode console() {
     return console;
   }
 
-  /** The file for the errors that the agent hides. */
+  /** Returns the debug file, for the errors that the agent hides from the host application. */
   public Optional<File> debug() {
     return Optional.ofNullable(debug);
   }
 
-  /** How long the ids in messages last. */
   public Ids ids() {
     return ids;
   }
 
-  /** The first day, in UTC, on which nothing is sent. */
+  /** Returns the first day, in UTC, on which nothing is sent. */
   public Optional<LocalDate> until() {
     return Optional.ofNullable(until);
   }
 
-  /** Whether each message has its own random id. */
+  /** Returns whether each message has its own random id. */
   public boolean hasReceipt() {
     return hasReceipt;
   }
 
-  /** Whether somebody other than the maker of the product collects the data. */
+  /** Returns whether somebody other than the maker of the product collects the data. */
   public boolean isThirdParty() {
     return isThirdParty;
   }
 
-  /** Whether a JVM that serves reports even if no profile knows it. */
+  /** Returns whether a JVM that listens on a port reports even if no profile recognizes it. */
   public boolean countsUnknownServers() {
     return countsUnknownServers;
   }
 
-  /** Whether a process without a port may count. A vendor's jar is for its own products. */
+  /**
+   * Returns whether a process without a port may report. A jar that is branded for specific
+   * products never reports such a process.
+   */
   public boolean countsWorkers() {
     return countsUnknownServers && brandedFor.isEmpty();
   }
 
-  /** Whether a message asks for notices in return. */
+  /**
+   * Returns whether a message asks the endpoint for notices: advisories, newer releases and the end
+   * of support.
+   */
   public boolean asksForNotices() {
     return asksForNotices;
   }
 
   /**
-   * The first day without support, as the vendor's jar writes it; empty if an operator has turned
-   * notices off.
+   * Returns the product's first day without support, as the vendor has written it into the jar;
+   * empty if an operator has turned notices off.
    */
   public Optional<String> supportEnds() {
     return Optional.ofNullable(supportEnds);
   }
 
-  /** Whether the agent runs from a vendor's jar. */
+  /** Returns whether the agent runs from a jar into which a vendor has built its own settings. */
   public boolean isBranded() {
     return isBranded;
   }
 
-  /** The ids of the profiles that a vendor's jar is for; empty: for all. */
+  /**
+   * Returns the ids of the profiles that a vendor's jar is branded for; empty if it is for all
+   * profiles.
+   */
   public List<String> brandedFor() {
     return brandedFor;
   }
 
-  /** The format in which messages are posted. */
   public Format format() {
     return format == null ? Format.JSON : format;
   }
 
-  /** The header fields that the endpoint asks for. */
+  /** Returns the HTTP header fields to send to the endpoint, such as an API key. */
   public List<HeaderField> headers() {
     return headers;
   }
 
-  /** A random part of it is added once, before the second message. */
+  /**
+   * Returns the longest random delay that is added once, before the second message, so that nodes
+   * do not all report together.
+   */
   public Optional<Duration> spread() {
     return Optional.ofNullable(spread);
   }
 
-  /** All that these settings come from, with what it says about consent. */
+  /**
+   * Returns the raw statements from all sources of these settings, including the opt-outs and
+   * opt-ins.
+   */
   public Statements statements() {
     return statements;
   }

@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A properties file as people type it: the format of {@link java.util.Properties}, but a Windows
- * path stays a path, only letters and digits matter in a key, and each problem has a line number.
+ * Reads a properties file as people type it: the format of {@link java.util.Properties}, but a
+ * Windows path stays a path, only letters and digits matter in a key, and each problem has a line
+ * number.
  */
 final class SettingsFile {
 
-  /** In bytes. All settings need far less, so a longer file is something else. */
+  /** All settings together need far less, so a larger file is not a settings file. */
   private static final int LONGEST = 64 * 1024;
 
   private final File file;
@@ -32,19 +33,20 @@ final class SettingsFile {
   }
 
   /**
-   * Reads what a file says, in its order.
+   * Reads the settings in a file, in their order.
    *
-   * @param named what names the file
-   * @param kind of the file
-   * @param keys that it may have
-   * @throws BadSetting if it cannot be read, and on the first line that is unclear
+   * @param named the setting that names the file
+   * @param kind the kind of file, for error messages
+   * @param keys the keys that the file may have
+   * @throws BadSetting if the file cannot be read, and on the first line that is unclear
    */
   static List<Statement> read(Statement named, Origin.Kind kind, String[] keys) throws BadSetting {
     try {
       File file = new File(named.value());
       String text = NamedFile.text(file, LONGEST);
       if (text.isBlank() && named.authority() == Authority.VALUE_ONLY) {
-        // A distribution that asks first may have lost this.
+        // Refuse an empty defaults file: it may have lost a distribution's line that requires an
+        // opt-in.
         throw new UnusableFile("is empty");
       }
       return new SettingsFile(file, kind, keys, named.authority())
@@ -54,7 +56,7 @@ final class SettingsFile {
     }
   }
 
-  /** Reads the file of a vendor's jar, by key. */
+  /** Parses the settings that a vendor has built into the jar, and returns their values by key. */
   static Map<String, String> read(byte[] brand) throws BadSetting {
     String[] lines = new String(brand, StandardCharsets.UTF_8).split("\n", -1);
     String others = " " + Brand.PROFILES_OF_THE_BRAND + " " + Brand.SUPPORT_ENDS;
@@ -102,8 +104,9 @@ final class SettingsFile {
   }
 
   /**
-   * Cuts off a "#" between blanks and what follows. Not where that would turn a doubt into a yes,
-   * or change a secret, pseudonyms or what a vendor has built in.
+   * Cuts off a trailing comment: a "#" between blanks and what follows. The comment stays where
+   * cutting could turn an unclear value into consent, or change a secret, the pseudonyms or a value
+   * that a vendor has built in.
    */
   private String withoutComment(String key, String value) {
     boolean keepsComment =
@@ -120,9 +123,10 @@ final class SettingsFile {
   }
 
   /**
-   * Refuses to join a line with the next one if that hides a setting: the backslash may belong to a
-   * folder such as {@code D:\logs\}. White space separates a key from its value too, but in a text
-   * it is only white space. A bare {@code optout} opts out.
+   * Refuses to join a line that ends with a backslash with the next line if that would hide a
+   * setting: the backslash may belong to a folder such as {@code D:\logs\}. The next line counts as
+   * a setting if a known key is followed by "=" or ":", since a key and a blank may be continued
+   * text. For consent the key alone is enough, since a bare {@code optout} opts out.
    */
   private void requireOneSetting(String line, String next, int number, int hidden)
       throws BadSetting {
@@ -132,7 +136,7 @@ final class SettingsFile {
         key != null
             && (TypedKeys.isAboutConsent(key)
                 || next.substring(end).stripLeading().matches("[=:].*"));
-    // In any other form, such as "export optout=1", a doubt counts as well.
+    // Also refuse a line that may be an opt-out in any other form, such as "export optout=1".
     boolean mayOptOut = next.replaceAll("[^A-Za-z]", "").matches("(?i).*(optout|donottrack).*");
     if (isSetting || mayOptOut || (!next.isEmpty() && isWindowsPath(valueIn(line)))) {
       throw new BadSetting(
@@ -147,7 +151,10 @@ final class SettingsFile {
     return value.matches("(?s)[=:].*") ? value.substring(1).stripLeading() : value;
   }
 
-  /** Two backslashes stand for one, and join nothing. */
+  /**
+   * Returns whether the line ends with an odd number of backslashes. Two backslashes are an escaped
+   * backslash, and do not continue the line.
+   */
   private static boolean endsWithBackslash(String line) {
     int from = line.length();
     while (from > 0 && line.charAt(from - 1) == '\\') {
@@ -164,7 +171,10 @@ final class SettingsFile {
     return Math.min(end, line.length());
   }
 
-  /** Whether it is a path with single backslashes, as Windows shows it. */
+  /**
+   * Returns whether a value is a Windows path with single backslashes, which must not be read as
+   * escapes.
+   */
   private static boolean isWindowsPath(String value) {
     return value.matches("(?s)\\W?([A-Za-z]:\\\\|\\\\\\\\[^\\\\]+\\\\)([^\\\\].*)?");
   }
@@ -190,7 +200,8 @@ final class SettingsFile {
           plain.append((char) Integer.parseInt(text.substring(i + 1, i + 5), 16));
           i += 4;
         }
-        // A letter that needs no escape follows a backslash that is meant.
+        // Before a letter or digit that is no escape sequence, the backslash is meant literally and
+        // stays.
         default -> plain.append(Character.isLetterOrDigit(escaped) ? "\\" : "").append(escaped);
       }
     }

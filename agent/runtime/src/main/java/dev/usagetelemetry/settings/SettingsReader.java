@@ -15,10 +15,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what everybody has said ({@link Statements}), and turns it into typed values, while the
- * server waits. So this package uses no lambda, stream or regular expression unless something is
- * set. Until the server has started, it uses nothing that the server may want to configure first
- * ({@code java.nio.file}, logging, JMX).
+ * Validates the raw settings from all sources ({@link Statements}) and turns them into typed
+ * values. The starting server waits for this, so this package uses no lambda, stream or regular
+ * expression unless something is set. Until the server has started, it uses nothing that the server
+ * may want to configure first ({@code java.nio.file}, logging, JMX).
  */
 public final class SettingsReader {
 
@@ -47,7 +47,10 @@ public final class SettingsReader {
         : Statements.oneOf(all.inEffect(Key.IDS), List.of(Ids.PERIOD, Ids.PROCESS, Ids.NONE));
   }
 
-  /** Empty unless it is set: a start does not need the formats. */
+  /**
+   * Parses the message format. Returns empty and not the default if none is set, so that a server's
+   * start does not load {@link Format}.
+   */
   static Optional<Format> format(@Nullable Statement statement) throws BadSetting {
     return statement == null
         ? Optional.empty()
@@ -105,7 +108,10 @@ public final class SettingsReader {
     return statement == null ? Optional.empty() : Optional.of(SettingValues.version(statement));
   }
 
-  /** If {@code privacy} is set, it can only be strict, and no other setting weakens it. */
+  /**
+   * Returns whether {@code privacy} is set. Its only valid value is strict, and no other setting
+   * weakens it.
+   */
   private boolean isStrict() throws BadSetting {
     Statement statement = all.inEffect(Key.PRIVACY);
     if (statement != null && !TypedKeys.isLike(statement.value(), "strict")) {
@@ -129,7 +135,10 @@ public final class SettingsReader {
     throw statement.isNot("true or false");
   }
 
-  /** Whether any source of an operator says no: a vendor's start script may use a higher one. */
+  /**
+   * Returns whether any source of the operator turns a setting off, even an overruled source: a
+   * vendor's start script may use a source with higher precedence.
+   */
   boolean isOffByAnOperator(String key) {
     for (Statement each : all.all(key)) {
       boolean isOfAnOperator =
@@ -142,7 +151,7 @@ public final class SettingsReader {
     return false;
   }
 
-  /** Only an operator may choose to see less, not a vendor. */
+  /** Parses the setting {@code console}. Only an operator may set it to never, and not a vendor. */
   ConsoleMode console() throws BadSetting {
     Statement statement = all.inEffect(Key.CONSOLE);
     ConsoleMode mode =

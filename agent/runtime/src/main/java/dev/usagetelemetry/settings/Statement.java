@@ -6,77 +6,97 @@ import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 
 /**
- * What somebody has said about a setting.
+ * One value that one source gives for a setting.
  *
  * @param key one of {@link Key}
- * @param value without the blanks and quotes that people and platforms put around it
+ * @param value the value, without the blanks and quotes that people and platforms put around it
  */
 public record Statement(String key, String value, Origin origin, Authority authority) {
 
-  /** What a statement can do. With any of them it can opt out. */
+  /** What a statement's source is allowed to do. Every source may opt out. */
   public enum Authority {
-    /** Sets a value, and may opt in: an operator. */
+    /** May set a value and may opt in. An operator's sources have this authority. */
     FULL,
-    /** May opt in, but sets no value: an operator's file that another one replaces. */
+    /**
+     * May opt in, but sets no value. An operator's configuration file that another file overrules
+     * has this authority.
+     */
     CONSENT_ONLY,
-    /** Sets a value, but cannot opt in: a vendor or a distribution. */
+    /** May set a value, but cannot opt in. A vendor and a distribution have this authority. */
     VALUE_ONLY,
-    /** Can only say no or restrict: a server that is starting, or another copy of the agent. */
+    /**
+     * May only opt out or restrict. A starting server and another copy of the agent have this
+     * authority.
+     */
     OPT_OUT_ONLY
   }
 
-  /** Cleans the value. */
   public Statement {
     value = Typed.text(value);
   }
 
-  /** The "no" that it may have said, if it names something that cannot be read. */
+  /**
+   * Returns the opt-out that is assumed if this statement names a file that cannot be read, since
+   * the file may have opted out.
+   */
   public Statement unreadable() {
     return new Statement(Key.OPTOUT, "true", origin.unreadable(), authority);
   }
 
-  /** Whether it counts as a value. */
+  /** Returns whether this statement can set the value of its setting. */
   boolean hasEffect() {
     return !value.isEmpty() && (authority == Authority.FULL || authority == Authority.VALUE_ONLY);
   }
 
-  /** What was set, in words that can end "... by setting"; ledgers and {@code status} have them. */
+  /**
+   * Describes what was set and where, in words that can follow "... by setting". Ledger files and
+   * the command {@code status} show this.
+   */
   public String source() {
     return origin.namesTheSetting() ? origin.brief() : key + " in " + origin.brief();
   }
 
-  /** The same for somebody who has to correct it, with the file's name and the line's number. */
+  /**
+   * Describes what was set and where, with the file's name and line number, for somebody who has to
+   * correct it.
+   */
   public String exactSource() {
     return origin.namesTheSetting() ? origin.exact() : key + " in " + origin.exact();
   }
 
-  /** Whether it opts out. A value that is unclear does. */
+  /** Returns whether this statement opts out. An unclear value of {@code optout} does. */
   public boolean optsOut() {
     return key.equals(Key.OPTOUT) && !Typed.saysNo(value);
   }
 
-  /** Whether it holds until the restart, and not only until somebody asks again. */
+  /**
+   * Returns whether this statement holds until the restart. An opt-out that is assumed for an
+   * unreadable product switch holds only until the switch is read again.
+   */
   public boolean isLasting() {
     return origin.kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING
         && origin.kind() != Origin.Kind.UNREADY_PRODUCT_SETTING;
   }
 
-  /** Whether it is a "no" to an opt-in. */
+  /** Returns whether this statement refuses the opt-in, as {@code optin=false} does. */
   public boolean declines() {
     return key.equals(Key.OPTIN) && Typed.saysNo(value);
   }
 
-  /** Whether an environment variable that opts out or in has said it. */
+  /** Returns whether this statement comes from an environment variable that opts out or in. */
   public boolean isByVariable() {
     return origin.kind() == Origin.Kind.VARIABLE;
   }
 
-  /** Whether it is the other one, heard once more. */
+  /** Returns whether the other statement has the same key, value and source. */
   public boolean repeats(Statement other) {
     return key.equals(other.key) && value.equals(other.value) && origin.isSameAs(other.origin);
   }
 
-  /** Whether both say the same, however it is typed. */
+  /**
+   * Returns whether both values mean the same, ignoring case and the different spellings of true
+   * and false.
+   */
   boolean agreesWith(Statement other) {
     return value.equalsIgnoreCase(other.value)
         || (Typed.saysYes(value) && Typed.saysYes(other.value))
@@ -91,13 +111,13 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return new BadSetting(key, origin, problem.concat(commentHint()));
   }
 
-  /** The note that it replaces an earlier value. */
+  /** Returns the warning that this statement replaces an earlier value of its key. */
   LogText repeated() {
     return BadSetting.printable(LogLine.SETTING_REPEATED, key, origin.exact())
         .followedBy(commentHint());
   }
 
-  /** The note that an item of its list can match nothing. */
+  /** Returns the warning that an item in this statement's list can never match. */
   LogText uselessItem(String item, String expected) {
     return BadSetting.printable(LogLine.USELESS_POLICY_ITEM, key, origin.exact(), item, expected)
         .followedBy(commentHint());
@@ -109,7 +129,7 @@ public record Statement(String key, String value, Origin origin, Authority autho
         : "";
   }
 
-  /** The endpoint that this value or a part of it names. */
+  /** Parses an endpoint URL that is this statement's value or a part of it. */
   Endpoint endpoint(String url) throws BadSetting {
     try {
       return Endpoint.of(url);
@@ -118,7 +138,10 @@ public record Statement(String key, String value, Origin origin, Authority autho
     }
   }
 
-  /** For a setting that takes one of a few words, which cannot be a secret. */
+  /**
+   * Returns the error for a value that is not allowed. It quotes a short value, so use it only for
+   * settings that cannot hold a secret.
+   */
   BadSetting isNot(String allowed) {
     return bad(
         "is not "

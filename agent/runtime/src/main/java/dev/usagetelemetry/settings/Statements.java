@@ -11,13 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What anybody had said about the settings of this JVM when the agent woke up. Each place is read
- * once, in the order of precedence: the agent's arguments {@code key=value,key=value}, system
- * properties {@code usage.telemetry.KEY}, environment {@code USAGE_TELEMETRY_KEY}, the file named
- * by {@code config}, a distribution's defaults, a vendor's jar.
+ * The raw settings of this JVM from all sources, as they were when the agent woke up. Each source
+ * is read once, in the order of precedence: the agent's arguments {@code key=value,key=value},
+ * system properties {@code usage.telemetry.KEY}, environment {@code USAGE_TELEMETRY_KEY}, the file
+ * named by {@code config}, a distribution's defaults, a vendor's jar.
  *
- * <p>Precedence is for values only. What an overruled file says is here too, since it may say no.
- * For what is said later, see {@link LateStatements} and {@link LateSettings}.
+ * <p>Precedence is for values only. The content of an overruled file is here too, since it may opt
+ * out. For settings that come later, see {@link LateStatements} and {@link LateSettings}.
  *
  * <p>In properties and environment, the agent looks up only known keys, since others may use the
  * prefix, as Kubernetes does for a service named {@code usage-telemetry}.
@@ -32,10 +32,10 @@ public final class Statements {
   private final String arguments;
 
   /**
-   * Reads every place.
+   * Reads every source of settings.
    *
    * @param defaults the file with a distribution's defaults, which need not exist
-   * @throws BadSetting if one of them cannot be read or understood: it may have said no
+   * @throws BadSetting if a source cannot be read or understood, since it may have opted out
    */
   Statements(
       @Nullable String arguments, ProcessValues process, Map<String, String> brand, File defaults)
@@ -49,7 +49,8 @@ public final class Statements {
       if (property != null) {
         add(key, property, Origin.Kind.PROPERTIES, Authority.FULL);
       }
-      // Consent looks up the variables that opt out or in, under each name that they can have.
+      // Skip the variables that opt out or in. The package consent looks them up, under each name
+      // that they can have.
       boolean isAnswer = key.equals(Key.OPTOUT) || key.equals(Key.OPTIN);
       String variable = isAnswer ? null : process.variable(Key.variableOf(key));
       if (variable != null) {
@@ -78,7 +79,10 @@ public final class Statements {
     all.add(only);
   }
 
-  /** The value that counts; null if there is none. An empty value counts as not set. */
+  /**
+   * Returns the statement that sets a key's value, or null if there is none. An empty value counts
+   * as not set.
+   */
   @Nullable Statement inEffect(String key) {
     for (Statement each : all) {
       if (each.key().equals(key) && each.hasEffect()) {
@@ -89,8 +93,8 @@ public final class Statements {
   }
 
   /**
-   * The same for a setting that belongs to the endpoint. A vendor's value, such as a secret key,
-   * counts only for the vendor's own endpoint.
+   * Returns the statement in effect for a setting that belongs to the endpoint, or null. A vendor's
+   * value, such as a secret key, counts only for the vendor's own endpoint.
    */
   @Nullable Statement inEffectForEndpoint(String key, Map<String, String> brand) {
     Statement statement = inEffect(key);
@@ -103,9 +107,11 @@ public final class Statements {
   }
 
   /**
-   * The word of a setting that takes one of a few. The first one applies if it is not set.
+   * Parses a setting whose value is one of a few enum constants. The first constant applies if it
+   * is not set.
    *
-   * @param allowed no array, whose enum the verifier would load even if the call is never made
+   * @param allowed a list, since for an array the verifier would load the enum even if the call is
+   *     never made
    */
   static <E extends Enum<E>> E oneOf(@Nullable Statement statement, List<E> allowed)
       throws BadSetting {
@@ -123,7 +129,7 @@ public final class Statements {
     throw statement.isNot(words.toString());
   }
 
-  /** What all places say about a key. */
+  /** Returns the statements about a key from all sources. */
   public List<Statement> all(String key) {
     List<Statement> about = new ArrayList<>(0);
     for (Statement each : all) {
@@ -134,22 +140,27 @@ public final class Statements {
     return about;
   }
 
-  /** What an operator should correct, although the agent runs. */
+  /**
+   * Returns log lines about problems in the settings that the operator should correct, although the
+   * agent runs.
+   */
   public List<LogText> notes() {
     return notes;
   }
 
-  /** Everything, in the order of precedence. */
+  /** Returns all statements, in the order of precedence. */
   public List<Statement> all() {
     return new ArrayList<>(all);
   }
 
-  /** The arguments of this copy of the agent. */
   public String arguments() {
     return arguments;
   }
 
-  /** What the system properties say now: a server may set them at any time. */
+  /**
+   * Returns the settings in the current system properties, which a server may set at any time. They
+   * can only opt out or restrict.
+   */
   public static List<Statement> inCurrentProperties(ProcessValues process) {
     List<Statement> statements = new ArrayList<>(0);
     for (String key : Key.ALL) {
@@ -170,7 +181,10 @@ public final class Statements {
     all.add(new Statement(key, value, Origin.of(kind), authority));
   }
 
-  /** Adds what one place says. The last value for a key counts; what others name can say no. */
+  /**
+   * Adds the statements of one source. If a key is repeated, its last value counts, and the earlier
+   * statements can still opt out.
+   */
   private void addOnce(List<Statement> place) throws BadSetting {
     int before = all.size();
     for (Statement statement : place) {

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The mark of a process that {@code preview} or {@code verify} has started, which opts it out. It
- * is in Linux's {@code coredump_filter}, since a process inherits that whatever a script does with
- * its environment, its session or its user (decision 0028).
+ * The mark of a process that the command {@code preview} or {@code verify} has started, which opts
+ * it out. The mark is in Linux's {@code coredump_filter}, since a process inherits that whatever a
+ * script does with its environment, its session or its user (contributing/decisions/0028).
  *
  * <p>A filter is a mark if it asks for private DAX memory in a core dump, but not for ordinary
  * private memory. Nobody wants such a dump, and HotSpot changes neither bit. See core(5). The
@@ -17,18 +17,25 @@ import java.util.List;
  */
 public final class TrialMark {
 
-  /** The filter of this process, in hexadecimal digits. */
+  /** The file with this process's core dump filter, a bit mask in hexadecimal digits. */
   public static final String OWN_FILTER = "/proc/self/coredump_filter";
 
-  /** The bit for private DAX memory, which a mark has. */
+  /**
+   * The bit of {@code coredump_filter} for private DAX memory, which is set in a marked process.
+   */
   public static final int SET = 1 << 7;
 
-  /** The bit for anonymous private memory, which a mark lacks. */
+  /**
+   * The bit of {@code coredump_filter} for anonymous private memory, which is cleared in a marked
+   * process.
+   */
   public static final int CLEARED = 1;
 
   private TrialMark() {}
 
-  /** The "no" of this process, if it has the mark. */
+  /**
+   * Returns an opt-out if the command {@code preview} or {@code verify} has marked this process.
+   */
   public static List<Statement> ofThisProcess() {
     return in(new File(OWN_FILTER));
   }
@@ -40,7 +47,8 @@ public final class TrialMark {
         return List.of(new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY));
       }
     } catch (IOException | RuntimeException noFilter) {
-      // Most systems have none. There, the commands say that they cannot set the mark.
+      // Most operating systems have no coredump_filter. There, the commands say that they cannot
+      // set the mark.
     }
     return List.of();
   }

@@ -13,7 +13,10 @@ public final class TypedKeys {
 
   private TypedKeys() {}
 
-  /** The key that somebody means, such as {@code first-report} for {@code First_Report}. */
+  /**
+   * Returns the known key that a typed key means, such as {@code first-report} for {@code
+   * First_Report}; null if there is none.
+   */
   public static @Nullable String named(String typed, String... keys) {
     for (String key : keys) {
       if (isLike(typed, key) || isLike(typed, Key.propertyOf(key))) {
@@ -23,7 +26,7 @@ public final class TypedKeys {
     return null;
   }
 
-  /** Whether two names have the same letters and digits, in any case. */
+  /** Returns whether two names have the same letters and digits, in any case. */
   public static boolean isLike(String given, String name) {
     int i = 0;
     int j = 0;
@@ -43,7 +46,10 @@ public final class TypedKeys {
     }
   }
 
-  /** Whether a doubt about this setting has to count as a "no". */
+  /**
+   * Returns whether a setting concerns consent, so that an unclear value must never be read as
+   * permission to send.
+   */
   static boolean isAboutConsent(String key) {
     return key.equals(Key.OPTOUT)
         || key.equals(Key.OPTIN)
@@ -51,14 +57,15 @@ public final class TypedKeys {
         || key.equals(Key.PRIVACY);
   }
 
-  /** The problem with an unknown key, with the key that was probably meant. */
+  /** Returns the error text for an unknown key, with the key that was probably meant. */
   static String unknown(String typed, String[] keys) {
     return "is not known" + NearestKey.hint(typed, List.of(keys));
   }
 
   /**
-   * A key that is safe to show. Text that does not look like a key is not repeated: it may be a
-   * path, or a password with a comma. Lower case, since start scripts look for words in upper case.
+   * Returns a typed key in a form that is safe to log. Text that does not look like a key is not
+   * repeated: it may be a path, or a password with a comma. The result is in lower case, since
+   * start scripts search the output for words in upper case.
    */
   static String shown(String typed) {
     return typed.matches("[A-Za-z_-]{1,30}") ? typed.toLowerCase(Locale.ROOT) : "(not a name)";
