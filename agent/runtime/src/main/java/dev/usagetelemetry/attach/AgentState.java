@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The {@code state} in an answer. Its token is part of the output of {@code --json}, and so never
- * changes. The package {@code entry}, which can use no other, writes the first three itself.
+ * The {@code state} in the agent's answer to a command such as {@code status}. Each constant's text
+ * is part of the output of {@code --json}, and so never changes. The package {@code entry}, which
+ * cannot use this enum, writes the first three texts itself.
  */
 public enum AgentState {
   NO_AGENT("no agent"),
@@ -25,7 +26,7 @@ public enum AgentState {
     return token;
   }
 
-  /** The state with this token; empty if there is none. */
+  /** Returns the state with this text; empty if there is none. */
   public static Optional<AgentState> of(String token) {
     return Arrays.stream(values()).filter(state -> state.token.equals(token)).findFirst();
   }

@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Writes an answer into the file that the command line has created for it.
+ * Writes the agent's answer into the file that the command line has created for it.
  *
- * <p>Under a SecurityManager, we may write where the server's code may not, and all of that code
- * can call the dispatcher. So the agent writes only to a file that exists, is empty, is not a link,
- * and has a name like those from the command line. It appends, so that nothing is lost if somebody
- * replaces the file at that moment.
+ * <p>Under a SecurityManager, the agent may write where the server's code may not, and all of that
+ * code can call the dispatcher. So the agent writes only to a file that exists, is empty, is not a
+ * link, and has a name like those from the command line. It appends, so that nothing is lost if
+ * somebody replaces the file at that moment.
  */
 public final class AnswerFile {
 
@@ -33,7 +33,10 @@ public final class AnswerFile {
     }
   }
 
-  /** Uses java.io, since the server must be the first to set up java.nio.file. */
+  /**
+   * Returns whether a file is a symbolic link. Uses java.io, since the server must be the first to
+   * initialize java.nio.file.
+   */
   private static boolean isLink(File file) throws IOException {
     var folder = file.getAbsoluteFile().getParentFile().getCanonicalFile();
     return !new File(folder, file.getName()).equals(file.getCanonicalFile());

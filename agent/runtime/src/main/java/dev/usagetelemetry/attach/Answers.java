@@ -24,19 +24,19 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Answers a command line that attaches to this JVM: {@code preview} shows the message that would be
- * sent now, {@code explain} how it is made, {@code status} the outcome of the last one. An answer
- * contains no value that a request could not contain.
+ * sent now, {@code explain} how it is made, {@code status} the outcome of the last message. An
+ * answer contains no value that the HTTP request could not contain.
  */
 public final class Answers {
 
-  /** In an answer if a setting has come too late to have an effect: a line for each. */
+  /** The key in an answer that lists the settings which were set too late to have an effect. */
   public static final String IGNORED_SETTINGS = "ignoredSettings";
 
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
 
   /**
-   * Answers from the state of the running agent.
+   * Creates the responder, which answers from the state of the running agent.
    *
    * @param telemetry null until a server has started
    */
@@ -46,7 +46,7 @@ public final class Answers {
   }
 
   /**
-   * Answers into the file that the command line has created.
+   * Writes the answer to a question into the file that the command line has created.
    *
    * @param question {@code WORD:FILE}
    */
@@ -58,11 +58,11 @@ public final class Answers {
         AnswerFile.write(question.substring(colon + 1), answer);
       }
     } catch (IOException unreadableJar) {
-      // The file stays empty.
+      // The answer file stays empty, which tells the command line that there is no answer.
     }
   }
 
-  /** The answer as JSON, null if the question is unknown. */
+  /** Returns the answer as JSON, null if the question is unknown. */
   private @Nullable String answerTo(String question) throws IOException {
     if (!List.of("status", "preview", "explain").contains(question)) {
       return null;
@@ -87,7 +87,8 @@ public final class Answers {
     if (!unfollowed.isEmpty()) {
       answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
     }
-    // This also applies the restrictions that the server has set since the last message.
+    // Listing the ignored settings also applies the restrictions that the server has set since the
+    // last message.
     writeIgnored(context.ignoredSettings(), answer);
     if (server == null) {
       if (DormantAnswer.countsAnyServer(context.settings())) {
@@ -162,16 +163,16 @@ public final class Answers {
   }
 
   /**
-   * Collects garbage, so that objects that the server has released are gone now and not only in
-   * tomorrow's report. This pauses the server like any full collection, but only when somebody
-   * asks.
+   * Forces a garbage collection, so that a preview already lacks the objects that the server has
+   * released, as tomorrow's report would. This pauses the server like any full collection, but only
+   * when a person runs the command.
    */
   private static void collectGarbage() {
     System.gc();
   }
 
   /**
-   * The other servers that were seen: each has started and is part of the message, or has not
+   * Writes the other servers that were seen in this JVM, each with its rank and whether it has
    * started.
    */
   private void others(Server chosen, JsonGenerator answer) throws IOException {
@@ -201,7 +202,8 @@ public final class Answers {
   }
 
   private static void consent(TelemetryStatus status, JsonGenerator answer) {
-    // A person who has just turned a switch wants to see its effect.
+    // Check consent anew, since a person who has just changed a telemetry switch wants to see its
+    // effect.
     var consent = status.reporting().consent();
     answer
         .writeStringProperty("consent", status.getConsent())

@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** Adds up what the agent has cost in this JVM so far. */
+/**
+ * Measures what the agent has cost in this JVM so far, in classes, processor time and bytes sent,
+ * for the command {@code explain}.
+ */
 final class Cost {
 
   private static final String THREAD = "usage-telemetry";
@@ -17,8 +20,9 @@ final class Cost {
   private Cost() {}
 
   /**
-   * Adds the loaded classes of ours and of our libraries, the milliseconds of our one permanent
-   * thread, without its short-lived readers, and the bytes that the endpoint accepted.
+   * Adds to the answer the number of loaded classes of the agent and its libraries, the CPU
+   * milliseconds of its permanent thread (without the short-lived reader threads), and the bytes
+   * that the endpoint accepted.
    */
   static void addTo(
       JsonGenerator answer, Instrumentation instrumentation, @Nullable TelemetryStatus status) {
@@ -36,15 +40,15 @@ final class Cost {
   }
 
   /**
-   * Adds up all threads with this name: a second one writes texts and may be stuck in a log. -1 if
-   * the JVM does not tell.
+   * Returns the CPU milliseconds of the agent's thread, or -1 if the JVM does not report them. Adds
+   * up all threads with its name, since a second such thread writes log lines and may be stuck.
    */
   private static long ofOurThread() {
     ThreadMXBean threads;
     try {
       threads = ManagementFactory.getThreadMXBean();
     } catch (LinkageError noManagement) {
-      // A runtime may have been made without java.management.
+      // A trimmed runtime may lack the module java.management.
       return -1;
     }
     if (!threads.isThreadCpuTimeSupported()) {

@@ -14,22 +14,22 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The answer of an agent that has seen no server. It reads the settings for this, so that the
- * command line recommends none that is set already and names those that came too late, but it
- * starts nothing.
+ * Answers the command line for an agent that has seen no server. It reads the settings, so that the
+ * command line recommends no setting that is already set and can name those that came too late, but
+ * it starts nothing.
  */
 public final class DormantAnswer implements BiFunction<String, Map<String, String>, String> {
 
-  /** In an answer if the JVM would count once it listens. */
+  /** The key in an answer which says that the JVM would report as soon as it listens on a port. */
   public static final String UNKNOWN_SERVERS = "unknownServers";
 
-  /** The entry calls this by reflection. */
+  /** Called by reflection from {@code entry.Question}. */
   public DormantAnswer() {}
 
   /**
-   * The answer as JSON.
+   * Returns the answer as JSON.
    *
-   * @param arguments of the agent
+   * @param arguments the agent's arguments
    * @param properties the agent's system properties, as they were in premain
    */
   @Override
@@ -41,7 +41,7 @@ public final class DormantAnswer implements BiFunction<String, Map<String, Strin
         var inPremain = new ProcessValues.OfThisProcess(properties);
         write(Settings.read(arguments, inPremain, Brand.read()), answer);
       } catch (BadSetting reportedOnceAServerIsSeen) {
-        // The state is all that is known.
+        // With a bad setting, the answer holds only the state.
       }
       answer.writeEndObject();
     }

@@ -18,7 +18,7 @@ final class Overloads {
   private final List<Class<?>> loaded;
 
   /**
-   * Searches these classes.
+   * Creates the search.
    *
    * @param loaded all classes of the JVM
    */
@@ -26,7 +26,10 @@ final class Overloads {
     this.loaded = loaded;
   }
 
-  /** Words that follow the state of a hook; empty if there are no such methods. */
+  /**
+   * Returns a hint that lists the other overloads of a hook's method, to append to the hook's
+   * state; empty if there are none.
+   */
   String describeOthers(Hook hook) {
     for (var type : loaded) {
       if (type.getName().equals(hook.className())) {
@@ -57,7 +60,6 @@ final class Overloads {
     return MethodType.methodType(void.class, method.getParameterTypes()).descriptorString();
   }
 
-  /** The parameters as a profile writes them. */
   private static String parameters(Executable method) {
     return Arrays.stream(method.getParameterTypes())
         .map(Class::getTypeName)

@@ -16,17 +16,18 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * One line of the ledger: a message, its outcome, or both. A message that is sent gets a line
+ * One line of the ledger file: a message, its outcome, or both. A message that is sent gets a line
  * before and a line after, with the same id, so that a JVM that dies in between leaves a trace.
  *
  * @param time when the line was written, to the second
- * @param id of the message, random
- * @param profile id of the message's profile
+ * @param id the random id of the message
+ * @param profile the id of the message's profile
  * @param message compact JSON; null on a line with only the outcome
- * @param leftOut the reason for each part that could not be read; mostly empty
- * @param outcome in words; null on the line that is written before sending
- * @param evidence why it was or was not sent; null on a line with only the outcome
- * @param notices that a log has had, once for each start; mostly empty
+ * @param leftOut the reason for each part that could not be read; usually empty
+ * @param outcome the outcome in words; null on the line that is written before sending
+ * @param evidence why the message was or was not sent; null on a line with only the outcome
+ * @param notices the notices that have been logged, recorded once for each start of the server;
+ *     usually empty
  */
 public record Entry(
     Instant time,
@@ -38,7 +39,6 @@ public record Entry(
     @Nullable Evidence evidence,
     List<String> notices) {
 
-  /** Without notices. */
   public Entry(
       Instant time,
       UUID id,
@@ -57,32 +57,33 @@ public record Entry(
   /**
    * Why a message was allowed to be sent, or why it was not.
    *
-   * @param consent in words, with the variable or setting that decided
-   * @param fields name of the message's set of fields
-   * @param endpoint where it was sent; empty if it was not
-   * @param optOuts names of the environment variables that opt out of it, the disclosed one first;
-   *     a machine that sends it later checks them
+   * @param consent the decision in words, with the variable or setting that decided
+   * @param fields the name of the message's set of fields
+   * @param endpoint where the message was sent; empty if it was not
+   * @param optOuts the environment variables that opt out of the message, the disclosed variable
+   *     first; a machine that sends the message later checks them
    */
   public record Evidence(String consent, String fields, String endpoint, List<String> optOuts) {
-    /** Copies the list. */
     public Evidence {
       optOuts = List.copyOf(optOuts);
     }
   }
 
   /**
-   * Lines without a format are older, and have this one. contributing/releasing.md has the rules.
+   * The version of the ledger's line format. Older lines without a {@code format} key have this
+   * version too. contributing/releasing.md has the rules for changing it.
    */
   static final int FORMAT = 1;
 
-  /** The first line has this instead of the hash of a line before it. */
+  /** The first line of a ledger has this value in place of the previous line's hash. */
   public static final String NO_PREVIOUS_HASH = "0".repeat(64);
 
   /**
-   * The line without its line end: the number, the entry and, last, the hash of the line before.
+   * Formats this entry as a JSON line without its line end: the number, the entry and, last, the
+   * hash of the previous line.
    *
-   * @param number of the line, from 1
-   * @param before {@link #hash} of the line before
+   * @param number the number of the line, from 1
+   * @param before the {@link #hash} of the previous line
    */
   String line(long number, String before) {
     var text = new StringWriter();
@@ -124,7 +125,7 @@ public record Entry(
     return text.toString();
   }
 
-  /** A text as a line has it. */
+  /** Returns a text as a JSON string, as it appears in a ledger line. */
   static String quoted(String value) {
     var text = new StringWriter();
     try (var json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
@@ -133,7 +134,7 @@ public record Entry(
     return text.toString();
   }
 
-  /** SHA-256 of a line without its end, in hexadecimal. */
+  /** Returns the SHA-256 of a ledger line without its line end, in hexadecimal. */
   public static String hash(String line) {
     return hash(line.getBytes(UTF_8));
   }

@@ -36,7 +36,10 @@ public final class Ledger {
   private final LedgerFiles files;
   private final Duration timeout;
 
-  /** Whether this process has already written an entry, so that the file cannot be the host's. */
+  /**
+   * Whether this process has already written an entry, which proves that the file is a ledger and
+   * not a file of the host application.
+   */
   private boolean isOurs;
 
   /** Creates a ledger. The file need not exist, but its folder must. */
@@ -65,7 +68,10 @@ public final class Ledger {
     }
   }
 
-  /** Whether an entry of the newest file has this notice; false if that cannot be read. */
+  /**
+   * Returns whether an entry in the newest ledger file records this notice; false if the file
+   * cannot be read.
+   */
   boolean has(String notice) {
     var quoted = Entry.quoted(notice);
     try {
@@ -89,8 +95,8 @@ public final class Ledger {
   }
 
   private List<LedgerLine> end() throws IOException {
-    // A file that the host writes to or has locked is the host's. Reading it would also release
-    // these locks.
+    // A file that this process has open for writing or has locked belongs to the host application.
+    // Do not even read it, since closing it would release the host's locks.
     var file = files.file().toFile();
     if (!isOurs && file.exists() && OpenFiles.isInUse(file)) {
       throw new NotALedger();
@@ -116,7 +122,7 @@ public final class Ledger {
     }
   }
 
-  /** Writes all or nothing, as far as the file system allows. */
+  /** Appends the text completely or not at all, as far as the file system allows. */
   private void write(String text) throws IOException {
     try (var out = FileChannel.open(files.file(), CREATE, WRITE, SYNC)) {
       var begin = out.size();

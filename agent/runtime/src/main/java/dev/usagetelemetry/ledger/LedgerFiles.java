@@ -14,17 +14,18 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The files of a ledger: the current one, and older ones next to it, with {@code FILE.1} as the
- * newest of these. Each file continues with the hash of the last line of the previous one.
+ * The files of a ledger: the current file, and the rotated older files next to it, of which {@code
+ * FILE.1} is the newest. Each file continues with the hash of the last line of the previous file.
  */
 public final class LedgerFiles {
 
-  /** How many older files are kept. */
   public static final int KEPT = 9;
 
   private static final long FULL = 1024 * 1024;
 
-  /** In bytes: a full file, one more message, and some room to spare. */
+  /**
+   * The largest file that can be a ledger: a full file, one more message, and some room to spare.
+   */
   private static final int LONGEST = 8 * 1024 * 1024;
 
   private static final int TRIES = 20;
@@ -34,10 +35,11 @@ public final class LedgerFiles {
   private final long full;
 
   /**
-   * Resolves a link first: a rotation would rename the link, and the next file would lie beside it.
+   * Resolves a symbolic link first, since a rotation would otherwise rename the link and create the
+   * next file beside it.
    *
-   * @param file the current one
-   * @param full the length in bytes at which a new file begins
+   * @param file the current ledger file
+   * @param rotationBytes the length at which a new file begins
    */
   public LedgerFiles(Path file, long full) {
     this.file = followed(file);
@@ -56,12 +58,12 @@ public final class LedgerFiles {
     }
   }
 
-  /** The files of a ledger that the agent writes. */
+  /** Creates the files of a ledger that rotates at the size that the agent uses. */
   public LedgerFiles(Path file) {
     this(file, FULL);
   }
 
-  /** All existing files, the oldest first, whatever they contain. */
+  /** Returns all existing files, the oldest first, whatever they contain. */
   public List<Path> oldestFirst() {
     var files = new ArrayList<Path>();
     for (var age = KEPT; age > 0; age--) {
@@ -76,10 +78,11 @@ public final class LedgerFiles {
   }
 
   /**
-   * All lines of all files, the oldest first. If a server is writing at the same time, reads them
-   * again, for a fifth of a second at most.
+   * Reads all lines of all files, the oldest first. If a server is writing at the same time, reads
+   * them again, for a fifth of a second at most.
    *
-   * @throws UnusableFile if one is not a regular file, is too long for a ledger or cannot be read
+   * @throws UnusableFile if a file is not a regular file, is too long for a ledger or cannot be
+   *     read
    */
   public List<LedgerLine> lines() throws UnusableFile {
     for (var tries = 1; ; tries++) {
@@ -108,18 +111,19 @@ public final class LedgerFiles {
   }
 
   /**
-   * Whether the agent may have deleted older files. It does so only if the oldest file that it
-   * keeps exists and is full. If this is false and the first entry is not number 1, somebody else
-   * has removed the beginning.
+   * Returns whether rotation may have deleted older files, which is possible only if the oldest
+   * file that is kept exists and is full. If this is false and the first entry is not number 1,
+   * somebody else has removed the beginning.
    */
   public boolean mayHaveLostOlder() throws IOException {
     return isThere(older(KEPT)) && Files.size(older(KEPT)) >= full;
   }
 
   /**
-   * The end of the chain: the lines of the newest file that has an entry, and of those after it.
+   * Reads the end of the hash chain: the lines of the newest file that has an entry, and of any
+   * newer files.
    *
-   * @throws NotALedger if one of the files belongs to somebody else
+   * @throws NotALedger if one of the files is not a ledger
    */
   List<LedgerLine> end() throws IOException {
     var end = new ArrayList<LedgerLine>();
@@ -135,8 +139,9 @@ public final class LedgerFiles {
   }
 
   /**
-   * The lines of a file that ends with an entry, perhaps with lines after it that were cut short.
-   * Other files begin with a brace too, so a file without an entry has to begin like one.
+   * Reads the lines of a ledger file, and refuses any other file. A ledger ends with an entry,
+   * perhaps followed by lines that were cut short. Other files begin with a brace too, so a file
+   * without a complete entry has to begin like an entry.
    */
   private static List<LedgerLine> ownLines(Path file) throws IOException {
     if (file.toFile().length() > LONGEST) {
@@ -162,9 +167,10 @@ public final class LedgerFiles {
   }
 
   /**
-   * Starts a new file.
+   * Rotates the ledger: renames each file to the next older name, deletes the oldest, and so starts
+   * a new file.
    *
-   * @throws NotALedger if a file that would be renamed or deleted belongs to somebody else
+   * @throws NotALedger if a file that would be renamed or deleted is not a ledger
    */
   void rotate() throws IOException {
     for (var each : oldestFirst()) {
@@ -190,7 +196,10 @@ public final class LedgerFiles {
     return file.resolveSibling(file.getFileName() + "." + age);
   }
 
-  /** A broken link counts as existing, so that it is reported and not written through. */
+  /**
+   * Returns whether a path may exist. A broken link counts as existing, so that it is reported and
+   * not written through.
+   */
   private static boolean isThere(Path path) {
     return Presence.of(path.toFile()) != Presence.NOT_THERE;
   }

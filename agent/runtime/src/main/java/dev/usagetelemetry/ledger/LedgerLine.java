@@ -11,28 +11,26 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A line of a ledger as it stands in the file.
+ * A line of a ledger file, as it was read.
  *
  * @param kind the form of the line
- * @param number of the entry, from 1; 0 if this is not an entry
- * @param previousHash the hash of the line before, as the entry has it; empty if this is not an
- *     entry
- * @param hash of this line
- * @param text of this line; Java replaces bytes that are not UTF-8
+ * @param number the number of the entry, from 1; 0 if this is not an entry
+ * @param previousHash the hash of the previous line, as the entry states it; empty if this is not
+ *     an entry
+ * @param hash the hash of this line
+ * @param text the text of this line, with bytes that are not UTF-8 replaced
  * @param isClosed whether it has a line end, which only the last line of a file may lack
  */
 public record LedgerLine(
     Kind kind, long number, String previousHash, String hash, String text, boolean isClosed) {
 
-  /** The form of a line. */
   public enum Kind {
-    /** A complete entry. */
     ENTRY(""),
-    /** The start of an entry: the machine lost power, or the disk was full. */
+    /** Only the start of an entry, because the machine lost power or the disk was full. */
     CUT_SHORT("was cut short while it was written"),
-    /** Bytes that the agent does not write. */
+    /** A line that looks like an entry but is not valid UTF-8, which the agent never writes. */
     NOT_TEXT("is not UTF-8 text"),
-    /** Anything else. */
+    /** A line that is neither an entry nor the start of an entry, so somebody else wrote it. */
     FOREIGN("is not a line of a ledger");
 
     private final String words;
@@ -41,23 +39,26 @@ public record LedgerLine(
       this.words = words;
     }
 
-    /** The fault of such a line, in words that follow its number; empty for an entry. */
+    /**
+     * Returns what is wrong with a line of this kind, in words that follow "line N"; empty for an
+     * entry.
+     */
     public String words() {
       return words;
     }
   }
 
-  /** Every entry begins with this. */
+  /** The prefix of every entry's line. */
   private static final String BEGIN = "{\"n\":";
 
   private static final Pattern ENTRY =
       Pattern.compile("\\{\"n\":([0-9]{1,18}),.*\"before\":\"([0-9a-f]{64})\"}");
 
-  /** Parses the bytes of one line. */
   private static LedgerLine of(byte[] bytes, boolean isClosed) {
     var hash = Entry.hash(bytes);
     var text = new String(bytes, UTF_8);
-    // One character for each byte, so that the pattern sees them as they are.
+    // Decode as ISO-8859-1, one character for each byte, so that the pattern also matches invalid
+    // UTF-8.
     var entry = ENTRY.matcher(new String(bytes, ISO_8859_1));
     if (!entry.matches()) {
       var kind = canStartEntry(bytes) ? Kind.CUT_SHORT : Kind.FOREIGN;
@@ -72,7 +73,7 @@ public record LedgerLine(
         isClosed);
   }
 
-  /** The number of the last entry among lines; 0 if no line is an entry. */
+  /** Returns the number of the last entry among lines; 0 if no line is an entry. */
   static long lastNumber(List<LedgerLine> lines) {
     var last = 0L;
     for (var line : lines) {
@@ -81,7 +82,7 @@ public record LedgerLine(
     return last;
   }
 
-  /** All lines in a part of a file, including a last one without a line end. */
+  /** Returns all lines in a part of a file, including a last one without a line end. */
   static List<LedgerLine> all(byte[] bytes) {
     var lines = new ArrayList<LedgerLine>();
     var begin = 0;
@@ -103,25 +104,27 @@ public record LedgerLine(
     }
   }
 
-  /** Whether these bytes can be the start of an entry, whatever its number. */
+  /** Returns whether these bytes can be the start of an entry, whatever its number. */
   static boolean canStartEntry(byte[] line) {
     var all = new String(line, ISO_8859_1);
     var written = withoutZeros(all);
     return !all.isEmpty()
         && (written.startsWith(BEGIN) || BEGIN.startsWith(written))
-        // JSON escapes control characters: somebody else wrote this line, or gave it a Windows line
-        // end.
+        // An entry has no raw control characters, since JSON escapes them. Somebody else wrote such
+        // a line, or gave it a Windows line end.
         && written.chars().noneMatch(character -> character < ' ');
   }
 
-  /** Whether a text can be the start of the entry with this number. */
   static boolean canStartEntry(String text, long number) {
     var begin = BEGIN + number + ",\"time\":\"";
     var written = withoutZeros(text);
     return written.startsWith(begin) || begin.startsWith(written);
   }
 
-  /** Whether a line is long enough to tell an entry from other files that begin with a brace. */
+  /**
+   * Returns whether an unfinished line is long enough to distinguish the start of an entry from
+   * other files that begin with a brace.
+   */
   boolean isRecognizable() {
     return !isClosed && withoutZeros(text).length() >= BEGIN.length();
   }
@@ -142,7 +145,10 @@ public record LedgerLine(
     }
   }
 
-  /** After a power loss, a file may have its full length, but zeros in place of its last bytes. */
+  /**
+   * Strips trailing zero bytes. After a power loss, a file may have its full length but zeros in
+   * place of its last bytes.
+   */
   private static String withoutZeros(String text) {
     var length = text.length();
     while (length > 0 && text.charAt(length - 1) == 0) {

@@ -27,10 +27,10 @@ final class LedgerLock {
    * Takes the lock, or waits until it is free.
    *
    * @param file the lock file, created if it does not exist
-   * @param atMost how long to wait; a writer holds the lock for as long as the disk needs for one
+   * @param timeout how long to wait; a writer holds the lock for as long as the disk needs for one
    *     line
-   * @return what releases the lock when it is closed
-   * @throws IOException if another writer holds it for longer
+   * @return a handle that releases the lock when it is closed
+   * @throws IOException if another writer holds the lock for longer
    */
   static Closeable take(Path file, Duration atMost) throws IOException {
     if (Presence.of(file.toFile()) != Presence.NOT_THERE) {

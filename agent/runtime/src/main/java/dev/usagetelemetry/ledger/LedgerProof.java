@@ -17,15 +17,15 @@ import java.util.List;
 public record LedgerProof(
     int lines, long first, String last, List<Integer> cutShort, String problem) {
 
-  /** Copies the list. */
   public LedgerProof {
     cutShort = List.copyOf(cutShort);
   }
 
   /**
-   * Checks the chain.
+   * Verifies the hash chain of a ledger's lines.
    *
-   * @param mayHaveLostOlder {@link LedgerFiles#mayHaveLostOlder}
+   * @param mayHaveLostOlder whether rotation may have deleted the first entries; see {@link
+   *     LedgerFiles#mayHaveLostOlder}
    */
   public static LedgerProof of(List<LedgerLine> lines, boolean mayHaveLostOlder) {
     var chain = new Chain(mayHaveLostOlder);
@@ -39,7 +39,7 @@ public record LedgerProof(
     return new LedgerProof(lines.size(), chain.first, chain.before, chain.cutShort, problem);
   }
 
-  /** The state of the check so far. */
+  /** Walks the hash chain line by line, and remembers the last entry's number and hash. */
   private static final class Chain {
     private final boolean mayHaveLostOlder;
     private final List<Integer> cutShort = new ArrayList<>();
@@ -51,7 +51,9 @@ public record LedgerProof(
       this.mayHaveLostOlder = mayHaveLostOlder;
     }
 
-    /** Checks the next line and returns its problem, empty if nothing is wrong. */
+    /**
+     * Checks the next line of the hash chain and returns its problem; empty if nothing is wrong.
+     */
     String follow(LedgerLine line, int position) {
       if (line.kind() == Kind.ENTRY) {
         var problem = first == 0 ? begin(line, position) : continueWith(line, position);

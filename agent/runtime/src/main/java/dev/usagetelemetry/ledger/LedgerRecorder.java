@@ -20,9 +20,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records every message of one server in a ledger. A message that cannot be recorded is reported
- * once, when it has ended. A file that is not a ledger is reported only the first time. Not
- * thread-safe.
+ * Records every message of one server in a ledger file. A message that cannot be recorded is
+ * reported once, when its cycle has ended. A file that is not a ledger is reported only the first
+ * time. Not thread-safe.
  */
 public final class LedgerRecorder implements CycleListener {
 
@@ -56,7 +56,7 @@ public final class LedgerRecorder implements CycleListener {
       append(id, report, null, consent);
       underWay = id;
     } catch (IOException retriedLater) {
-      // Then one line has both, or the failure is reported.
+      // ended() then writes the message and its outcome in one line, or reports the failure.
     }
   }
 
@@ -109,7 +109,10 @@ public final class LedgerRecorder implements CycleListener {
     }
   }
 
-  /** Never uses the message of a file system exception, since it contains the path. */
+  /**
+   * Describes a failure to write the ledger. Never uses the message of a file system exception,
+   * since it contains the path.
+   */
   private static String why(IOException failure) {
     if (failure instanceof NotALedger || failure instanceof LedgerLock.Locked) {
       return String.valueOf(failure.getMessage());

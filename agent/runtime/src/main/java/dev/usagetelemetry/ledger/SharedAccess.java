@@ -13,16 +13,17 @@ import java.util.HashSet;
 
 /**
  * Gives the files that the agent creates beside a ledger the group and permissions that the
- * operator has given to the ledger. With this process's own, another user could not write to them,
- * or could read what the operator has kept from them.
+ * operator has given to the ledger. With this process's defaults, another user could not write to
+ * these files, or could read what the operator has protected.
  */
 final class SharedAccess {
 
   private SharedAccess() {}
 
   /**
-   * Creates a file like a model, or corrects an empty one. Does nothing if there is no model, or if
-   * this user cannot: whoever writes to the file reports that.
+   * Creates a file with the group and permissions of a model file, or corrects them on an existing
+   * empty file. Does nothing if the model does not exist or this user lacks the rights; the later
+   * write reports that.
    */
   static void createLike(Path model, Path file) {
     try {
@@ -36,12 +37,14 @@ final class SharedAccess {
       if (!now.isRegularFile() || now.size() > 0) {
         return;
       }
-      // By its number: the group's name would be looked up, maybe in a directory service.
+      // Use the group's numeric id, since its name would be looked up, maybe in a directory
+      // service.
       var group = Files.getAttribute(model, "unix:gid");
       if (!group.equals(Files.getAttribute(file, "unix:gid", NOFOLLOW_LINKS))) {
         Files.setAttribute(file, "unix:gid", group, NOFOLLOW_LINKS);
       }
-      // This user may write to the model through its group, but owns the new file.
+      // Add the owner's permissions: this user may write to the model file only through its group,
+      // but owns the new file.
       var permissions = new HashSet<>(wanted.permissions());
       permissions.add(PosixFilePermission.OWNER_READ);
       permissions.add(PosixFilePermission.OWNER_WRITE);
@@ -49,7 +52,7 @@ final class SharedAccess {
         view.setPermissions(permissions);
       }
     } catch (IOException | UnsupportedOperationException notPossible) {
-      // Windows has no such permissions: a file inherits those of its folder.
+      // Windows has no POSIX permissions: a file inherits the permissions of its folder.
     }
   }
 
@@ -57,7 +60,8 @@ final class SharedAccess {
     try {
       Files.createFile(file);
     } catch (FileAlreadyExistsException byAnotherWriter) {
-      // An earlier release may have left it with the permissions of one user.
+      // The caller still corrects the existing file, which an earlier release may have left with
+      // the permissions of one user.
     }
   }
 }

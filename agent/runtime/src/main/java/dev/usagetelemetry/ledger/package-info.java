@@ -1,4 +1,6 @@
-/** A record of every message, in which a hash chain reveals changes. */
+/**
+ * Keeps the ledger: a file that records every message, and in which a hash chain reveals changes.
+ */
 @NullMarked
 package dev.usagetelemetry.ledger;
 

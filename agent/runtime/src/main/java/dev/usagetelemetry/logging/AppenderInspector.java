@@ -5,8 +5,9 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows an event through the appenders of Logback or Log4j 1. It goes to the appenders of its
- * logger and of each parent, until one is not additive.
+ * Follows a log event through the appenders of Logback or Log4j 1, to find out whether a person can
+ * read it. The event goes to the appenders of its logger and of each parent logger, until a logger
+ * is not additive.
  */
 abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspector {
 
@@ -14,20 +15,30 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   private final String isAdditive;
   private final String appenders;
 
-  /** Takes the names of the framework's methods for these two facts. */
+  /**
+   * Creates the inspector.
+   *
+   * @param isAdditive the name of the logger's method that says whether it is additive
+   * @param appenders the name of the method that lists the appenders
+   */
   AppenderInspector(Object logger, String isAdditive, String appenders) {
     this.logger = logger;
     this.isAdditive = isAdditive;
     this.appenders = appenders;
   }
 
-  /** What the level of the logger and the filters of the whole framework say. */
+  /**
+   * Returns whether the logger's level and the framework's global filters let the event through.
+   */
   abstract Reach ofLogger(Object logger) throws ReflectiveOperationException;
 
-  /** What the state, the threshold and the filters of an appender say. */
+  /** Returns whether an appender's state, threshold and filters let the event through. */
   abstract Reach ofFilters(Object appender) throws ReflectiveOperationException;
 
-  /** Where an appender of the framework writes the event, or passes it on to. */
+  /**
+   * Returns how far the event gets through an appender's output, or through the appenders that it
+   * forwards to.
+   */
   abstract Reach ofOutput(Object appender) throws ReflectiveOperationException;
 
   final Reach reach() throws ReflectiveOperationException {
@@ -40,7 +51,10 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
     return ofLogger(logger).and(best);
   }
 
-  /** The best of the appenders of a logger, or of an appender that has nested ones. */
+  /**
+   * Returns the best reach among the appenders that are attached to a logger or nested in another
+   * appender.
+   */
   final Reach ofAttached(Object attachable) throws ReflectiveOperationException {
     var attached = Reflected.call(attachable, appenders);
     var each =

@@ -7,22 +7,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes each text on a new, short-lived thread. Logging frameworks leave thread locals behind:
- * Log4j's held the server's class loader for as long as our long-lived thread lived. And a log can
- * block, on a pipe that nobody reads or on an appender's lock. After the deadline the text counts
- * as not written, and nothing more is written until the thread is free again.
+ * Log4j's held the server's class loader for as long as the agent's long-lived thread lived. And a
+ * log can block, on a pipe that nobody reads or on an appender's lock. After the timeout the text
+ * counts as not written, and nothing more is written until the thread is free again.
  */
 public final class BriefThreadLog implements Output {
 
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-  /** Many logs show the thread name in each line; Spring Boot shows its last 15 characters. */
+  /**
+   * The name of the writing thread. It has 15 characters, since many logs show it in each line and
+   * Spring Boot shows only that many.
+   */
   private static final String NAME = "usage-telemetry";
 
   private final Output log;
   private final Duration deadline;
   private @Nullable Thread stuck;
 
-  /** Allows ten seconds per text, which is ample even while a server is starting. */
+  /**
+   * Wraps a log with a timeout of ten seconds per text, which is ample even while a server is
+   * starting.
+   */
   public BriefThreadLog(Output log) {
     this(log, DEADLINE);
   }
@@ -32,7 +38,7 @@ public final class BriefThreadLog implements Output {
     this.deadline = deadline;
   }
 
-  /** Writes one text. */
+  /** The task that writes one text, and keeps how far the text got. */
   private static final class Writing implements Runnable {
     private final Output log;
     private final String text;

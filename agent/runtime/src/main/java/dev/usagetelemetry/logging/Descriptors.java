@@ -8,22 +8,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /**
- * Whether anybody can read what goes to a descriptor of this process. Only Linux names the file
- * behind it; elsewhere, {@link NullDevice} has to rule out the worst case.
+ * Finds out whether anybody can read what is written to a file descriptor of this process. Only
+ * Linux names the file behind a descriptor; elsewhere, {@link NullDevice} has to rule out that the
+ * output is discarded.
  */
 final class Descriptors {
 
-  /** {@code /dev/null}, {@code zero} and {@code full}: major 1 with minor 3, 5 and 7, on Linux. */
+  /**
+   * The Linux device numbers of {@code /dev/null}, {@code /dev/zero} and {@code /dev/full}: major 1
+   * with minor 3, 5 and 7.
+   */
   private static final long[] NOWHERE = {0x103L, 0x105L, 0x107L};
 
-  /** {@code O_WRONLY | O_RDWR} and {@code O_CLOEXEC} of Linux. */
+  /** Linux's open flags {@code O_WRONLY | O_RDWR}. The next constant is {@code O_CLOEXEC}. */
   private static final int WRITABLE = 03;
 
   private static final int CLOSED_BY_EXEC = 02000000;
 
   private Descriptors() {}
 
-  /** For {@link FileDescriptor#out} or {@link FileDescriptor#err}. */
+  /**
+   * Returns how far a text gets that is written to {@link FileDescriptor#out} or {@link
+   * FileDescriptor#err}.
+   */
   static Reach ofStandardStream(FileDescriptor descriptor) {
     if (!OpenFiles.isSupported()) {
       return NullDevice.isRuledOut(descriptor) ? Reach.CONSOLE : Reach.CONSOLE_OR_NULL_DEVICE;
@@ -31,7 +38,9 @@ final class Descriptors {
     return hasReader(descriptor == FileDescriptor.out ? 1 : 2) ? Reach.CONSOLE : Reach.NOBODY;
   }
 
-  /** For a file that the host has opened. */
+  /**
+   * Returns how far a text gets that is written to a file which the host application has opened.
+   */
   static Reach ofFile(FileDescriptor descriptor, int number) {
     if (!OpenFiles.isSupported()) {
       return NullDevice.isRuledOut(descriptor) ? Reach.LOG : Reach.UNKNOWN;
@@ -40,16 +49,22 @@ final class Descriptors {
     return isNowhere(file) ? Reach.NOBODY : ofReadableFile(file);
   }
 
-  /** For a log file, which may be the console under another name, such as {@code /dev/stdout}. */
+  /**
+   * Returns how far a text gets in a log file, which may be the console under another name, such as
+   * {@code /dev/stdout}.
+   */
   static Reach ofReadableFile(File file) {
-    // A framework hides a write that has failed on a full disk.
+    // On a full disk the text may be lost, since logging frameworks hide failed writes.
     if (file.isFile() && file.getFreeSpace() == 0 && file.getTotalSpace() > 0) {
       return Reach.UNKNOWN;
     }
     return isTargetOf(1, file) || isTargetOf(2, file) ? Reach.CONSOLE : Reach.LOG;
   }
 
-  /** Whether a standard stream writes to this file, pipe or terminal. False without Linux. */
+  /**
+   * Returns whether a standard stream writes to this file, pipe or terminal. Always false on
+   * systems other than Linux.
+   */
   private static boolean isTargetOf(int standardStream, File file) {
     try {
       return Files.isSameFile(OpenFiles.descriptor(standardStream).toPath(), file.toPath())
@@ -60,9 +75,10 @@ final class Descriptors {
   }
 
   /**
-   * For a standard stream on Linux, which must have been open before the JVM started. If it was
-   * closed, the JVM gives its number to the next file that it opens: the JDK's classes, opened for
-   * reading, or a garbage collector log, which {@code exec} closes and so cannot be inherited.
+   * Returns whether somebody can read a standard stream on Linux, which must have been open before
+   * the JVM started. If it was closed, the JVM reuses its number for the next file that it opens:
+   * either the JDK's classes, opened read-only, or a garbage collector log, opened with
+   * close-on-exec, which an inherited descriptor cannot have.
    */
   static boolean hasReader(int number) {
     try {
@@ -76,8 +92,8 @@ final class Descriptors {
   }
 
   /**
-   * Whether a descriptor leads to a deleted file or to a device that keeps nothing. Detects devices
-   * by number, since a container may name them differently.
+   * Returns whether a descriptor leads to a deleted file or to a device that keeps nothing. Detects
+   * devices by number, since a container may name them differently.
    */
   private static boolean isNowhere(File link) {
     try {

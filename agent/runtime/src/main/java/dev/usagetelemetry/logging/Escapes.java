@@ -1,6 +1,6 @@
 package dev.usagetelemetry.logging;
 
-/** Undoes what a layout for JSON or XML has done to a text. */
+/** Undoes the escaping that a JSON or XML log layout applies to a text. */
 final class Escapes {
 
   private static final String[][] ENTITIES = {

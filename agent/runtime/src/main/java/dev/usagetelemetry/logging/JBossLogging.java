@@ -10,7 +10,8 @@ final class JBossLogging implements LogRoute {
   public @Nullable LogCall line(ServerClasses classes, String text)
       throws ReflectiveOperationException {
     Class<?> api = classes.find("org.jboss.logging.Logger");
-    // The first logger decides which framework all loggers use. The server must create it, not us.
+    // The first logger decides which framework all loggers use, so the server must have created it,
+    // and not the agent.
     if (api == null || !classes.hasSibling(api, "org.jboss.logging.LoggerProviders")) {
       return null;
     }

@@ -9,13 +9,16 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a record through the handlers of {@code java.util.logging}, or of a log manager that
- * replaces its internals. The record goes to the handlers of its logger and of each parent, until a
- * logger does not use its parent's handlers.
+ * Follows a log record through the handlers of {@code java.util.logging}, or of a log manager that
+ * replaces its internals, to find out whether a person can read it. The record goes to the handlers
+ * of its logger and of each parent, until a logger does not use its parent's handlers.
  */
 final class JulInspector {
 
-  /** Filters that change nothing and always give the same answer, so that they can be asked. */
+  /**
+   * Filters that have no side effects and are deterministic, so that the agent can safely call them
+   * with a trial record.
+   */
   private static final List<String> KNOWN_FILTERS =
       List.of(
           "org.jboss.logmanager.filters.AcceptAllFilter",
@@ -28,7 +31,7 @@ final class JulInspector {
           "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter$KeycloakConsoleLogFilter",
           "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter$KeycloakFileLogFilter");
 
-  /** Handlers that pass each record on to nested ones. */
+  /** Handlers that pass each record on to nested handlers. */
   private static final List<String> FORWARDING =
       List.of(
           "org.jboss.logmanager.handlers.AsyncHandler",
@@ -43,7 +46,10 @@ final class JulInspector {
     this.bridges = bridges;
   }
 
-  /** Takes an {@code Object}, since the caller must load in a JVM without this module. */
+  /**
+   * Returns how far a text gets through a {@code java.util.logging} logger. The logger is an {@code
+   * Object}, since the caller must load in a JVM without that module.
+   */
   static Reach of(Object logger, String text, LogInspector bridges)
       throws ReflectiveOperationException {
     var first = (Logger) logger;
@@ -54,7 +60,8 @@ final class JulInspector {
     if (!first.isLoggable(Level.INFO)) {
       return Reach.NOBODY;
     }
-    // The JDK asks only the first logger's filter, but other log managers ask the parents' too.
+    // The JDK applies only the first logger's filter, but other log managers apply the parents'
+    // filters too.
     var asksParents = first.getClass() != Logger.class;
     var filters = Reach.UNHINDERED;
     for (var at = first; at != null; at = asksParents ? at.getParent() : null) {
@@ -83,7 +90,10 @@ final class JulInspector {
     return filter.isLoggable(record) ? Reach.UNHINDERED : Reach.NOBODY;
   }
 
-  /** Nothing is better than a console, and configurations usually name it last. */
+  /**
+   * Returns the best reach among the handlers. Searches from the end and stops at a console, which
+   * is the best result and which configurations usually name last.
+   */
   private Reach best(Handler @Nullable [] handlers) {
     if (handlers == null) {
       return Reach.NOBODY;
@@ -102,7 +112,10 @@ final class JulInspector {
     return best;
   }
 
-  /** By its level, where {@code OFF} is higher than any. JBoss's can also be switched off. */
+  /**
+   * Returns whether a handler's level accepts the record, and, for JBoss's handlers, whether it is
+   * enabled.
+   */
   private boolean accepts(Handler handler) throws ReflectiveOperationException {
     var level = handler.getLevel();
     return (level == null || level.intValue() <= record.getLevel().intValue())
@@ -123,18 +136,23 @@ final class JulInspector {
       return Reach.NOBODY;
     }
     var stream = handler.getFormatter() == null ? Reach.UNKNOWN : StreamInspector.of(handler);
-    // Tomcat's opens its file for the first record.
+    // Tomcat's FileHandler opens its file only for the first record, so a missing stream proves
+    // nothing.
     var isLazy = KnownCode.isA(handler, "org.apache.juli.FileHandler");
     return formatted(handler, isLazy ? stream.or(Reach.UNKNOWN) : stream);
   }
 
-  /** What is left of the reach of a handler's stream after its formatter. */
+  /**
+   * Returns the reach of a handler's stream, lowered if the handler's formatter does not keep the
+   * whole text.
+   */
   private Reach formatted(Handler handler, Reach stream) {
     var formatter = handler.getFormatter();
     if (formatter == null || stream == Reach.NOBODY || stream == Reach.UNKNOWN) {
       return stream;
     }
-    // Under the handler's lock, as when it publishes: a formatter need not be thread-safe.
+    // Format under the handler's lock, as the handler itself does: a formatter need not be
+    // thread-safe.
     synchronized (handler) {
       return stream.and(FormattedText.holds(formatter.format(record), record.getMessage()));
     }

@@ -5,16 +5,16 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * A {@code java.util.logging} record at INFO.
+ * A call that writes one {@code java.util.logging} record at INFO.
  *
- * @param logger of the JDK, or of a log manager that replaces its internals
- * @param record without parameters, so that its text is not a template
+ * @param logger a logger of the JDK, or of a log manager that replaces its internals
+ * @param record a record without parameters, so that its text is not treated as a template
  */
 record JulLine(Logger logger, LogRecord record) implements LogCall {
 
   /**
-   * Sets the source of the record. Without it, formatting the record would walk the stack, load 14
-   * classes and print the name of one of ours.
+   * Creates the call, and sets the record's source class and method. Without them, formatting the
+   * record would walk the stack, load 14 classes and print the name of an agent class.
    */
   static JulLine of(Logger logger, String text) {
     var record = new LogRecord(Level.INFO, text);

@@ -16,8 +16,8 @@ final class JulLogging implements LogRoute {
 
   @Override
   public @Nullable LogCall line(ServerClasses classes, String text) {
-    // RootLogger is loaded when the LogManager is created. If we created the manager, the server
-    // could no longer choose its own.
+    // RootLogger is loaded when the LogManager is created. If the agent created the manager, the
+    // server could no longer choose its own.
     if (!classes.hasJdkClass("java.logging", "java.util.logging.LogManager$RootLogger")
         || isBoundToLog4j2()) {
       return null;
@@ -29,7 +29,10 @@ final class JulLogging implements LogRoute {
     return JulLine.of(logger, text);
   }
 
-  /** As with SLF4J, a call from our isolated class loader would create a second logger context. */
+  /**
+   * Returns whether Log4j 2 has replaced the JDK's log manager. A call from the agent's isolated
+   * class loader would then create a second logger context.
+   */
   private static boolean isBoundToLog4j2() {
     var inUse = LogManager.getLogManager().getClass();
     return inUse.getName().startsWith("org.apache.logging.log4j.");

@@ -3,10 +3,16 @@ package dev.usagetelemetry.logging;
 import java.util.List;
 import java.util.Set;
 
-/** Tells the code of the logging frameworks, which the agent understands, from anybody else's. */
+/**
+ * Distinguishes the classes of known logging frameworks, whose behavior the agent understands, from
+ * anybody else's classes.
+ */
 final class KnownCode {
 
-  /** Packages and single classes. A server may have put a prefix before these names. */
+  /**
+   * The packages and single classes of the known logging frameworks. A server may have relocated
+   * them by putting a prefix before these names.
+   */
   private static final List<String> FRAMEWORKS =
       List.of(
           "ch.qos.logback.",
@@ -26,7 +32,10 @@ final class KnownCode {
           "org.slf4j.",
           "io.quarkus.bootstrap.logging.");
 
-  /** The methods of loggers, handlers, appenders and streams through which a text passes. */
+  /**
+   * The names of the methods of loggers, handlers, appenders and streams through which a text
+   * passes.
+   */
   private static final Set<String> WRITING =
       Set.of(
           "append",
@@ -55,8 +64,8 @@ final class KnownCode {
   private KnownCode() {}
 
   /**
-   * Whether an object is of a type. The type's name omits any prefix that a server has added:
-   * RocketMQ has {@code org.apache.rocketmq.logging.ch.qos.logback...}.
+   * Returns whether an object is of a type. The type's name omits any prefix that a server has
+   * added: RocketMQ has {@code org.apache.rocketmq.logging.ch.qos.logback...}.
    */
   static boolean isA(Object object, String type) {
     for (Class<?> at = object.getClass(); at != null; at = at.getSuperclass()) {
@@ -67,7 +76,7 @@ final class KnownCode {
     return false;
   }
 
-  /** Whether an object is of exactly one of these classes: a subclass may do anything. */
+  /** Returns whether an object is of exactly one of these classes: a subclass may do anything. */
   static boolean isOneOf(Object object, List<String> classes) {
     for (var name : classes) {
       if (object.getClass().getName().endsWith(name)) {
@@ -78,8 +87,9 @@ final class KnownCode {
   }
 
   /**
-   * Whether only a framework's code handles the texts that an object gets. A server's subclass that
-   * just configures an appender does; one that overrides how it writes may drop anything.
+   * Returns whether only a known framework's code handles the texts that an object gets. That is
+   * true of a server's subclass that just configures an appender, but a subclass that overrides a
+   * writing method may drop anything.
    */
   static boolean writesAsItsFramework(Object object) {
     for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
@@ -98,7 +108,7 @@ final class KnownCode {
     return type.getName().startsWith("java.") || isOfAFramework(type.getName());
   }
 
-  /** For the name of a class or of a module. */
+  /** Returns whether the name of a class or a module belongs to a known logging framework. */
   static boolean isOfAFramework(String name) {
     for (var framework : FRAMEWORKS) {
       if (name.contains(framework)) {

@@ -4,8 +4,8 @@ import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the logging library behind a logger that is not the JDK's. A server that logs through the
- * JDK never loads this class.
+ * Finds out how far a text gets through a logger that is not the JDK's, by the logging library
+ * behind it. A server that logs through the JDK never loads this class.
  */
 final class LibraryLoggers {
 
@@ -35,7 +35,10 @@ final class LibraryLoggers {
     return ofWrapped(logger);
   }
 
-  /** SLF4J's simple logger has one stream, and neither filters nor a layout. */
+  /**
+   * Returns how far a text gets through SLF4J's simple logger, which has one stream, and neither
+   * filters nor a layout.
+   */
   private static Reach ofSimple(Object logger) throws ReflectiveOperationException {
     var choice = Reflected.field(Reflected.field(logger, "CONFIG_PARAMS"), "outputChoice");
     var kept = Reflected.fieldOrNull(choice, "targetPrintStream");
@@ -47,7 +50,10 @@ final class LibraryLoggers {
         : StreamInspector.of(System.err);
   }
 
-  /** Jetty's loggers share one appender, which writes to standard error unless it has a stream. */
+  /**
+   * Returns how far a text gets through Jetty's loggers. They share one appender, which writes to
+   * standard error unless it has its own stream.
+   */
   private static Reach ofJetty(Object logger) throws ReflectiveOperationException {
     var appender = Reflected.call(logger, "getAppender");
     if (appender == null
@@ -59,7 +65,10 @@ final class LibraryLoggers {
     return StreamInspector.of(stream == null ? System.err : stream);
   }
 
-  /** A façade's logger holds the framework's. Of several, any may be the one that it uses. */
+  /**
+   * Returns how far a text gets through a façade's logger, by inspecting the loggers in its fields.
+   * If there are several, it may use any of them.
+   */
   private Reach ofWrapped(Object logger) throws IllegalAccessException {
     @Nullable Reach all = null;
     for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
@@ -78,7 +87,10 @@ final class LibraryLoggers {
     return all == null ? Reach.UNKNOWN : all;
   }
 
-  /** By its name, which is {@code Logger} or {@code Log} in every framework and façade. */
+  /**
+   * Returns whether a type is a logger, judging by its name, which ends in {@code Logger} or {@code
+   * Log} in every framework and façade.
+   */
   private static boolean isLogger(Class<?> type) {
     return type.getSimpleName().endsWith("Logger") || type.getSimpleName().endsWith("Log");
   }

@@ -3,10 +3,16 @@ package dev.usagetelemetry.logging;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The appenders of Log4j 1 and reload4j have a threshold and a chain of filters. */
+/**
+ * Finds out how far a text gets in Log4j 1 and reload4j, whose appenders have a threshold and a
+ * chain of filters.
+ */
 final class Log4j1Inspector extends AppenderInspector {
 
-  /** Filters that change nothing and always give the same answer, so that they can be asked. */
+  /**
+   * Filters that have no side effects and are deterministic, so that the agent can safely call them
+   * with a trial event.
+   */
   private static final List<String> KNOWN_FILTERS =
       List.of(
           "org.apache.log4j.varia.DenyAllFilter",
@@ -62,7 +68,7 @@ final class Log4j1Inspector extends AppenderInspector {
     } else if (!KnownCode.isA(appender, "org.apache.log4j.WriterAppender")) {
       return Reach.UNKNOWN;
     }
-    // Under the appender's lock, as when it appends: its layouts share one buffer.
+    // Format under the appender's lock, as the appender itself does: its layout reuses one buffer.
     synchronized (appender) {
       var line = Reflected.call(Reflected.get(appender, "getLayout"), "format", event);
       return StreamInspector.of(appender).and(FormattedText.holds(String.valueOf(line), text));

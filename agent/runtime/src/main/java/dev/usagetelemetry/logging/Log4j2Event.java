@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** A Log4j 2 event at INFO, to test against the levels, filters and layouts of its context. */
 final class Log4j2Event {
 
-  /** Filters that change no event and always give the same answer, so that they can be asked. */
+  /**
+   * Filters that have no side effects and are deterministic, so that the agent can safely call them
+   * with a trial event.
+   */
   private static final List<String> KNOWN_FILTERS =
       List.of(
           "log4j.core.filter.DenyAllFilter",
@@ -21,7 +24,10 @@ final class Log4j2Event {
           "log4j.core.filter.ThreadContextMapFilter",
           "log4j.core.filter.ThresholdFilter");
 
-  /** It lets everything through and counts it, so it must not be asked. */
+  /**
+   * Micrometer's filter, which lets every event through but counts it, so that it must not be
+   * called with a trial event.
+   */
   private static final String COUNTING =
       "io.micrometer.core.instrument.binder.logging.Log4j2Metrics$MetricsFilter";
 
@@ -39,7 +45,7 @@ final class Log4j2Event {
   /**
    * Creates an event without logging it.
    *
-   * @param logger of Log4j's core
+   * @param logger a logger of Log4j's core
    * @param isArgument whether the logger gets the text as the argument of a template, or as it is
    */
   Log4j2Event(Object logger, String text, boolean isArgument) throws ReflectiveOperationException {
@@ -69,7 +75,8 @@ final class Log4j2Event {
   }
 
   /**
-   * Above {@code core}. A server may have moved its copy of Log4j, and a logger may be a subclass.
+   * Returns the package prefix of Log4j, up to {@code core}. A server may have relocated its copy
+   * of Log4j, and the logger may be a subclass.
    */
   private static String packageOf(Object logger) throws ClassNotFoundException {
     for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
@@ -80,7 +87,10 @@ final class Log4j2Event {
     throw new ClassNotFoundException("core.Logger");
   }
 
-  /** What the logger's level and the filters of the whole context say. These get no event. */
+  /**
+   * Returns whether the logger's level and the context-wide filters let the text through. Log4j
+   * calls these filters before it creates an event.
+   */
   Reach ofLogger() throws ReflectiveOperationException {
     for (var filter : filtersOf(configuration)) {
       if (!KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
@@ -94,7 +104,10 @@ final class Log4j2Event {
         : Reach.NOBODY;
   }
 
-  /** What the filters of a logger's configuration, of an appender or of its use say. */
+  /**
+   * Returns whether the filters of a logger configuration, an appender or an appender reference let
+   * the event through.
+   */
   Reach ofFilter(Object filterable) throws ReflectiveOperationException {
     for (var filter : filtersOf(filterable)) {
       if (KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
@@ -119,7 +132,7 @@ final class Log4j2Event {
         : List.of(filter);
   }
 
-  /** What the level and the filter of one use of an appender say. */
+  /** Returns whether the level and the filter of one appender reference let the event through. */
   Reach ofUse(Object use) throws ReflectiveOperationException {
     var threshold = Reflected.fieldOrNull(use, "level");
     return threshold == null
@@ -128,19 +141,21 @@ final class Log4j2Event {
         : Reach.NOBODY;
   }
 
-  /** Whether a layout writes the whole text. */
+  /** Returns whether a layout keeps the whole text when it formats the event. */
   Reach ofLayout(Object layout) throws ReflectiveOperationException {
     return FormattedText.holds((byte[]) Reflected.call(layout, "toByteArray", event), text);
   }
 
-  /** A pattern with its lookups replaced, as for this event. */
+  /**
+   * Replaces the lookups in a pattern, such as {@code ${ctx:key}}, as Log4j would for this event.
+   */
   String substitute(String pattern) throws ReflectiveOperationException {
     var lookups = Reflected.get(configuration, "getStrSubstitutor");
     var replace = lookups.getClass().getMethod("replace", contract, String.class);
     return (String) replace.invoke(lookups, event, pattern);
   }
 
-  /** The appender with a name in the whole configuration. */
+  /** Returns the appender with this name in Log4j's configuration, or null. */
   @Nullable Object appender(Object name) throws ReflectiveOperationException {
     return ((Map<?, ?>) Reflected.get(configuration, "getAppenders")).get(name);
   }

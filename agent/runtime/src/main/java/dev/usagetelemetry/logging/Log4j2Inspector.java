@@ -5,12 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows an event through the appenders of Log4j 2. It goes to the appenders of its logger's
- * configuration and of each parent, until one is not additive. Each configuration and each appender
- * can have filters, and each use of an appender its own level and filter.
+ * Follows a log event through the appenders of Log4j 2, to find out whether a person can read it.
+ * The event goes to the appenders of its logger's configuration and of each parent, until a
+ * configuration is not additive. Each configuration and each appender can have filters, and each
+ * reference to an appender its own level and filter.
  *
- * <p>Log4j keeps these uses in private fields. Its public list of references lacks the appenders
- * that a program has added.
+ * <p>This class reads these references from Log4j's private fields, since the public list lacks the
+ * appenders that a program has added.
  */
 final class Log4j2Inspector {
 
@@ -54,7 +55,10 @@ final class Log4j2Inspector {
     return best;
   }
 
-  /** One use of an appender: a control holds it, and a reference names it. */
+  /**
+   * Returns how far the event gets through one reference to an appender: an {@code
+   * AppenderControl}, which holds the appender, or an {@code AppenderRef}, which names it.
+   */
   private Reach ofUse(Object use) throws ReflectiveOperationException {
     var filters = event.ofUse(use);
     if (filters == Reach.NOBODY) {
@@ -90,7 +94,8 @@ final class Log4j2Inspector {
           ? Reach.UNKNOWN
           : best(List.of((Object[]) Reflected.field(appender, "appenderRefs")));
     } else if (KnownCode.isA(appender, "log4j.core.appender.FailoverAppender")) {
-      // The others get an event only if this one throws.
+      // Only the primary appender counts, since the failover appenders get an event only if it
+      // throws.
       return ofUse(Reflected.field(appender, "primary"));
     } else if (KnownCode.isA(appender, "log4j.core.appender.rewrite.RewriteAppender")) {
       var policy = Reflected.fieldOrNull(appender, "rewritePolicy");
@@ -105,7 +110,10 @@ final class Log4j2Inspector {
         : Reach.UNKNOWN;
   }
 
-  /** Takes the route of the event's key, else the default one. A route may create its appender. */
+  /**
+   * Returns how far the event gets through a routing appender: by the route for the event's key, or
+   * else the default route. The result is unknown until a route has created its appender.
+   */
   private Reach ofRouting(Object routing) throws ReflectiveOperationException {
     var routes = Reflected.get(routing, "getRoutes");
     if (Reflected.call(routes, "getPatternScript") != null

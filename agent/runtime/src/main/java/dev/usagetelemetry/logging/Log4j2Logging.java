@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes through Log4j 2. The usual {@code LogManager.getLogger} picks the logger context by the
- * caller's class loader. Ours is isolated, so Log4j would create a second context, read the
- * configuration again and reopen, even truncate, the server's files. So we use the existing context
- * of the server's loader and never create one ({@code LoggerContextFactory.hasContext}, Log4j 2.13
- * and newer; older versions are left alone).
+ * caller's class loader. The agent's loader is isolated, so Log4j would create a second context,
+ * read the configuration again and reopen, even truncate, the server's files. So this class uses
+ * the existing context of the server's loader and never creates a context ({@code
+ * LoggerContextFactory.hasContext}, Log4j 2.13 and newer; older versions are left alone).
  */
 final class Log4j2Logging implements LogRoute {
 
@@ -20,13 +20,17 @@ final class Log4j2Logging implements LogRoute {
   public @Nullable LogCall line(ServerClasses classes, String text)
       throws ReflectiveOperationException {
     Class<?> logManager = classes.find(LOG_MANAGER);
-    // The first use picks the implementation behind the API. The server must do that, not us.
+    // The first use of Log4j picks the implementation behind its API. The server must have done
+    // that, and not the agent.
     return logManager == null || !classes.hasSibling(logManager, LOADED_WHEN_USED)
         ? null
         : line(logManager, classes, text);
   }
 
-  /** Writes through the Log4j 2 that another framework is bound to. */
+  /**
+   * Returns the call that writes through the Log4j 2 which another framework, such as SLF4J, is
+   * bound to.
+   */
   static @Nullable LogCall lineForBinding(Class<?> binding, ServerClasses classes, String text)
       throws ReflectiveOperationException {
     return line(classes.sibling(binding, LOG_MANAGER), classes, text);
@@ -55,7 +59,7 @@ final class Log4j2Logging implements LogRoute {
         logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
   }
 
-  /** The nearest class loader, from the server's upwards, that has a started context. */
+  /** Returns the nearest class loader, from the server's upwards, that has a started context. */
   private static @Nullable ClassLoader ownerOfContext(Class<?> logManager, ServerClasses classes)
       throws ReflectiveOperationException {
     Object factory = logManager.getMethod("getFactory").invoke(null);

@@ -3,18 +3,23 @@ package dev.usagetelemetry.logging;
 import java.lang.reflect.Method;
 import java.util.List;
 
-/** A text to write to the server's log. */
+/** A prepared call that writes one text to the server's log. */
 public interface LogCall {
 
-  /** The logger, of the framework or of a façade. */
+  /**
+   * Returns the logger that the call writes to, which belongs to a logging framework or a façade.
+   */
   Object logger();
 
-  /** Whether the profile says that this logger of the server's own passes texts on. */
+  /**
+   * Returns whether the profile names this logger, and so vouches that the server's own logger
+   * class passes texts on.
+   */
   default boolean isNamedByProfile() {
     return false;
   }
 
-  /** False if the logger's level is above INFO. */
+  /** Returns false if the logger's level is above INFO, so that the text would be dropped. */
   default boolean isEnabled() {
     return true;
   }
@@ -22,7 +27,7 @@ public interface LogCall {
   /** Passes the text to the logger unchanged; false if the logger has no such method. */
   boolean write() throws ReflectiveOperationException;
 
-  /** For a logger whose level hides INFO. */
+  /** A call that writes nothing, for a logger whose level hides INFO. */
   record Disabled(Object logger) implements LogCall {
     @Override
     public boolean isEnabled() {
@@ -36,9 +41,9 @@ public interface LogCall {
   }
 
   /**
-   * Written by a method of a known framework.
+   * A call of a known logging framework's method, by reflection.
    *
-   * @param arguments of the method, including the text
+   * @param arguments the method's arguments, including the text
    */
   record Through(Object logger, Method method, List<Object> arguments) implements LogCall {
     @Override

@@ -1,16 +1,20 @@
 package dev.usagetelemetry.logging;
 
 /**
- * Finds out from a logging framework's configuration how far one text at INFO gets.
+ * Finds out from a logging framework's configuration whether a text at INFO gets to where a person
+ * can read it.
  *
  * <p>An enabled logger proves nothing. So the agent follows the text as the framework would, and it
  * counts as shown only if one output, with every level, filter and layout in front of it, writes
- * all of it. Whatever is not understood on the way makes that way {@link Reach#UNKNOWN} (decision
- * 0013). Each framework has its own inspector.
+ * all of it. Whatever is not understood on the way makes that way {@link Reach#UNKNOWN}
+ * (contributing/decisions/0013). Each framework has its own inspector.
  */
 final class LogInspector {
 
-  /** A façade holds a logger, whose handler may lead to another façade. More is a cycle. */
+  /**
+   * Limits how many loggers are followed: a façade holds a logger, whose handler may lead to
+   * another façade. A longer chain is a cycle.
+   */
   private static final int DEEPEST = 6;
 
   private final ServerClasses classes;
@@ -22,15 +26,15 @@ final class LogInspector {
     this.text = text;
   }
 
-  /** How far the line gets, whatever framework or façade its logger belongs to. */
+  /** Returns how far a log call's text gets, whatever framework or façade its logger belongs to. */
   Reach of(LogCall line) {
     return of(line.logger(), line.isNamedByProfile());
   }
 
   /**
-   * How far the text gets behind a bridge, which is no output itself.
+   * Returns how far the text gets behind a bridge from one logging framework to another.
    *
-   * @param route to the framework that the bridge leads to
+   * @param route the route to the framework that the bridge leads to
    */
   Reach behind(Object bridge, LogRoute route) throws ReflectiveOperationException {
     var line = route.line(classes.seenBy(bridge.getClass()), text);

@@ -17,28 +17,28 @@ public interface LogRoute {
   String LOGGER = "usage.telemetry";
 
   /**
-   * The line to write at INFO, if the server uses this framework.
+   * Prepares the call that writes the text at INFO, if the server uses this framework.
    *
-   * @return null if not; another route may work
-   * @throws ReflectiveOperationException if the framework throws, or we do not know its version
+   * @return null if it does not; another route may work
+   * @throws ReflectiveOperationException if the framework throws, or is of an unknown version
    */
   @Nullable LogCall line(ServerClasses classes, String text) throws ReflectiveOperationException;
 
   /**
-   * The routes to try, in this order, if nothing is known about the server. Log4j 2 comes before
-   * the façades, since through them it would treat our class loader as a separate application. The
-   * JDK's logging comes last, since it exists even if nobody reads it.
+   * Returns the routes to try, in this order, if nothing is known about the server. Log4j 2 comes
+   * before the façades, since through them it would treat the agent's class loader as a separate
+   * application. The JDK's logging comes last, since it exists even if nobody reads it.
    */
   static List<LogRoute> all() {
     return List.of(new Log4j2Logging(), new Slf4jLogging(""), new JBossLogging(), new JulLogging());
   }
 
   /**
-   * The route through a framework.
+   * Returns the route through a logging framework.
    *
-   * @param framework as a profile names it, in upper case
-   * @param relocatedPackage below which the server keeps its copy of SLF4J; empty if it has not
-   *     moved it
+   * @param framework the framework as a profile names it, in upper case
+   * @param relocatedPackage the package below which the server keeps its copy of SLF4J; empty if it
+   *     has not relocated it
    */
   static LogRoute through(String framework, String relocatedPackage) {
     return switch (framework) {

@@ -5,16 +5,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Logback has filters on each appender, and turbo filters in front of all loggers. */
+/**
+ * Finds out how far a text gets in Logback, which has filters on each appender, and turbo filters
+ * in front of all loggers.
+ */
 final class LogbackInspector extends AppenderInspector {
 
-  /** Filters that change nothing and always give the same answer, so that they can be asked. */
+  /**
+   * Filters that have no side effects and are deterministic, so that the agent can safely call them
+   * with a trial event.
+   */
   private static final List<String> KNOWN_FILTERS =
       List.of(
           "ch.qos.logback.classic.filter.ThresholdFilter",
           "ch.qos.logback.classic.filter.LevelFilter");
 
-  /** These never look at the text, so {@code isInfoEnabled} has their answer. */
+  /**
+   * Turbo filters that never look at the text, so that {@code isInfoEnabled} already reflects their
+   * decision.
+   */
   private static final List<String> KNOWN_TURBO_FILTERS =
       List.of(
           "ch.qos.logback.classic.turbo.DynamicThresholdFilter",
@@ -85,20 +94,27 @@ final class LogbackInspector extends AppenderInspector {
     try {
       return (byte[]) Reflected.call(encoder, "encode", event);
     } catch (NoSuchMethodException beforeLogback12) {
-      // Such an encoder writes to its stream itself, so only its layout can be asked.
+      // Before Logback 1.2 an encoder writes to its stream itself, so only its layout can format a
+      // trial event.
       var line = Reflected.call(Reflected.get(encoder, "getLayout"), "doLayout", event);
       return String.valueOf(line).getBytes(UTF_8);
     }
   }
 
-  /** A queue that is nearly full discards events at INFO. */
+  /**
+   * Returns whether an asynchronous appender's queue would accept the event. A queue that is nearly
+   * full discards events at INFO.
+   */
   private static boolean hasRoom(Object queue) throws ReflectiveOperationException {
     var room = (int) Reflected.get(queue, "getRemainingCapacity");
     return room >= (int) Reflected.get(queue, "getDiscardingThreshold")
         && (room > 0 || !Reflected.isTrue(queue, "isNeverBlock"));
   }
 
-  /** It creates the appender for a key with the first event that has this key. */
+  /**
+   * Returns how far the event gets through a sifting appender. That is unknown until the first
+   * event with this key has created the nested appender.
+   */
   private Reach ofSifting(Object sifting) throws ReflectiveOperationException {
     var discriminator = Reflected.get(sifting, "getDiscriminator");
     if (!KnownCode.isOfAFramework(discriminator.getClass())) {

@@ -7,19 +7,18 @@ import javax.management.ObjectName;
 import javax.management.StandardMBean;
 
 /**
- * Shows the agent's state over JMX if the server itself has created the platform MBean server.
- * Never creates one: that would initialize the JDK's logging, and give JMX to a server that did not
- * ask for it.
+ * Registers the agent's MBean if the server itself has created the platform MBean server. Never
+ * creates that server: this would initialize the JDK's logging, and give JMX to a server that did
+ * not ask for it.
  */
 public final class Management {
 
-  /** Loaded when the first MBean server of a JVM is made. */
+  /** The class that is loaded when the first MBean server of a JVM is created. */
   private static final String MBEAN_SERVER = "com.sun.jmx.mbeanserver.JmxMBeanServer";
 
   private final JvmClasses jvm;
   private boolean done;
 
-  /** Registers in this JVM. */
   public Management(JvmClasses jvm) {
     this.jvm = jvm;
   }
@@ -36,13 +35,14 @@ public final class Management {
               new StandardMBean(bean, TelemetryMXBean.class, true),
               new ObjectName("dev.usagetelemetry:type=Telemetry,product=" + profile));
     } catch (JMException | RuntimeException refused) {
-      // A server may forbid it; the log says the same.
+      // A server may forbid the registration. The log has the same information as the MBean.
     }
   }
 
   /**
-   * Whether the platform's server is there. A host can also make one of its own, and {@code
-   * getPlatformMBeanServer} would then make the platform's: only its field tells.
+   * Returns whether the platform MBean server already exists. Only its private field shows that:
+   * the host application may have created just an MBean server of its own, and {@code
+   * getPlatformMBeanServer} would then create the platform's.
    */
   private boolean isThere() {
     if (!ServerClasses.hasJdkClass(jvm.loaded(), "java.management", MBEAN_SERVER)) {

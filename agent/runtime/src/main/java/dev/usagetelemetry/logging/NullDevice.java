@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.util.OptionalLong;
 
 /**
- * Rules out the null device on systems that do not name the file behind a descriptor, such as
- * Windows and macOS. The agent opens the null device itself and asks both descriptors the same two
- * questions: whether they can seek, and how long they are. One that answers differently is
- * something else. This relies on no system's particular answers.
+ * Checks that a descriptor is not the null device, on systems that do not name the file behind a
+ * descriptor, such as Windows and macOS. The agent opens the null device itself and probes both
+ * descriptors in the same way: whether they can seek, and how long they are. A descriptor that
+ * behaves differently is not the null device. This relies on no particular system's results.
  *
- * <p>It uses no channel, since an interrupt would close the host's descriptor.
+ * <p>It uses no channel, since an interrupt would close the host application's descriptor.
  */
 final class NullDevice {
 
@@ -23,7 +23,10 @@ final class NullDevice {
 
   private NullDevice() {}
 
-  /** False also for an empty file, and on some systems for a terminal or a pipe. */
+  /**
+   * Returns whether the descriptor is certainly not the null device. An empty file, and on some
+   * systems a terminal or a pipe, cannot be distinguished from it and yields false.
+   */
   static boolean isRuledOut(FileDescriptor descriptor) {
     try (var device = new FileOutputStream(NAME)) {
       return !answers(descriptor).equals(answers(device.getFD()));
@@ -33,7 +36,7 @@ final class NullDevice {
   }
 
   private static Answers answers(FileDescriptor descriptor) {
-    // Do not close it: the descriptor belongs to the host.
+    // Do not close the stream: the descriptor belongs to the host application.
     @SuppressWarnings("resource")
     var stream = new FileInputStream(descriptor);
     return new Answers(canSeek(stream), length(stream));
@@ -55,7 +58,10 @@ final class NullDevice {
     }
   }
 
-  /** The public methods would move the position, or read. */
+  /**
+   * Calls a private native method of the stream, since the public methods would move the position
+   * or read.
+   */
   private static long call(FileInputStream stream, String name)
       throws ReflectiveOperationException {
     var method = FileInputStream.class.getDeclaredMethod(name);

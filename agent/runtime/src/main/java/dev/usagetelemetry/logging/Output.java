@@ -4,10 +4,13 @@ package dev.usagetelemetry.logging;
 @FunctionalInterface
 public interface Output {
 
-  /** Writes a text at the host's normal level, and says how far it got. Never throws. */
+  /**
+   * Writes a text at the host application's normal log level, and returns how far it got. Never
+   * throws.
+   */
   Reach write(String text);
 
-  /** How far any text would get, if that is known without writing one. */
+  /** Returns how far any text would get, if that is known without writing. */
   default Reach expected() {
     return Reach.UNKNOWN;
   }

@@ -8,7 +8,7 @@ final class Reflected {
 
   private Reflected() {}
 
-  /** Calls a getter that must have a result. */
+  /** Calls a getter by name, and fails if it returns null. */
   static Object get(Object target, String name) throws ReflectiveOperationException {
     var value = call(target, name);
     if (value == null) {
@@ -17,18 +17,19 @@ final class Reflected {
     return value;
   }
 
-  /** Calls a method without a parameter. */
   static @Nullable Object call(Object target, String name) throws ReflectiveOperationException {
     return method(target, name, 0).invoke(target);
   }
 
-  /** Calls a method with one parameter. */
   static @Nullable Object call(Object target, String name, @Nullable Object argument)
       throws ReflectiveOperationException {
     return method(target, name, 1).invoke(target, argument);
   }
 
-  /** The value of a field, static or not, private or inherited. */
+  /**
+   * Reads a field by name, whether static, private or inherited, and fails if it is missing or
+   * null.
+   */
   static Object field(Object owner, String name) throws ReflectiveOperationException {
     var value = fieldOrNull(owner, name);
     if (value == null) {
@@ -37,7 +38,7 @@ final class Reflected {
     return value;
   }
 
-  /** The same for a field that can be empty, or that only some classes have. */
+  /** Reads a field by name, and returns null if the field is null or the class lacks it. */
   static @Nullable Object fieldOrNull(Object owner, String name)
       throws ReflectiveOperationException {
     for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
@@ -54,7 +55,6 @@ final class Reflected {
     return Boolean.TRUE.equals(call(target, name));
   }
 
-  /** Whether there is a method with this name and number of parameters. */
   static boolean has(Object target, String name, int parameters) {
     try {
       method(target, name, parameters);
@@ -64,7 +64,10 @@ final class Reflected {
     }
   }
 
-  /** Finds a public method, if necessary in a supertype: a handler's own class may be hidden. */
+  /**
+   * Finds a public method, if necessary in a supertype, since a handler's own class may be
+   * inaccessible.
+   */
   private static Method method(Object target, String name, int parameters)
       throws NoSuchMethodException {
     for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {

@@ -15,9 +15,9 @@ public final class ServerClasses {
   private final Class<?>[] loaded;
 
   /**
-   * The classes of one server.
+   * Creates the view of one server's classes.
    *
-   * @param loader of the class that the server has started with
+   * @param loader the loader of the class that the server has started with
    */
   ServerClasses(ClassLoader loader, JvmClasses jvm) {
     this(loader, jvm, jvm.loaded());
@@ -29,7 +29,7 @@ public final class ServerClasses {
     this.loaded = loaded;
   }
 
-  /** The classes that one of the server's libraries sees. */
+  /** Returns the classes that one of the server's libraries sees. */
   ServerClasses seenBy(Class<?> library) {
     var libraryLoader = library.getClassLoader();
     return libraryLoader == null ? this : new ServerClasses(libraryLoader, jvm, loaded);
@@ -39,19 +39,19 @@ public final class ServerClasses {
     return loader;
   }
 
-  /** The class of that name, if the server has loaded it. */
+  /** Returns the class of that name, if the server has loaded it. */
   @Nullable Class<?> find(String name) {
     return jvm.find(loaded, name, loader);
   }
 
-  /** Whether a class of a JDK module is loaded. */
   boolean hasJdkClass(String module, String name) {
     return hasJdkClass(loaded, module, name);
   }
 
   /**
-   * The same, for any list of classes. Reads the names of this module's classes only: the JVM
-   * creates a name on first use, which took 5 ms for all classes of a server.
+   * Returns whether a class of a JDK module is among these classes. Reads the names of that
+   * module's classes only: the JVM creates a name on first use, which took 5 ms for all classes of
+   * a server.
    */
   static boolean hasJdkClass(Class<?>[] loaded, String module, String name) {
     var owner = ModuleLayer.boot().findModule(module).orElse(null);
@@ -63,12 +63,17 @@ public final class ServerClasses {
     return false;
   }
 
-  /** Makes the private members of a framework readable that is a module of its own. */
+  /**
+   * Opens a logging framework's named module to the agent, so that its private members can be read.
+   */
   void open(Module module) {
     jvm.open(module);
   }
 
-  /** The same for a logger, and for the JDK's logging if a log manager extends that. */
+  /**
+   * Opens the modules of a logger's class and superclasses to the agent, including the JDK's
+   * logging if a log manager extends it.
+   */
   void openFrameworkOf(Object logger) {
     for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
       jvm.open(type.getModule());
@@ -85,15 +90,15 @@ public final class ServerClasses {
   }
 
   /**
-   * Whether another class of the same framework is loaded. Some classes are loaded only when the
-   * framework is first used, which shows that the server has used it.
+   * Returns whether another class of the same framework is loaded. Some classes are loaded only
+   * when the framework is first used, which shows that the server has used it.
    */
   boolean hasSibling(Class<?> known, String name) {
     return JvmClasses.definedBy(known.getClassLoader(), loaded, name) != null;
   }
 
   /**
-   * A class of the same framework as one already found.
+   * Returns a class of the same framework as one already found.
    *
    * @throws ClassNotFoundException when the server has not loaded it
    */

@@ -6,8 +6,8 @@ import java.util.logging.Handler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the file behind the handlers of servers that have built a logging framework of their own on
- * {@code java.util.logging}. Any other handler of somebody's own is not understood.
+ * Finds the file behind the handlers of servers that have built their own logging framework on
+ * {@code java.util.logging}. Any other custom handler counts as not understood.
  */
 final class ServerHandlers {
 
@@ -15,12 +15,15 @@ final class ServerHandlers {
 
   private ServerHandlers() {}
 
-  /** Where the handler writes a text. Its formatter, if it has one, is the caller's business. */
+  /**
+   * Returns how far a text gets through the handler's output. The caller checks the handler's
+   * formatter.
+   */
   static Reach of(Handler handler, String text) throws ReflectiveOperationException {
     var name = handler.getClass().getName();
     return switch (name) {
       case "org.glassfish.main.jul.handler.GlassFishLogHandler" -> ofGlassFish(handler);
-      // Payara's handler. Its stream only counts the bytes that it passes on.
+      // Payara's handler. Its outer stream only counts bytes, so inspect the stream behind it.
       case "com.sun.enterprise.server.logging.GFFileHandler" ->
           Boolean.TRUE.equals(Reflected.field(handler, "logToFile"))
               ? StreamInspector.of(Reflected.field(Reflected.field(handler, "meter"), "out"))
@@ -39,9 +42,9 @@ final class ServerHandlers {
   }
 
   /**
-   * A thread of the handler writes the file. That thread runs only while the handler is enabled,
-   * and after some starts it ends at once, which leaves the file without any of the server's
-   * records.
+   * Returns how far a text gets through GlassFish's handler, whose own thread writes the file. That
+   * thread runs only while the handler is enabled, and after some starts it ends at once, which
+   * leaves the file without any of the server's records.
    */
   private static Reach ofGlassFish(Handler handler) throws ReflectiveOperationException {
     return Reflected.fieldOrNull(handler, "pump") instanceof Thread pump && pump.isAlive()
@@ -49,14 +52,20 @@ final class ServerHandlers {
         : Reach.NOBODY;
   }
 
-  /** For a file that is written through a channel, which does not show its descriptor. */
+  /**
+   * Returns how far a text gets in a log file that is known only by its path, since it is written
+   * through a channel that hides its descriptor.
+   */
   private static Reach ofName(@Nullable Object file) {
     return file instanceof Path path && path.toFile().isFile()
         ? Descriptors.ofReadableFile(path.toFile())
         : Reach.UNKNOWN;
   }
 
-  /** Its formats keep a text whole, but it can hide texts, and leave all out of messages.log. */
+  /**
+   * Returns how far a text gets in Open Liberty's log. Its formats keep a text whole, but it can be
+   * configured to hide certain messages, or to leave all out of messages.log.
+   */
   private static Reach ofLiberty(Object service, String text) throws ReflectiveOperationException {
     for (var hidden : (Collection<?>) Reflected.field(service, "hideMessageids")) {
       if (text.startsWith(hidden.toString())) {

@@ -6,10 +6,10 @@ import java.lang.ref.WeakReference;
 import java.util.List;
 
 /**
- * Writes to the server's own diagnostic log. Looks it up again for each text: this is cheap a few
- * times a day, servers reconfigure and restart their logging, and the agent keeps no reference to
- * the server. Use it only after the server has started, so that the server initializes its logging
- * and not we.
+ * Writes to the server's own diagnostic log. Looks the log up again for each text: this is cheap a
+ * few times a day, servers reconfigure and restart their logging, and the agent keeps no reference
+ * to the server. Use it only after the server has started, so that the server initializes its
+ * logging and not the agent.
  */
 public final class ServerLog implements Output {
 
@@ -63,12 +63,14 @@ public final class ServerLog implements Output {
         if (line != null && !line.isEnabled()) {
           unwritten = Reach.LOGGER_OFF;
         } else if (line != null && inspector.of(line) != Reach.NOBODY) {
-          // Try no other route after this one: most lead to the same appenders. The framework is
-          // asked again, since only now a stream shows that it has failed, or a file exists.
+          // Try no other route after this one, since most lead to the same appenders. Inspect the
+          // framework again after writing: only now does a stream show that it has failed, or a
+          // file exist.
           return line.write() ? inspector.of(line) : Reach.NOBODY;
         }
       } catch (Throwable unsupported) {
-        // The framework is of an unknown version, half shut down, or throws. The next may work.
+        // The framework is of an unknown version, half shut down, or throws. The next route may
+        // work.
         swallowed.note("logging", unsupported);
       }
     }

@@ -4,15 +4,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes through SLF4J. If SLF4J is bound to Log4j 2, {@link Log4j2Logging} writes instead, for the
- * reason given there.
+ * Writes through SLF4J. If SLF4J is bound to Log4j 2, {@link Log4j2Logging} writes instead, so that
+ * Log4j creates no second logger context.
  */
 final class Slf4jLogging implements LogRoute {
 
-  /** No-op loggers, and loggers that keep events until there is a binding, if ever. */
+  /**
+   * The package of SLF4J's no-op loggers, and of the loggers that buffer events until there is a
+   * binding, if ever.
+   */
   private static final String PLACEHOLDERS = "org.slf4j.helpers.";
 
-  /** {@code LoggerFactory.SUCCESSFUL_INITIALIZATION}, from 1.6 to 2.0. */
+  /**
+   * The value of SLF4J's {@code LoggerFactory.SUCCESSFUL_INITIALIZATION}, in versions 1.6 to 2.0.
+   */
   private static final int SUCCESSFUL = 3;
 
   private final String prefix;
@@ -20,8 +25,8 @@ final class Slf4jLogging implements LogRoute {
   /**
    * Creates the route.
    *
-   * @param prefix of the package names, if the server has a relocated copy of SLF4J (RocketMQ:
-   *     {@code org.apache.rocketmq.logging.}); else empty
+   * @param prefix the prefix of the package names if the server has a relocated copy of SLF4J
+   *     (RocketMQ: {@code org.apache.rocketmq.logging.}); else empty
    */
   Slf4jLogging(String prefix) {
     this.prefix = prefix;
@@ -54,8 +59,8 @@ final class Slf4jLogging implements LogRoute {
   }
 
   /**
-   * Whether the server has looked for a binding and found one. The first use of SLF4J looks for it,
-   * and prints three lines if there is none. We must not trigger that.
+   * Returns whether the server has already initialized SLF4J with a binding. The first use of SLF4J
+   * looks for a binding, and prints three lines if there is none, which the agent must not trigger.
    */
   private static boolean isBound(Class<?> loggerFactory, ServerClasses classes)
       throws ReflectiveOperationException {

@@ -15,12 +15,11 @@ import java.nio.charset.StandardCharsets;
  */
 public final class StandardError implements Output {
 
-  /** Standard error of this process. */
   public StandardError() {}
 
   @Override
   public Reach write(String text) {
-    // Asks again afterward, since an empty file can look like the null device.
+    // Check the descriptor again after writing, since an empty file can look like the null device.
     return expected() != Reach.NOBODY && written(text + System.lineSeparator())
         ? expected()
         : Reach.NOBODY;
@@ -32,7 +31,7 @@ public final class StandardError implements Output {
   }
 
   private static boolean written(String line) {
-    // Do not close it: the descriptor belongs to the process.
+    // Do not close the stream: the descriptor belongs to the process.
     @SuppressWarnings("resource")
     var stream = new FileOutputStream(FileDescriptor.err);
     try {

@@ -15,10 +15,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out, without writing, where a stream of the host leads. A host can replace {@code
- * System.err}, and an appender keeps the stream that it was created with. So this class follows
- * what each stream wraps, down to a descriptor of the process. For the JDK's own streams and
- * handlers, their packages must be open to the agent.
+ * Finds out, without writing, where a stream of the host application leads. The host can replace
+ * {@code System.err}, and an appender keeps the stream that it was created with. So this class
+ * follows what each stream wraps, down to a descriptor of the process. For the JDK's own streams
+ * and handlers, their packages must be open to the agent.
  */
 final class StreamInspector {
 
@@ -29,7 +29,7 @@ final class StreamInspector {
   private static final List<String> SYSTEM_ERR =
       List.of("logback.core.joran.spi.ConsoleTarget$2", ".ConsoleAppender$SystemErrStream");
 
-  /** More wrappers than this mean a cycle. */
+  /** A deeper chain of wrapped streams is taken for a cycle. */
   private static final int DEEPEST = 12;
 
   private StreamInspector() {}
@@ -38,13 +38,16 @@ final class StreamInspector {
     return of(System.out);
   }
 
-  /** Where a stream leads, or a handler or an appender that holds one. */
+  /**
+   * Returns how far a text gets that is written to a stream, or to a handler or an appender that
+   * holds a stream.
+   */
   static Reach of(Object holder) throws ReflectiveOperationException {
     return of(holder, DEEPEST);
   }
 
   private static Reach of(@Nullable Object holder, int depth) throws ReflectiveOperationException {
-    // A closed stream wraps nothing any more.
+    // A wrapper that was closed has set its inner stream to null.
     if (holder == null) {
       return Reach.NOBODY;
     } else if (depth == 0 || !KnownCode.writesAsItsFramework(holder)) {
@@ -56,7 +59,7 @@ final class StreamInspector {
     } else if (KnownCode.isOneOf(holder, SYSTEM_ERR)) {
       return of(System.err, depth - 1);
     } else if (holder instanceof OutputStreamWriter) {
-      // Its encoder is closed to us, but it takes its stream as its lock.
+      // The writer's encoder is inaccessible, but the writer uses its stream as its lock object.
       return of(Reflected.field(holder, "lock"), depth - 1);
     }
     try {
@@ -71,17 +74,23 @@ final class StreamInspector {
     }
   }
 
-  /** These two remember a failed write, such as to a pipe without a reader. */
+  /**
+   * Returns whether a PrintStream or a PrintWriter has recorded a failed write, such as to a pipe
+   * without a reader.
+   */
   private static boolean hasFailed(Object stream) {
     return (stream instanceof PrintStream bytes && bytes.checkError())
         || (stream instanceof PrintWriter characters && characters.checkError());
   }
 
-  /** A stream that wraps no other, such as one that keeps or discards bytes, is not understood. */
+  /**
+   * Follows the streams or writers in an object's fields. The result is unknown for a stream that
+   * wraps no other, such as a buffer in memory.
+   */
   private static Reach ofWrapped(Object holder, int depth) throws ReflectiveOperationException {
     var wrapped = fieldValues(holder, List.of(OutputStream.class, RandomAccessFile.class));
-    // A writer beside a stream writes to that stream. But a stream field may be unused, as in a
-    // PrintWriter around another writer.
+    // Follow the writer fields only if no stream field is set. A writer beside a stream writes to
+    // that stream, but a stream field may be unused, as in a PrintWriter around another writer.
     var hasStream = false;
     for (var stream : wrapped) {
       hasStream |= stream != null;
@@ -96,7 +105,7 @@ final class StreamInspector {
     return best;
   }
 
-  /** The values of the holder's fields of these types, with a null for each empty field. */
+  /** Returns the values of the holder's fields of these types, with a null for each empty field. */
   private static List<@Nullable Object> fieldValues(Object holder, List<Class<?>> kinds)
       throws ReflectiveOperationException {
     var values = new ArrayList<@Nullable Object>();

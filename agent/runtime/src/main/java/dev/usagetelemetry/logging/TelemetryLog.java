@@ -24,7 +24,8 @@ public final class TelemetryLog {
   /**
    * Creates the log of one server.
    *
-   * @param standardError of the process, even if the server redirects {@code System.err}
+   * @param standardError the process's standard error, even if the server redirects {@code
+   *     System.err}
    * @param mode what also goes to standard error; texts that the log has not taken always do
    * @param serverReachesConsole whether the server's stock configuration writes its log to the
    *     console, so that an output that the agent does not understand is taken for that console
@@ -56,7 +57,8 @@ public final class TelemetryLog {
     String harmless = text.replace("WARNING", "Warning");
     var inServerLog = server.write(harmless);
     if (inServerLog == Reach.CONSOLE_OR_NULL_DEVICE && standardError.expected() == inServerLog) {
-      // A second copy would prove no more than the first.
+      // Standard error may be the null device too, so a second copy there would prove no more than
+      // the first.
       return false;
     }
     boolean wantsConsole =
@@ -72,7 +74,9 @@ public final class TelemetryLog {
   }
 
   /**
-   * The profile speaks of the stock configuration, so it counts only where the agent cannot see.
+   * Returns whether the server's log has put the text on the console. The profile's {@code
+   * logReachesConsole} describes the stock configuration, so it counts only if an output is not
+   * understood.
    */
   private boolean isOnConsole(Reach inServerLog) {
     return inServerLog == Reach.CONSOLE

@@ -8,48 +8,60 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TelemetryMXBean {
 
-  /** The product that was recognized. */
   String getProduct();
 
   /**
-   * Whether messages may be sent, and if not, what decided; as of the last time that the agent
-   * asked.
+   * Returns whether messages may be sent and, if not, why, as of the agent's last check of consent.
    */
   String getConsent();
 
-  /** Name of the set of all fields that may be sent; it changes when a field is added. */
+  /**
+   * Returns the name (a hash) of the set of all fields that may be sent. It changes when a field is
+   * added.
+   */
   String getFields();
 
-  /** Where messages are sent, empty if nowhere. */
+  /** Returns where messages are sent, empty if nowhere. */
   String getEndpoint();
 
-  /** When the next message is due, in UTC; empty while the server is stopped. */
+  /** Returns when the next message is due, in UTC; empty while the server is stopped. */
   String getNextReport();
 
-  /** The time of the last outcome, in UTC; empty before the first message. */
+  /** Returns the time of the last outcome, in UTC; empty before the first message. */
   String getLastReport();
 
-  /** The outcome of the last message; empty before the first. */
+  /** Returns the outcome of the last message; empty before the first. */
   String getLastOutcome();
 
-  /** The last message as it was logged; empty before the first. */
+  /** Returns the last message as it was logged; empty before the first. */
   String getLastMessage();
 
-  /** The notices that hold now, one in a line; empty if there are none. */
+  /**
+   * Returns the current notices about advisories, support and newer releases, one per line; empty
+   * if there are none.
+   */
   String getNotices();
 
   /**
-   * How many advisories affect this version, a component or a library. It is 0 only if each of them
-   * was checked; null if none was found, but one of them was not checked.
+   * Returns how many advisories affect this version, a component or a library. The result is 0 only
+   * if all of them were checked, and null if no advisory was found but something was not checked.
    */
   @Nullable Integer getAdvisories();
 
-  /** That of the most severe one, such as {@code critical}; empty if none is known. */
+  /**
+   * Returns the severity of the most severe advisory, such as {@code critical}; empty if none is
+   * known.
+   */
   String getSeverity();
 
-  /** The latest release of this version's line; empty if no newer one is known. */
+  /**
+   * Returns the latest release in this version's release line; empty if no newer release is known.
+   */
   String getNewerVersion();
 
-  /** The first day without support; empty if none is known. */
+  /**
+   * Returns the first day on which this version of the server has no support; empty if none is
+   * known.
+   */
   String getSupportEnds();
 }

@@ -1,4 +1,7 @@
-/** The log of the server, and the console, in which operators read what the agent says. */
+/**
+ * Writes the agent's lines to the server's log and the console, and finds out whether an operator
+ * can read them there.
+ */
 @NullMarked
 package dev.usagetelemetry.logging;
 

@@ -8,33 +8,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version to update to.
+ * The version that a vulnerable server should update to.
  *
- * @param fixed how many advisories of the running version it fixes
- * @param added how many others it has
+ * @param fixed how many advisories of the running version the update fixes
+ * @param added how many other advisories affect the new version
  * @param mayBePublic false if only paying customers seem to get the version
  * @param nearer null unless a nearer version is as good, apart from its support
  */
 public record Advice(
     PlacedVersion version, int fixed, int added, boolean mayBePublic, @Nullable Nearer nearer) {
 
-  /** A smaller step, for a team that cannot change its release line at once. */
+  /**
+   * A smaller update that fixes as much but has worse support, for a team that cannot change its
+   * release line at once.
+   */
   record Nearer(PlacedVersion version, Support support) {}
 
   /**
    * A later version that fixes at least one advisory.
    *
-   * @param flaws what speaks against the version itself, the weightiest first
+   * @param flaws counts of what speaks against the version, compared in order, the most important
+   *     first
    */
   private record Candidate(Advice advice, List<Integer> flaws, Support support) {}
 
-  /** Each is held against all ranges. Real answers name a few hundred at most. */
+  /**
+   * Limits the work, since each candidate version is checked against all advisory ranges. Real
+   * responses name a few hundred versions at most.
+   */
   private static final int MOST_TRIED = 1_000;
 
   /**
-   * The nearest later version without a known advisory, in a line whose support lasts if there is
-   * one. If each has some, those with the least severe ones count. Any release that the public can
-   * get comes before one that it cannot.
+   * Chooses the version to update to: the nearest later version without a known advisory, in a
+   * release line whose support lasts if there is one. If every version has advisories, the version
+   * with the least severe advisories wins. Any release that the public can get is preferred to one
+   * that it cannot.
    *
    * @param own the advisories of the running version
    * @return null if no version is known to fix any of them
@@ -72,9 +80,9 @@ public record Advice(
   }
 
   /**
-   * The advice as a sentence.
+   * Returns the advice as a sentence for the log.
    *
-   * @param advisories how many affect the running version
+   * @param advisories how many advisories affect the running version
    */
   String describe(int advisories, LocalDate today) {
     var all = advisories == 1 ? "it" : "them";
@@ -99,7 +107,10 @@ public record Advice(
     return support instanceof Support.Ends ends ? "ends on " + ends.day() : "is not known";
   }
 
-  /** Only a version that the answer names is known to exist. The nearest first. */
+  /**
+   * Returns the later versions that the notices name, the nearest first. No other version is known
+   * to exist.
+   */
   private static List<PlacedVersion> laterVersions(Notices notices, PlacedVersion running) {
     return Stream.concat(
             notices.lines().stream().flatMap(line -> Stream.ofNullable(line.latest())),
@@ -123,7 +134,10 @@ public record Advice(
     return flaws;
   }
 
-  /** Lower is better. A line without dates may last, but one that ends soon does not. */
+  /**
+   * Ranks a release line's support; lower is better. Lasting support is best, then unknown support,
+   * then support that ends soon, then support that has ended.
+   */
   private static int rank(Support support, LocalDate today) {
     if (support.endsSoon(today)) {
       return support.hasEnded(today) ? 3 : 2;

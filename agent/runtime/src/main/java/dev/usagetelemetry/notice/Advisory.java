@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A vulnerability and the versions that have it.
  *
- * @param id such as {@code CVE-2025-24813}; empty if it has none of a known shape
- * @param packages their URLs as the answer has them, which only {@link PackageNames} may show
+ * @param id such as {@code CVE-2025-24813}; empty if it has no id of a known shape
+ * @param packages the package URLs from the endpoint's response, which are untrusted and which only
+ *     {@link PackageNames} may show
  */
 public record Advisory(String id, Severity severity, List<Range> ranges, List<String> packages) {
 
@@ -19,10 +20,10 @@ public record Advisory(String id, Severity severity, List<Range> ranges, List<St
       Comparator.comparing(Advisory::severity).thenComparing(advisory -> advisory.id().isEmpty());
 
   /**
-   * Affected versions without a gap. A bound is null if there is none.
+   * A contiguous range of affected versions. A bound is null if there is none.
    *
-   * @param fixed the first version after them, which has the fix
-   * @param limit the first version after them, of which nothing is said
+   * @param fixed the first version after the range, which has the fix
+   * @param limit the first version after the range, about which the advisory says nothing
    */
   public record Range(
       PlacedVersion introduced,
@@ -37,7 +38,10 @@ public record Advisory(String id, Severity severity, List<Range> ranges, List<St
           && (limit == null || version.isBefore(limit));
     }
 
-    /** Whether it has only some of the releases that a version may stand for. */
+    /**
+     * Returns whether this range covers only some of the releases that a shortened version, such as
+     * {@code 10.1}, may mean.
+     */
     boolean splits(PlacedVersion version) {
       return version.isSplitBy(introduced, fixed, false)
           || version.isSplitBy(introduced, limit, false)
@@ -54,12 +58,18 @@ public record Advisory(String id, Severity severity, List<Range> ranges, List<St
     return false;
   }
 
-  /** Whether that depends on numbers that a version lacks. */
+  /**
+   * Returns whether it depends on the numbers that a shortened version lacks whether this advisory
+   * affects it.
+   */
   boolean splits(PlacedVersion version) {
     return ranges.stream().anyMatch(range -> range.splits(version));
   }
 
-  /** The next version that fixes it, which may be in a later line; empty if none is known. */
+  /**
+   * Returns the next version that fixes this advisory, which may be in a later release line; empty
+   * if none is known.
+   */
   public Optional<PlacedVersion> fixFor(PlacedVersion version) {
     return fixes()
         .filter(fix -> version.isBefore(fix) && !affects(fix))

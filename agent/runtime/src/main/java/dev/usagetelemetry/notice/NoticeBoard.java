@@ -18,12 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what is known about the versions of a server, its components and its libraries, and says
- * each change once.
+ * Keeps the notices (advisories, end of support, newer releases) about the versions of a server,
+ * its components and its libraries, and logs each change once.
  */
 public final class NoticeBoard {
 
-  /** In the log, for all components and libraries together, beside the server's own three. */
+  /**
+   * The most log lines for all components and libraries together, in addition to the three for the
+   * server itself.
+   */
   private static final int MOST_LINES_OF_PARTS = 4;
 
   private static final String REMARK = ". " + Standing.BY_NUMBER;
@@ -32,16 +35,16 @@ public final class NoticeBoard {
   private final @Nullable LocalDate supportEnds;
   private final Clock clock;
 
-  /** Used only by the agent's thread. */
+  /** The lines that have already been logged. Used only by the agent's thread. */
   private final List<String> said = new ArrayList<>(3);
 
   private volatile Known known;
 
   /**
-   * A version that runs, with what is known about it.
+   * A running version, with what the notices say about it.
    *
-   * @param needsDates false for a part whose makers publish no ends of support, unless the answer
-   *     has some. The log then says nothing about its support
+   * @param needsDates false for a component or library whose makers publish no end of support,
+   *     unless the response has dates for it. The log then says nothing about its support
    * @param hasUncheckedLibraries true for a component whose libraries no message reports
    */
   private record Verdict(
@@ -56,9 +59,9 @@ public final class NoticeBoard {
   }
 
   /**
-   * What the last answer has said.
+   * What the endpoint's last response has said.
    *
-   * @param parts the components and libraries, the one with the most severe advisory first
+   * @param parts the components and libraries, ordered by their most severe advisory
    */
   private record Known(Answer answer, Verdict server, List<Verdict> parts) {}
 
@@ -69,10 +72,10 @@ public final class NoticeBoard {
   }
 
   /**
-   * Knows only what the jar says.
+   * Creates a board that knows only the end of support in the vendor's jar.
    *
-   * @param product as people call it
-   * @param supportEnds as the vendor's jar has it; null if it has none
+   * @param product the product's name for people
+   * @param supportEnds the first day without support; null if the jar has none
    */
   public NoticeBoard(String product, @Nullable LocalDate supportEnds, Clock clock) {
     this.product = product;
@@ -84,7 +87,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Takes the answer to a message in place of the one before, so that nothing stale stays.
+   * Replaces everything that is known with the endpoint's response to the latest message, so that
+   * nothing stale stays.
    *
    * @param inside the components and libraries
    */
@@ -127,7 +131,10 @@ public final class NoticeBoard {
     return clock.instant().atOffset(ZoneOffset.UTC).toLocalDate();
   }
 
-  /** That of the server itself. */
+  /**
+   * Returns what is known about the version of the server itself, without its components and
+   * libraries.
+   */
   public Standing standing() {
     return server(known).standing();
   }
@@ -142,7 +149,10 @@ public final class NoticeBoard {
     return Stream.concat(Stream.of(server(now)), now.parts().stream()).toList();
   }
 
-  /** That of the server with all its parts, each id once. It is clear only if each of them is. */
+  /**
+   * Returns the advisories of the server and all its components and libraries, each id once. The
+   * result is clear only if each of them is clear.
+   */
   public Exposure exposure() {
     var all = all(known);
     var each = all.stream().map(verdict -> verdict.standing().exposure()).toList();
@@ -165,7 +175,10 @@ public final class NoticeBoard {
     return new Exposure.Affected(advisories, isComplete, null);
   }
 
-  /** What needs attention today, whether it has been said or not. */
+  /**
+   * Returns the lines about everything that needs attention today, whether or not they have been
+   * logged.
+   */
   public List<LogText> lines() {
     var now = known;
     return Stream.concat(linesOfServer(now).stream(), linesOfParts(now).stream()).toList();
@@ -176,7 +189,10 @@ public final class NoticeBoard {
     return server.standing().lines(server.running(), REMARK, today());
   }
 
-  /** A newer release of a part is no news: it comes with one of the server. */
+  /**
+   * Returns the lines on advisories and support for the components and libraries. Their newer
+   * releases are not mentioned, since they come with a new release of the server.
+   */
   private List<LogText> linesOfParts(Known now) {
     return Stream.concat(
             now.parts().stream()
@@ -187,8 +203,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * What {@link #lines} is silent about: one line for what was checked and is clear, and one for
-   * what was not checked. There are none before the first answer.
+   * Returns what {@link #lines} leaves out: one line for what was checked and is clear, and one for
+   * what was not checked. There are no lines before the endpoint's first response.
    */
   public List<LogText> scope() {
     var now = known;
@@ -236,9 +252,10 @@ public final class NoticeBoard {
   }
 
   /**
-   * Says what is new. After an answer without notices, what was said before is not repeated.
+   * Logs the lines that have not been logged yet. A response without notices does not make earlier
+   * lines appear again.
    *
-   * @param log tells whether a line was shown
+   * @param log writes a line, and returns whether it was shown
    */
   public void sayChanges(Predicate<LogText> log) {
     var now = known;

@@ -23,35 +23,45 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
- * Reads the notices in an answer, as docs/endpoint.md describes them. It keeps each value that has
- * the shape of its type, and drops everything else.
+ * Parses the notices in an endpoint's response, as docs/endpoint.md describes them. It keeps each
+ * value that has the shape of its type, and drops everything else.
  */
 public final class NoticeReader {
 
-  /** In bytes. The 88 advisories of Tomcat from six years take 18,000. */
+  /** The size limit for a response. Tomcat's 88 advisories from six years take 18,000 bytes. */
   public static final int LONGEST = 256 * 1024;
 
   private static final int DEEPEST = 16;
 
   /**
-   * The profile of a server that the settings name. Its vendor's collector may call it anything.
+   * The profile id of a server that the setting {@code product} names. Its vendor's collector may
+   * answer with any product id.
    */
   private static final String NAMED_BY_SETTINGS = "named-in-the-settings";
 
-  /** Any other id could be a sentence. */
+  /**
+   * The accepted advisory ids, such as CVE and GHSA ids. Any other id could smuggle a sentence into
+   * the log.
+   */
   private static final Pattern ID =
       Pattern.compile(
           "[A-Z]{2,10}(-[A-Z]{2,4})?-(19|20)\\d\\d-\\d{1,7}|GHSA(-[23456789cfghjmpqrvwx]{4}){3}");
 
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
-  /** Stands for "0", which comes before its own previews too. */
+  /**
+   * Replaces the version "0" as the start of a range, so that the range also includes previews of
+   * version 0.
+   */
   private static final String FIRST_VERSION = "0-alpha";
 
   private static final List<String> BOUNDS =
       List.of("introduced", "fixed", "lastAffected", "limit");
 
-  /** Keeps neither a buffer nor a key in the server's memory. */
+  /**
+   * This factory pools no buffers and interns no keys, so that nothing stays in the server's
+   * memory.
+   */
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
@@ -67,7 +77,8 @@ public final class NoticeReader {
   }
 
   /**
-   * The notices; empty if the body is too long, no JSON, or not about this product.
+   * Parses the notices in a response body; empty if the body is too long, no JSON, or not about
+   * this product.
    *
    * @param product the id of the profile
    */
@@ -85,12 +96,12 @@ public final class NoticeReader {
       var isOurs = named.equals(product) || (product.equals(NAMED_BY_SETTINGS) && !named.isEmpty());
       return isOurs && json.nextToken() == null ? Optional.of(read.getValue()) : Optional.empty();
     } catch (JacksonException broken) {
-      // Not noted anywhere: its message quotes the answer.
+      // The exception is not logged anywhere, since its message quotes the untrusted response.
       return Optional.empty();
     }
   }
 
-  /** The current object, with the product that it names. */
+  /** Parses the current JSON object, and returns the product that it names with its notices. */
   private Map.Entry<String, Notices> notices() {
     var values = new HashMap<String, String>();
     List<Line> lines = List.of();
@@ -106,7 +117,8 @@ public final class NoticeReader {
       } else if (isArray && key.equals("unclear")) {
         unclear = entries(this::range, true);
       } else if (isArray && key.equals("components")) {
-        // With a reader of its own, each is complete or not by itself.
+        // Each component gets its own reader, so that incomplete data marks only that component as
+        // incomplete.
         for (var each : entries(() -> Optional.of(new NoticeReader(json).notices()), false)) {
           components.putIfAbsent(each.getKey(), each.getValue());
         }
@@ -122,9 +134,9 @@ public final class NoticeReader {
   }
 
   /**
-   * The objects of an array that can be read.
+   * Parses the objects of an array, and skips those that cannot be read.
    *
-   * @param areCounted whether a count would be too low without one of them
+   * @param areCounted whether skipping an object makes the notices incomplete
    */
   private <T> List<T> entries(Supplier<Optional<T>> reader, boolean areCounted) {
     var entries = new ArrayList<T>();
@@ -177,7 +189,10 @@ public final class NoticeReader {
                     ID.matcher(id).matches() ? id : "", severity, all, List.copyOf(packages)));
   }
 
-  /** Without a bound that cannot be read, the range would affect too many versions. */
+  /**
+   * Parses a range of affected versions. The whole range is dropped if a bound cannot be read,
+   * since it would affect too many versions without that bound.
+   */
   private Optional<Range> range() {
     var values = scalars();
     values.replace("introduced", "0", FIRST_VERSION);
@@ -205,7 +220,10 @@ public final class NoticeReader {
     return values;
   }
 
-  /** The current value as it is written; empty for an object or an array, which it skips. */
+  /**
+   * Returns the current JSON value as text. An object or an array is skipped, and yields an empty
+   * string.
+   */
   private String scalar() {
     var text = json.currentToken().isScalarValue() ? json.getString() : "";
     json.skipChildren();

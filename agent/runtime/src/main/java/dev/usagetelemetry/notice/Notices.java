@@ -11,16 +11,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an endpoint says about all versions of a product. It has no place for a text that is shown
- * as it is.
+ * What an endpoint says about all versions of a product. It holds no free text that would be shown
+ * to the operator.
  *
- * @param endedBefore no earlier version has support, unless a line says so
- * @param advisories null if it says nothing about any
+ * @param endedBefore no earlier version has support, unless its release line says so
+ * @param advisories null if the endpoint says nothing about advisories
  * @param isComplete false if there are more advisories or affected versions than these
- * @param unclear the versions for which alone that is so
- * @param components by the ids of their profiles and the keys of libraries, which are only looked
- *     up and never shown. In the notices of a component, they are its libraries, which no message
- *     reports
+ * @param unclear the versions for which the advisories are incomplete even if {@code isComplete}
+ * @param components the notices by profile id or library key; these keys are only looked up and
+ *     never shown. In the notices of a component, these are its libraries, which no message reports
  */
 public record Notices(
     List<Line> lines,
@@ -30,10 +29,13 @@ public record Notices(
     List<Advisory.Range> unclear,
     Map<String, Notices> components) {
 
-  /** The versions that begin with some numbers. Their latest release may be unknown. */
+  /**
+   * A release line, such as 10.1: the versions that begin with these numbers. Its latest release
+   * may be unknown.
+   */
   public record Line(PlacedVersion numbers, @Nullable PlacedVersion latest, Support support) {}
 
-  /** What they mean for one version on a day. */
+  /** Returns what these notices mean for one version on a given day. */
   public Standing about(PlacedVersion version, LocalDate today) {
     var newer =
         latestInLineOf(version)
@@ -77,16 +79,16 @@ public record Notices(
     return isTooOld ? Support.Undated.ENDED : Support.Undated.NOT_CHECKED;
   }
 
-  /** Returns whether the answer says anything about the support of any version. */
+  /** Returns whether these notices say anything about the support of any version. */
   boolean hasDates() {
     return endedBefore != null
         || lines.stream().anyMatch(line -> line.support() != Support.Undated.NOT_CHECKED);
   }
 
   /**
-   * Returns false for a version that is newer than the last release of a line without support. An
-   * advisory names such a fix if only paying customers get it. In a line that has support, the
-   * answer may simply not know the newest release yet.
+   * Returns false for a version that is newer than the last release of a release line without
+   * support. An advisory names such a fix if only paying customers get it. In a line that has
+   * support, the endpoint may simply not know the newest release yet.
    */
   boolean mayBePublic(PlacedVersion version, LocalDate today) {
     return !supportOf(version).hasEnded(today)
@@ -97,7 +99,7 @@ public record Notices(
     return linesOf(version).stream().flatMap(line -> Stream.ofNullable(line.latest())).findFirst();
   }
 
-  /** The narrowest first. */
+  /** Returns the release lines that contain a version, the narrowest first. */
   private List<Line> linesOf(PlacedVersion version) {
     return lines.stream()
         .filter(line -> version.isIn(line.numbers()) && !version.mayStandFor(line.numbers()))

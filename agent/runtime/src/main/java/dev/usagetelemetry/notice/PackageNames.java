@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Names the packages of an advisory, so that its reader can judge it. The names come from the
- * network, so only those count that the profile has too.
+ * Names the packages of an advisory, so that the operator can judge it. The names come from the
+ * network, so only names that the profile has too are shown.
  */
 public final class PackageNames {
 
   private static final int MOST = 3;
 
   /**
-   * What an endpoint may put in place of a profile's star: two short words and a version of Scala,
-   * which are too few for a sentence or an address.
+   * What an endpoint may put in place of the wildcard in a profile's package name: two short words
+   * and a Scala version, which are too little for a sentence or an address.
    */
   private static final Pattern REST =
       Pattern.compile("(-?[a-z0-9]{1,14}(-[a-z0-9]{1,14})?)?(_?[23]\\.\\d\\d?)?");
@@ -22,10 +22,11 @@ public final class PackageNames {
   private PackageNames() {}
 
   /**
-   * The names as Maven writes them, such as {@code org.apache.kafka:kafka-clients}.
+   * Returns the advisory's package names as Maven writes them, such as {@code
+   * org.apache.kafka:kafka-clients}.
    *
    * @param named the package URLs of the profile
-   * @return empty if the advisory has none of these
+   * @return empty if the advisory has none of the profile's packages
    */
   public static Optional<String> of(Advisory advisory, List<String> named) {
     var names =
@@ -40,7 +41,10 @@ public final class PackageNames {
         : Optional.of(names.size() > MOST ? first + " and others" : first);
   }
 
-  /** A name of another shape is shown as the profile has it, with the star. */
+  /**
+   * Returns the package URL to show; empty if the profile does not name it. If it matches a
+   * wildcard with an unexpected ending, the profile's own pattern is shown instead.
+   */
   private static Optional<String> shown(String url, List<String> named) {
     if (named.contains(url)) {
       return Optional.of(url);

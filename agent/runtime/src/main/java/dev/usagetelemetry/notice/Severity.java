@@ -10,7 +10,7 @@ public enum Severity {
   LOW,
   UNKNOWN;
 
-  /** As notices and the log have it. */
+  /** Returns the severity in lower case, as notices and log lines write it. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -11,21 +11,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about a version that runs.
+ * What the notices say about a running version.
  *
- * @param newer the latest release of its line; null unless that is known to be another one
+ * @param newer the latest release of its release line; null unless that is known to be newer
  */
 public record Standing(Exposure exposure, Support support, @Nullable PlacedVersion newer) {
 
-  /** Without an answer about the product, and for a version that cannot be placed. */
+  /**
+   * The standing if the endpoint has said nothing about the product, or if the version cannot be
+   * ordered among the releases.
+   */
   public static final Standing NOT_CHECKED =
       new Standing(Exposure.NoFinding.NOT_CHECKED, Support.Undated.NOT_CHECKED, null);
 
-  /** Not every patched build can be told from the original. */
+  /**
+   * The caveat after a list of advisories, since a patched build cannot always be distinguished
+   * from the original.
+   */
   public static final String BY_NUMBER =
       "A distributor's build may have fixes that its number does not show";
 
-  /** The same with this end of support, unless the endpoint has a date, or says that it is over. */
+  /**
+   * Returns this standing with the end of support from the vendor's jar, unless the endpoint has
+   * given a date, or says that support has already ended before that day.
+   */
   Standing orSupportedUntil(@Nullable LocalDate day, LocalDate today) {
     return day == null
             || support instanceof Support.Ends
@@ -35,9 +44,9 @@ public record Standing(Exposure exposure, Support support, @Nullable PlacedVersi
   }
 
   /**
-   * What needs attention: at most three lines, the most urgent first.
+   * Returns at most three log lines about what needs attention, the most urgent first.
    *
-   * @param remark ends the line about advisories
+   * @param remark a text that ends the line about advisories
    */
   public List<LogText> lines(RunningVersion running, String remark, LocalDate today) {
     return Stream.of(

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 /** How long a version gets fixes. */
 public sealed interface Support {
 
-  /** For how many days the end of support is announced. */
+  /** How many days before the end of support the log announces it. */
   int SOON = 90;
 
   /**
@@ -15,24 +15,27 @@ public sealed interface Support {
    */
   record Ends(LocalDate day) implements Support {}
 
-  /** What is known without a date. */
+  /** The state of support if no end date is known. */
   enum Undated implements Support {
     GOES_ON,
     ENDED,
     NOT_CHECKED
   }
 
-  /** Whether there is known to be none on a day. */
+  /** Returns whether support is known to have ended by this day. */
   default boolean hasEnded(LocalDate today) {
     return this instanceof Ends ends ? !ends.day().isAfter(today) : this == Undated.ENDED;
   }
 
-  /** Whether it has ended, or ends so soon that the log says it. */
+  /**
+   * Returns whether support has ended or ends within {@link #WARNING_DAYS} days, so that the log
+   * warns of it.
+   */
   default boolean endsSoon(LocalDate today) {
     return hasEnded(today.plusDays(SOON));
   }
 
-  /** Whether it is known to go on for longer than that. */
+  /** Returns whether support is known to go on for more than {@link #WARNING_DAYS} days. */
   default boolean lasts(LocalDate today) {
     return this != Undated.NOT_CHECKED && !endsSoon(today);
   }

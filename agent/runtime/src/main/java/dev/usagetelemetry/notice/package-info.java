@@ -1,6 +1,6 @@
 /**
- * Tells an operator of a newer release, the end of support, and advisories. This is the only input
- * from the network, and it leads to nothing but lines in the agent's own words.
+ * Tells an operator of a newer release, the end of support, and advisories. These notices are the
+ * only input from the network, and they lead to nothing but log lines in the agent's own words.
  */
 @NullMarked
 package dev.usagetelemetry.notice;

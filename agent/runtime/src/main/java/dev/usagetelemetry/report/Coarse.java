@@ -12,20 +12,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes values less exact, so that many servers send the same ones. {@code FleetPrivacyTest}
+ * Makes values less exact, so that many servers send the same values. {@code FleetPrivacyTest}
  * measures the effect, see contributing/decisions/0011.
  *
  * <ul>
- *   <li>Counts and numbers are rounded down to 1, 2, 5, 10, 20, 50 and so on, negative ones to -1,
- *       -2, -5, -10. Zero stays zero.
+ *   <li>Counts and numbers are rounded down to 1, 2, 5, 10, 20, 50 and so on, negative numbers to
+ *       -1, -2, -5, -10. Zero stays zero.
  *   <li>Processors, memory and disk are rounded down to a power of four, and capped at 16
  *       processors, 16 GiB of memory and 64 GiB of disk. With powers of two and no cap, one server
  *       in three stood out among ten thousand (contributing/decisions/0011).
- *   <li>Uptime is rounded down to the hour, the time that counts cover to the nearest.
+ *   <li>Uptime is rounded down to the hour, and the time that counts cover to the nearest hour.
  *   <li>A version keeps its first three numbers; a commit id is left out, since it identifies a
  *       build. If the version is no release, {@code +build} says so: a fix in 3.8.0 may be missing
- *       in 3.8.0-RC1. That does not hold for the build tag and for tallies, which nobody holds
- *       against advisories.
+ *       in 3.8.0-RC1. The build tag and tallies of versions get no such suffix, since they are not
+ *       matched against advisories.
  *   <li>Flags, tokens and pseudonyms stay, but not the Java version and the operating system.
  * </ul>
  */
@@ -55,7 +55,9 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     this.key = key;
   }
 
-  /** The value of a key, as exact as coarse messages are; null if they leave it out. */
+  /**
+   * Returns a field's value, rounded for a coarse message; null if coarse messages leave it out.
+   */
   static @Nullable MessagePart of(String key, MessagePart part) {
     return part.accept(new Coarse(key)).orElse(null);
   }
@@ -105,14 +107,15 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   @Override
   public Optional<? extends MessagePart> uptime(Value.Uptime part) {
-    // Rounded down, a day that is a second short would make its uses seem 4 % more frequent.
+    // Round the counting period to the nearest hour: rounded down, a day that is a second short
+    // would make its uses seem 4 % more frequent.
     var half = key.equals(Profile.COUNTED_FOR) ? TICKS_PER_HOUR / 2 : 0;
     return Optional.of(new Value.Uptime(hours(part.span().ticks() + half)));
   }
 
   @Override
   public Optional<? extends MessagePart> section(MessagePart.Section part) {
-    // Message.with passes the values of a section one by one.
+    // Nothing to round here, since Message.with passes the values of a section one by one.
     return Optional.of(part);
   }
 
@@ -149,7 +152,6 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     return Optional.of(new MessagePart.Versions(versions));
   }
 
-  /** Rounds down to a power of four. */
   private static long powerOfFour(long size) {
     var bit = Long.highestOneBit(size);
     return Long.numberOfTrailingZeros(bit) % 2 == 0 ? bit : bit >> 1;
@@ -176,7 +178,10 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     return below == size ? negative : above < 0 ? Long.MIN_VALUE : -above;
   }
 
-  /** The first numbers, which pass for a release only if the exact version is one. */
+  /**
+   * Shortens a version to its first numbers, and appends {@code +build} unless the exact version is
+   * a release, so that a preview does not pass for the release.
+   */
   private static Optional<Value.Version> releaseOrBuild(Value.Version exact) {
     var isRelease =
         PlacedVersion.of(exact.text()).filter(placed -> !placed.isPreview()).isPresent();
@@ -185,7 +190,10 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
             numbers -> isRelease ? numbers : new Value.Version(numbers.text() + VersionText.BUILD));
   }
 
-  /** {@code 4.4.0} for {@code 4.4.0-91-g2091bb932}; empty for a commit id. */
+  /**
+   * Returns the first numbers of a version, such as {@code 4.4.0} for {@code 4.4.0-91-g2091bb932};
+   * empty for a commit id.
+   */
   private static Optional<Value.Version> shortened(String text) {
     var dotted = DOTTED.matcher(text);
     if (dotted.matches()) {

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A field that the agent reads itself: for every message, or if a profile asks for it. The
- * documents say what it means.
+ * A field that the agent reads itself, without an expression in a profile: for every message, or if
+ * a profile asks for it. The manual describes each field.
  *
- * @param key with its section, such as {@code environment.coreCount}
- * @param upTo the least exact precision that still has it. A field that makes too many servers
- *     stand out is left out of the others ({@code FleetPrivacyTest})
+ * @param key the key with its section, such as {@code environment.coreCount}
+ * @param upTo the least exact precision that still has the field. A field that makes too many
+ *     servers stand out is left out of coarser messages ({@code FleetPrivacyTest})
  */
 public record CommonField(String key, FieldType type, Precision upTo) {
 
@@ -27,17 +27,23 @@ public record CommonField(String key, FieldType type, Precision upTo) {
     this(key, type, Precision.STRICT);
   }
 
-  /** The section that describes the machine. */
+  /** The key prefix of the section that describes the machine. */
   public static final String ENVIRONMENT = "environment.";
 
-  /** The key of the random id of each message, if a vendor or an operator wants one. */
+  /**
+   * The key of the receipt, a random id for each message that is sent if a vendor or an operator
+   * turns it on.
+   */
   public static final String RECEIPT = "receipt";
 
-  /** Those that the first release did not have. */
+  /** The keys of the common fields that were added after the first release. */
   static final Set<String> ADDED =
       Set.of(ENVIRONMENT + "javaVersion", ENVIRONMENT + "operatingSystem");
 
-  /** Those of every profile, in the order in which people see them. */
+  /**
+   * The fields that the messages of every profile have, in the order in which the documents list
+   * them.
+   */
   public static final List<CommonField> ALL =
       List.of(
           new CommonField("uptime", Plain.TIME_SPAN),
@@ -56,9 +62,10 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
   /**
-   * Those of every profile, the facts that this one asks for, and the time of the counts.
+   * Returns the common fields for one profile: the fields of every message, the machine facts that
+   * the profile asks for, and the counting period if there are counters.
    *
-   * @param components profiles that add fields, and may count too
+   * @param components profiles that add fields, and may have counters too
    */
   public static List<CommonField> of(Profile profile, Collection<Profile> components) {
     var fields = new ArrayList<>(ALL);
@@ -72,7 +79,10 @@ public record CommonField(String key, FieldType type, Precision upTo) {
     return fields;
   }
 
-  /** Only exact messages have them: coarse ones have no room left for a further difference. */
+  /**
+   * Returns the field for an optional machine fact. Only exact messages have these fields, since
+   * any further detail would make coarse messages distinguishable.
+   */
   private static CommonField of(Fact fact) {
     FieldType type =
         switch (fact) {
@@ -87,7 +97,7 @@ public record CommonField(String key, FieldType type, Precision upTo) {
     return new CommonField(ENVIRONMENT + fact.key(), type, Precision.EXACT);
   }
 
-  /** The keys that messages of a precision do not have. */
+  /** Returns the keys of the common fields that messages of this precision leave out. */
   static Set<String> leftOut(Precision precision) {
     return precision == Precision.EXACT
         ? Set.of()

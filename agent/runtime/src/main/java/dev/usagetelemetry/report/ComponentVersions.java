@@ -16,21 +16,25 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The section {@code "components": {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions of the
- * other products in a JVM, by the ids of their profiles, which come from a fixed list. A product
- * that is missing there does not run, so one without a readable version has the mask.
+ * Builds the section {@code "components": {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions
+ * of the other products in a JVM, by the ids of their profiles, which come from a fixed list. A
+ * product that is missing there does not run, so a product without a readable version gets the
+ * placeholder {@code 0.0.0}.
  */
 final class ComponentVersions {
 
   private static final String SECTION = "components";
   static final String PREFIX = SECTION + ".";
 
-  /** Follows the key of a product for each further version, with a number from 2. */
+  /**
+   * The suffix in the key of a product's further versions, followed by a number from 2: {@code
+   * jettyCopy2}.
+   */
   private static final String COPY = "Copy";
 
   private static final int MOST_VERSIONS = 4;
 
-  /** The copies of each product, by its key in the section. */
+  /** The deployed copies of each product, by the product's key in the section. */
   private final Map<String, List<Reporter.Embedded>> copies = new LinkedHashMap<>();
 
   ComponentVersions(List<Reporter.Embedded> others) {
@@ -39,7 +43,9 @@ final class ComponentVersions {
     }
   }
 
-  /** For {@code kafka-connect}, it is {@code kafkaConnect}. */
+  /**
+   * Turns a profile's id into a camel case key: {@code kafka-connect} becomes {@code kafkaConnect}.
+   */
   private static String keyOf(Profile component) {
     return Pattern.compile("-+(.?)")
         .matcher(component.id())
@@ -50,7 +56,10 @@ final class ComponentVersions {
     return PREFIX + key + (copy == 0 ? "" : " of application " + (copy + 1));
   }
 
-  /** Each copy has a reading of its own, so that one that fails or hangs costs no other. */
+  /**
+   * Returns the tasks that read the versions. Each deployed copy has its own task, so that a copy
+   * that fails or hangs does not lose the others' versions.
+   */
   Map<String, Callable<PartResult>> readings(Supplier<Pseudonyms> pseudonyms, boolean explains) {
     var all = new LinkedHashMap<String, Callable<PartResult>>();
     copies.forEach(
@@ -76,9 +85,9 @@ final class ComponentVersions {
   }
 
   /**
-   * Replaces the results of the readings with the one section.
+   * Replaces the results of the version tasks in {@code parts} with the section {@code components}.
    *
-   * @return each version that runs, also those for which the section has no room
+   * @return each version that runs, including those for which the section has no room
    */
   List<RunningVersion> gather(Map<String, MessagePart> parts) {
     var section = new TreeMap<String, Value>();
@@ -99,8 +108,9 @@ final class ComponentVersions {
   }
 
   /**
-   * Each version once. A collector up to 1.1.0 judges only the first, so that is the likeliest to
-   * be exposed. A version without a place in the order may be the oldest, and the mask comes last.
+   * Returns the distinct versions, oldest first: a collector up to 1.1.0 checks only the first,
+   * which should be the likeliest to be vulnerable. A version that cannot be ordered comes first,
+   * since it may be the oldest, and the placeholder for an unknown version comes last.
    */
   private static List<Value.Version> oldestFirst(List<Value.Version> versions) {
     Comparator<Value.Version> byPlace =
@@ -115,7 +125,10 @@ final class ComponentVersions {
         .toList();
   }
 
-  /** If there are too many versions, the last key has the mask for all that remain. */
+  /**
+   * Puts a product's versions into the section. If there are too many, the last key gets the
+   * placeholder for an unknown version, in place of all that remain.
+   */
   private static void put(String key, List<Value.Version> versions, Map<String, Value> section) {
     var room = StringShape.KEY.fits(key + COPY + MOST_VERSIONS) ? MOST_VERSIONS : 1;
     for (var number = 1; number <= Math.min(room, versions.size()); number++) {

@@ -15,13 +15,19 @@ import java.util.function.BooleanSupplier;
  */
 final class ContainerClues {
 
-  /** Set by Podman for every process, by LXC and nspawn only for the first. */
+  /**
+   * The environment variable that marks a container. Podman sets it for every process, LXC and
+   * nspawn only for the first.
+   */
   private static final String MARKER_VARIABLE = "container";
 
-  /** The name under which systemd counts a distribution on Windows among the containers. */
+  /**
+   * The container manager that systemd names under the Windows Subsystem for Linux, which the agent
+   * does not count as a container.
+   */
   private static final String WSL = "wsl";
 
-  /** The processes of the machine itself: {@code PROC_PID_INIT_INO} of Linux. */
+  /** The PID namespace of processes outside any container: Linux's {@code PROC_PID_INIT_INO}. */
   private static final String OF_THE_MACHINE = "pid:[4026531836]";
 
   private final Map<String, String> environment;
@@ -30,9 +36,11 @@ final class ContainerClues {
   private final ControlGroups groups;
 
   /**
+   * Creates the detector.
+   *
    * @param environment the process's environment variables
-   * @param root of the file system; another folder in tests
-   * @param oshi whether OSHI sees a container
+   * @param root the root of the file system; another folder in tests
+   * @param oshi whether the OSHI library detects a container
    */
   ContainerClues(Map<String, String> environment, Path root, BooleanSupplier oshi) {
     this.environment = environment;
@@ -46,9 +54,10 @@ final class ContainerClues {
   }
 
   /**
-   * One clue is enough for a yes, even if another fails, as OSHI does without {@code /proc}.
+   * Returns whether the process runs in a container. One positive clue is enough, even if another
+   * check fails, as OSHI does without {@code /proc}.
    *
-   * @throws IOException if none says yes and one has failed
+   * @throws IOException if no clue is positive and a check has failed
    */
   boolean isContainer() throws IOException {
     List<Clue> clues =
@@ -81,8 +90,8 @@ final class ContainerClues {
   }
 
   /**
-   * Files of <a href="https://systemd.io/CONTAINER_INTERFACE/">systemd's container interface</a>,
-   * which LXC, nspawn and others follow.
+   * Returns whether a file of <a href="https://systemd.io/CONTAINER_INTERFACE/">systemd's container
+   * interface</a>, which LXC, nspawn and others follow, names a container manager.
    */
   private boolean namesAManager(String path) {
     try {
@@ -99,8 +108,9 @@ final class ContainerClues {
   }
 
   /**
-   * WSL gives each distribution its own processes, and so does systemd for a service with {@code
-   * PrivatePIDs=}. If systemd itself runs in a container, it has left one of its files.
+   * Returns whether a separate PID namespace has a cause other than a container. WSL gives each
+   * distribution its own, and so does systemd for a service with {@code PrivatePIDs=}. If systemd
+   * itself runs in a container, its container interface files have already shown that.
    */
   private boolean isSeparatedByItsSystem() throws IOException {
     return isSet("WSL_DISTRO_NAME")

@@ -9,17 +9,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What OSHI does not tell about the control groups of this process: the limits of the groups above
- * its own, as systemd sets them for a whole slice of services, and what their names mean. Linux
- * lists the groups in {@code /proc/self/cgroup}.
+ * Reads what the OSHI library does not report about the control groups of this process: the limits
+ * of the groups above its own, as systemd sets them for a whole slice of services, and what their
+ * names mean. Linux lists the groups in {@code /proc/self/cgroup}.
  */
 final class ControlGroups {
 
-  /** A container's id of 64 digits, and the groups of runtimes that OSHI does not know. */
+  /**
+   * Matches the control group of a container: an id of 64 hexadecimal digits, or the group names of
+   * runtimes that OSHI does not know.
+   */
   private static final Pattern OF_A_CONTAINER =
       Pattern.compile("[0-9a-f]{64}|/kubepods|/lxc\\.|systemd-nspawn@");
 
-  /** OSHI takes {@code docker-registry-ui.service} for a container, since it begins like one. */
+  /**
+   * Matches a control group that is named after a container runtime but has no container id. OSHI
+   * mistakes such a group, like {@code docker-registry-ui.service}, for a container.
+   */
   private static final Pattern LIKE_A_CONTAINER =
       Pattern.compile("(?:docker|/crio|/libpod|/podman)-(?![0-9a-f]{64})");
 
@@ -28,32 +34,40 @@ final class ControlGroups {
   private final Path root;
 
   /**
-   * @param root of the file system; another folder in tests
+   * Creates the reader.
+   *
+   * @param root the root of the file system; another folder in tests
    */
   ControlGroups(Path root) {
     this.root = root;
   }
 
-  /** Whether a container runtime has made one of them. */
+  /** Returns whether a container runtime has created one of this process's control groups. */
   boolean areOfAContainer() throws IOException {
     return OF_A_CONTAINER.matcher(list()).find();
   }
 
-  /** Whether one of them has the name of a container runtime, but no container's id. */
+  /**
+   * Returns whether a control group of this process has the name of a container runtime, but no
+   * container id.
+   */
   boolean areOnlyNamedLikeAContainer() {
     try {
       return LIKE_A_CONTAINER.matcher(list()).find();
     } catch (IOException unreadable) {
-      return false; // Then OSHI has not seen their names either.
+      return false; // OSHI cannot have read the groups' names either.
     }
   }
 
-  /** Whether systemd has started the process as a service. */
+  /** Returns whether systemd has started the process as a service. */
   boolean areOfAService() throws IOException {
     return OF_A_SERVICE.matcher(list()).find();
   }
 
-  /** The smallest memory limit in bytes, or {@link Oshi#NO_LIMIT}. */
+  /**
+   * Returns the smallest memory limit of the parent control groups in bytes, or {@link
+   * Oshi#NO_LIMIT}.
+   */
   long memoryAbove() throws IOException {
     var smallest = Oshi.NO_LIMIT;
     for (var group : folders("memory", false)) {
@@ -63,7 +77,10 @@ final class ControlGroups {
     return smallest;
   }
 
-  /** The smallest quota, rounded up to whole processors, or {@link Oshi#NO_LIMIT}. */
+  /**
+   * Returns the smallest CPU quota of the parent control groups, rounded up to whole processors, or
+   * {@link Oshi#NO_LIMIT}.
+   */
   long processorsAbove() throws IOException {
     var smallest = Oshi.NO_LIMIT;
     for (var group : folders("cpu", false)) {
@@ -78,7 +95,10 @@ final class ControlGroups {
     return smallest;
   }
 
-  /** Whether the process's group, or one above it, has another weight than the default. */
+  /**
+   * Returns whether the process's control group, or a parent group, has a CPU weight (shares) other
+   * than the default.
+   */
   boolean haveAWeight() {
     try {
       return folders("cpu", true).stream()
@@ -98,36 +118,42 @@ final class ControlGroups {
   }
 
   /**
-   * The folders of the groups above the process's own, in either version of control groups.
+   * Returns the folders of the control groups above the process's own, for cgroup v1 and v2. The
+   * process's own group is included where OSHI would overlook it.
    *
-   * @param withOwn whether to add its own even if OSHI reads it
+   * @param withOwn whether to include the process's own group in any case
    */
   private List<Path> folders(String controller, boolean withOwn) throws IOException {
     var folders = new ArrayList<Path>();
     var lines = list().lines().toList();
     for (var line : lines) {
-      // HIERARCHY:CONTROLLERS:PATH, without controllers in version 2.
+      // Each line is HIERARCHY:CONTROLLERS:PATH, with empty controllers in cgroup v2.
       var parts = line.split(":", 3);
       if (parts.length < 3) {
         continue;
       }
       if (parts[1].isEmpty()) {
-        // Beside any other line, OSHI overlooks a group of version 2.
+        // OSHI overlooks a cgroup v2 group if the file has any other line, so read the process's
+        // own group here then.
         addFolders("", parts[2], withOwn || lines.size() > 1, folders);
       } else if (List.of(parts[1].split(",", -1)).contains(controller)) {
-        // OSHI finds a hierarchy with several controllers only under all their names.
+        // OSHI finds a hierarchy with several controllers only under all their names, so read the
+        // process's own group here then.
         addFolders(controller, parts[2], withOwn || !parts[1].equals(controller), folders);
       }
     }
     return folders;
   }
 
-  /** Within a container, the path that the kernel names may not exist: the limit is at the top. */
+  /**
+   * Adds a control group's folder and its parents up to the top of the hierarchy. Inside a
+   * container, the path that the kernel names may not exist, and the limit is at the top.
+   */
   private void addFolders(String hierarchy, String path, boolean withOwn, List<Path> to) {
     var top = root.resolve("sys/fs/cgroup").resolve(hierarchy).normalize();
     var own = top.resolve(path.substring(1)).normalize();
     if (!own.startsWith(top)) {
-      to.add(top); // A container may see a path that leads out of what it can see.
+      to.add(top); // In a container, the path may lead out of the visible hierarchy.
       return;
     }
     var group = withOwn ? own : own.getParent();
@@ -150,7 +176,10 @@ final class ControlGroups {
     }
   }
 
-  /** A group without a limit says {@code max} in version 2, and may say -1 in version 1. */
+  /**
+   * Parses a limit, or returns {@link Oshi#NO_LIMIT}. A group without a limit has {@code max} in
+   * cgroup v2, and may have -1 in v1.
+   */
   private static long positive(String text) {
     try {
       var number = Long.parseLong(text);

@@ -6,29 +6,35 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a yes to an earlier {@link FieldSet} covers of today's.
+ * The part of today's fields that an opt-in to an earlier {@link FieldSet} covers.
  *
- * @param fields the keys, with their sections
- * @param tokens for each of them that lists tokens, those that the earlier set listed
+ * @param fields the covered keys, with their sections
+ * @param tokens for each covered field with a list of tokens, the tokens that the earlier set
+ *     listed
  */
 public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
 
-  /** Of a set that nobody knows. */
+  /** Covers nothing. This is the coverage of an opt-in that names an unknown set of fields. */
   public static final Coverage NONE = new Coverage(Set.of(), Map.of());
 
-  /** Whether it covers a key of a message. A set has one key for all below {@code components}. */
+  /**
+   * Returns whether the opt-in covers a key of a message. A set of fields has a single key for
+   * everything below {@code components}.
+   */
   public boolean covers(String field) {
     var dot = field.indexOf('.');
     return fields.contains(field) || (dot > 0 && fields.contains(field.substring(0, dot)));
   }
 
-  /** Whether it covers a token in a field. */
+  /**
+   * Returns whether the opt-in covers a token (a word from the profile's fixed list) in a field.
+   */
   public boolean covers(String field, String token) {
     var listed = tokens.get(field);
     return covers(field) && (listed == null || listed.contains(token));
   }
 
-  /** What both cover. */
+  /** Returns the intersection of both coverages. */
   public Coverage and(Coverage other) {
     var listed = new HashMap<>(tokens);
     other.tokens.forEach((field, others) -> listed.merge(field, others, Coverage::common));

@@ -7,24 +7,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Remembers which deprecated features a server was found to use, so that each is named once. */
+/** Remembers which deprecated features a server was found to use, so that each is logged once. */
 final class DeprecatedFeatures {
 
-  /** By feature. Sorted and concurrent, since {@code status} reads it during a report. */
+  /**
+   * The deprecated features in use, by name. Sorted and concurrent, since the command {@code
+   * status} reads the map during a report.
+   */
   private final Map<String, DeprecatedUse> inUse = new ConcurrentSkipListMap<>();
 
   List<DeprecatedUse> inUse() {
     return List.copyOf(inUse.values());
   }
 
-  /** Those that these values show for the first time. */
+  /**
+   * Records the deprecated features that these values show to be in use, and returns those that
+   * were not known before.
+   */
   List<DeprecatedUse> newIn(Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
     var found = DeprecatedUse.in(entries, values);
     found.removeIf(use -> inUse.putIfAbsent(use.feature(), use) != null);
     return found;
   }
 
-  /** These entries with only the fields that can show a deprecated feature. */
+  /** Filters a profile's entries down to the fields that have a deprecation mark. */
   static Map<String, Profile.Entry> marked(Map<String, Profile.Entry> entries) {
     var marked = new LinkedHashMap<String, Profile.Entry>();
     entries.forEach(

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something deprecated that a report has found in use. All its texts come from the profile.
+ * A deprecated feature that a report has found in use. All its texts come from the profile.
  *
  * @param feature the field with its section, and the token if only that is deprecated, such as
  *     {@code connectors.Apr}
@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeprecatedUse(String feature, String about, Deprecation deprecation) {
 
-  /** Finds them in the values that were read for these entries of a profile. */
+  /**
+   * Finds the deprecated features that are in use, in the values that were read for these entries
+   * of a profile.
+   */
   static List<DeprecatedUse> in(
       Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
     var found = new ArrayList<DeprecatedUse>();
@@ -60,7 +63,10 @@ public record DeprecatedUse(String feature, String about, Deprecation deprecatio
         || (value instanceof Value.Token word && word.name().equals(token));
   }
 
-  /** For people: what it is, when it goes, and what to use instead. */
+  /**
+   * Describes the feature for the log: what it is, when it will be removed, and what to use
+   * instead.
+   */
   public String describe() {
     var meaning = about.isEmpty() ? "" : " (" + about + ")";
     return (feature + meaning + ". " + deprecation.advice()).strip();

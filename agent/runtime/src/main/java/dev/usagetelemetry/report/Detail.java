@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record Detail(Precision precision, Ids ids, String rotation, boolean hasReceipt) {
 
-  /** The same message with this detail. */
+  /** Returns a copy of an exact message, reduced to this level of detail. */
   Message of(Message exact) {
     return exact.with(this::reduced);
   }
 
-  /** The fields of a message that this detail removes, each with that reason. */
+  /**
+   * Returns the keys of the fields that this level of detail removes from a message, each with the
+   * reason.
+   */
   Map<String, String> removedFrom(Message exact) {
     var removed = new LinkedHashMap<String, String>();
     var unused =
@@ -45,8 +48,8 @@ public record Detail(Precision precision, Ids ids, String rotation, boolean hasR
   }
 
   /**
-   * Whether a value could link one message to the next: a pseudonym, or the list of a cluster's
-   * members, which consists of pseudonyms. A receipt is new in each message.
+   * Returns whether a value could link one message to the next: a pseudonym, or the list of a
+   * cluster's members, which consists of pseudonyms. A receipt is new in each message.
    */
   private static boolean linksMessages(String key, MessagePart value) {
     return value instanceof MessagePart.Members

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the Linux distribution from {@code os-release}; in a container, that of the image. OSHI's
- * class for this starts {@code uname} when it is initialized (decision 0018).
+ * Reads the Linux distribution from {@code os-release}; in a container, that is the image's
+ * distribution. OSHI's class for this starts {@code uname} when it is initialized
+ * (contributing/decisions/0018).
  */
 final class Distribution {
 
@@ -32,12 +33,19 @@ final class Distribution {
 
   static final List<String> TOKENS = IDS.tokensAnd(TokenTable.OTHER);
 
-  /** Rolling distributions have a date or a build here, which is no release. */
+  /**
+   * Matches a {@code VERSION_ID} that is a release number. Rolling distributions have a date or a
+   * build number there instead.
+   */
   private static final Pattern RELEASE = Pattern.compile("([1-9][0-9]{0,3})(?:\\..*)?");
 
   private final Path root;
 
-  /** Reads below this root of the file system. */
+  /**
+   * Creates the reader.
+   *
+   * @param root the root of the file system; another folder in tests
+   */
   Distribution(Path root) {
     this.root = root;
   }
@@ -46,7 +54,10 @@ final class Distribution {
     return IDS.findOrOther(entry("ID"));
   }
 
-  /** The first number of a listed distribution's version; 0 if it is unknown. */
+  /**
+   * Returns the major version of the Linux distribution; 0 if the version is unknown or the
+   * distribution is not in the list.
+   */
   long release() {
     var version = RELEASE.matcher(entry("VERSION_ID"));
     return IDS.find(entry("ID")).isPresent() && version.matches()
@@ -54,7 +65,10 @@ final class Distribution {
         : 0;
   }
 
-  /** The file is a shell script: values may be quoted, and the last assignment counts. */
+  /**
+   * Reads a value from {@code os-release}. The file is a shell script: values may be quoted, and
+   * the last assignment counts.
+   */
   private String entry(String key) {
     for (var place : List.of("etc/os-release", "usr/lib/os-release")) {
       var file = root.resolve(place);

@@ -29,13 +29,12 @@ public record FieldSet(Map<String, SentType> fields) {
   private static final String TAB = "\t";
   private static final int BYTES_OF_THE_NAME = 8;
 
-  /** Sorts a copy. */
   public FieldSet {
     fields = new TreeMap<>(fields);
   }
 
   /**
-   * The set of a profile.
+   * Returns the fields that a profile may send under these settings.
    *
    * @param components profiles that add fields when they run inside the product
    */
@@ -52,7 +51,7 @@ public record FieldSet(Map<String, SentType> fields) {
     return new FieldSet(fields).under(precision, ids);
   }
 
-  /** What is left of this exact set under some settings. */
+  /** Returns this set of exact fields as the settings for precision and ids reduce it. */
   FieldSet under(Precision precision, Ids ids) {
     var reduced = new TreeMap<String, SentType>();
     var rounding = precision == Precision.EXACT ? Reduction.NONE : Reduction.COARSE;
@@ -68,7 +67,6 @@ public record FieldSet(Map<String, SentType> fields) {
     return new FieldSet(reduced);
   }
 
-  /** Whether any field holds a pseudonym. */
   public boolean hasIds() {
     return fields.values().stream().anyMatch(FieldSet::isId);
   }
@@ -80,8 +78,8 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Sixteen hexadecimal digits: the start of the SHA-256 of its {@link FieldSetFormat}; empty
-   * without fields.
+   * Returns the set's name: the first sixteen hexadecimal digits of the SHA-256 of its {@link
+   * FieldSetFormat}. An empty set has an empty name.
    */
   public String name() {
     if (fields.isEmpty()) {
@@ -96,7 +94,10 @@ public record FieldSet(Map<String, SentType> fields) {
     }
   }
 
-  /** What a yes to another set covers: its fields that reveal no more here, with its tokens. */
+  /**
+   * Returns what an opt-in to another set covers of this set: the fields that reveal no more than
+   * they did there, limited to the tokens that were listed there.
+   */
   public Coverage coveredBy(FieldSet consented) {
     var covered = new TreeSet<String>();
     var tokens = new TreeMap<String, Set<String>>();
@@ -114,8 +115,8 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * What a yes to another set covers if a list may leave only as a whole: not the lists that have
-   * gained a token. A collector that expects whole lists would take a withheld token for unused.
+   * Like {@link #coveredBy}, but a field whose list has gained a token is not covered at all. A
+   * collector that expects whole lists would take a withheld token for unused.
    */
   public Coverage coveredInWholeListsBy(FieldSet consented) {
     var coverage = coveredBy(consented);
@@ -132,8 +133,9 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * The set that a jar had before every message got further fields, if it has this name. A jar has
-   * a history only if {@code brand} was told the one before it.
+   * Returns this set without the common fields that later releases added, if that smaller set has
+   * the given name. The set is recomputed because a jar has a history of its sets only if the
+   * command {@code brand} was given the previous jar.
    */
   public Optional<FieldSet> before(String name) {
     var earlier = new TreeMap<>(fields);
@@ -141,7 +143,10 @@ public record FieldSet(Map<String, SentType> fields) {
     return Optional.of(new FieldSet(earlier)).filter(set -> set.name().equals(name));
   }
 
-  /** A line of the history of sets: the name, then each field with its type. */
+  /**
+   * Formats this set as a line of a jar's history of field sets: the name, then each field with its
+   * type.
+   */
   public String line() {
     return name() + TAB + FieldSetFormat.write(fields, TAB);
   }
@@ -153,11 +158,12 @@ public record FieldSet(Map<String, SentType> fields) {
         .filter(line -> line.startsWith(name + TAB))
         .findFirst()
         .map(FieldSet::of)
-        // A user who can write a line could give any set any name.
+        // Verify the hash, since a user who can write a line of the history could give any set any
+        // name.
         .filter(set -> set.name().equals(name));
   }
 
-  /** Parses a {@link #line}. */
+  /** Parses a set from a line of a jar's history, as {@link #line} writes it. */
   public static FieldSet of(String line) {
     return new FieldSet(FieldSetFormat.read(line.substring(line.indexOf(TAB) + 1), TAB));
   }

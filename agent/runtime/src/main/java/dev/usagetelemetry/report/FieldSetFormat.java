@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The stored format of a {@link FieldSet}: {@code KEY=CODE} for each field. Vendors' jars keep it,
- * and its hash is the name to which operators have said yes.
+ * The stored format of a {@link FieldSet}: {@code KEY=CODE} for each field. Vendors' jars store it,
+ * and its hash is the name with which operators opt in.
  *
- * <p>The codes look like English, but no code may ever change, not even its spelling: every yes
- * that names a set with it would stop counting. The words for people are in the templates of the
- * command line.
+ * <p>The codes look like English, but no code may ever change, not even its spelling: every opt-in
+ * that names a set with that code would stop counting. The words for people are in the templates of
+ * the command line.
  */
 final class FieldSetFormat {
 

@@ -35,7 +35,6 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     this.pseudonyms = pseudonyms;
   }
 
-  /** Reads the current value of a profile's field. */
   Optional<MessagePart> read(Field field) {
     var reading = readings.read(field);
     return reading == null ? Optional.empty() : reading.accept(this);
@@ -94,7 +93,8 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   @Override
   public Optional<MessagePart> members(Reading.Members reading) {
     var members = stateByPseudonym(reading.members(), reading.vocabulary());
-    // A node knows at least itself, so an empty list only says that nothing could be read.
+    // A node knows at least itself, so an empty list of members only means that nothing could be
+    // read.
     return members.states().isEmpty() ? Optional.empty() : Optional.of(members);
   }
 
@@ -128,16 +128,18 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /**
-   * A name that is missing in the list is not there, so one without a readable version has the
-   * mask. If two names have the same token, the first with a version counts. But a library in two
-   * versions has the mask, since one version would clear the other.
+   * Returns the version of each listed name, by its token. A missing token means that the server
+   * lacks that item, so an item without a readable version gets the placeholder {@code 0.0.0}. If
+   * two names have the same token, the first with a version counts. But a library in two versions
+   * gets the placeholder, since reporting one version could hide a vulnerability of the other.
    */
   private static MessagePart versionByToken(Reading.Versions reading) {
     Map<String, Value.Version> versions = new TreeMap<>();
     for (var each : reading.versions()) {
       var token = tokenFor(each.name(), reading.vocabulary());
       if (token != null && reading.libraries().contains(token.name())) {
-        // The profile vouches for a library's four numbers, as in Jackson 2.13.4.2.
+        // A library's version may have four numbers, as in Jackson 2.13.4.2: the profile vouches
+        // that it is no IP address.
         versions.merge(
             token.name(),
             orMask(VersionText.find(each.version())),
@@ -156,7 +158,10 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     return version.map(Value.Version::new).orElse(Value.Version.MASK);
   }
 
-  /** If two members have the same id, the first one counts. */
+  /**
+   * Maps each cluster member's pseudonym to its state. If two members have the same id, the first
+   * counts.
+   */
   private MessagePart.Members stateByPseudonym(
       List<Reading.Member> members, Vocabulary vocabulary) {
     Map<UUID, Value.Token> states = new LinkedHashMap<>();

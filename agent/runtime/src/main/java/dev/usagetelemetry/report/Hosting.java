@@ -4,18 +4,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells the cloud and the hypervisor from what the firmware says about the machine. It never asks a
- * cloud's metadata service. OSHI's detector would list the network interfaces and start programs.
+ * Detects the cloud and the hypervisor from what the firmware says about the machine. It never
+ * queries a cloud's metadata service. OSHI's detector would list the network interfaces and start
+ * programs.
  */
 final class Hosting {
 
-  /** The firmware names no listed cloud, or the processor says that there is no hypervisor. */
+  /**
+   * The value that is sent if the firmware names no listed cloud, or if the processor reports no
+   * hypervisor.
+   */
   private static final String NONE = "None";
 
   /** Azure looks like any Hyper-V but for this asset tag, which all its machines have. */
   private static final String AZURE_TAG = "7783-7084-3265-9085-8269-3286-77";
 
-  /** OpenStack comes last, since some of the others are built on it. */
+  /**
+   * The clouds, with the firmware words that identify them. OpenStack comes last, since some of the
+   * others are built on it.
+   */
   private static final TokenTable CLOUDS =
       new TokenTable()
           .with("Alibaba", "Alibaba Cloud")
@@ -42,7 +49,10 @@ final class Hosting {
           .with("HyperV", "Microsoft Corporation Virtual Machine")
           .with("Nitro", "Amazon EC2");
 
-  /** Platforms that put their own name in place of QEMU's. Some can also run another hypervisor. */
+  /**
+   * Platforms built on KVM that put their own name into the firmware in place of QEMU's. Some can
+   * also run another hypervisor, so these are checked last.
+   */
   private static final TokenTable BUILT_ON_KVM =
       new TokenTable()
           .with(
@@ -62,7 +72,10 @@ final class Hosting {
 
   private Hosting() {}
 
-  /** Empty without a firmware that describes the machine, as in a micro VM or a sandbox. */
+  /**
+   * Returns the token for the cloud; empty if no firmware describes the machine, as in a micro VM
+   * or a sandbox.
+   */
   static Optional<String> cloud() {
     var firmware = Oshi.firmware();
     return firmware.isBlank()
@@ -70,7 +83,10 @@ final class Hosting {
         : CLOUDS.find(firmware).or(() -> Optional.of(NONE));
   }
 
-  /** Only an x86 processor says whether there is one. On others, the firmware has to name it. */
+  /**
+   * Returns the token for the hypervisor; empty if it is unknown. Only an x86 processor reports
+   * whether there is a hypervisor. On other processors, the firmware has to name it.
+   */
   static Optional<String> hypervisor() {
     var flags = Oshi.processor().get("flags");
     var firmware = Oshi.firmware();
@@ -79,7 +95,8 @@ final class Hosting {
           ? named(firmware).or(() -> Optional.of(TokenTable.OTHER))
           : Optional.of(NONE);
     }
-    // Clouds rent out whole machines too, with the same firmware: c7g.metal.
+    // Clouds also rent out bare-metal machines with the same firmware, such as c7g.metal, so the
+    // firmware proves no hypervisor there.
     return firmware.contains("metal") ? Optional.empty() : named(firmware);
   }
 

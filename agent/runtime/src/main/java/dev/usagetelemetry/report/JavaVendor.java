@@ -3,7 +3,10 @@ package dev.usagetelemetry.report;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells who has built the JVM. A company's own build, which would name it, is {@code Other}. */
+/**
+ * Maps the JVM's vendor to a token from a fixed list. A company's own build, which would name the
+ * company, becomes {@code Other}.
+ */
 final class JavaVendor {
 
   private static final TokenTable VENDORS =
@@ -30,9 +33,10 @@ final class JavaVendor {
 
   private JavaVendor() {}
 
-  /** The token for a value of the system property {@code java.vendor}. */
+  /** Returns the token for a value of the system property {@code java.vendor}. */
   static Optional<String> of(String vendor) {
-    // So say Ubuntu's packages of Java 8, and its older ones of 11 and 17.
+    // "Private Build" is the vendor of Ubuntu's packages of Java 8, and of its older packages of 11
+    // and 17.
     return VENDORS.findOrOther(vendor.equals("Private Build") ? "Ubuntu" : vendor);
   }
 }

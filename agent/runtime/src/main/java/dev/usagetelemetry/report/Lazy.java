@@ -3,7 +3,6 @@ package dev.usagetelemetry.report;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A value that is made when it is first needed, and only once. */
 final class Lazy<T> implements Supplier<T> {
 
   private final Supplier<T> factory;

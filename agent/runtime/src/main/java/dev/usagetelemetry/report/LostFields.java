@@ -10,18 +10,19 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Finds the fields that a message lacks because a captured object is gone, and remembers them, so
- * that the log names each field once.
+ * Finds the fields that a message lacks because a captured object was garbage collected, and
+ * remembers them, so that the log names each field once.
  */
 final class LostFields {
 
   private final Set<String> named = new HashSet<>();
 
   /**
-   * The names of the fields that no earlier message has lacked for this reason.
+   * Returns the names of the fields that are missing for the first time because their captured
+   * object is gone.
    *
    * @param parts the values that were read for the message
-   * @param needsGoneObject tests a field, given the key of the message that has it
+   * @param needsGoneObject tests a field, given its top-level key in the message
    */
   List<String> newIn(
       Map<String, Profile.Entry> entries,

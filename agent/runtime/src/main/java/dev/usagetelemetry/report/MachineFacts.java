@@ -15,9 +15,9 @@ import oshi.util.PlatformEnum;
 
 /**
  * Reads the {@code environment} section: the size and kind of the machine or container that the
- * server runs in. The facts come from {@link Oshi}, and from the JVM and our own classes where it
- * has no answer (decision 0018). Starts no program and opens no connection. Lists no file systems,
- * since that would contact network file servers.
+ * server runs in. The facts come from {@link Oshi}, and from the JVM and the agent's own classes
+ * where OSHI has no answer (contributing/decisions/0018). Starts no program and opens no
+ * connection. Lists no file systems, since that would contact network file servers.
  */
 final class MachineFacts {
 
@@ -25,7 +25,7 @@ final class MachineFacts {
 
   private MachineFacts() {}
 
-  /** A fact that may be unknown. */
+  /** Reads one fact about the machine, or returns null if it is unknown. */
   private interface Source {
     @Nullable Value read() throws IOException;
   }
@@ -33,18 +33,17 @@ final class MachineFacts {
   /**
    * Reads all facts, in the order in which they are sent.
    *
-   * @param dataDirectories where the server keeps its data; if null, the directory in which the
-   *     process was started is used
-   * @param asked what the profile wants besides the facts of every message
+   * @param dataDirectories where the server keeps its data, whose volumes are measured; if null,
+   *     the directory in which the process was started is used
+   * @param asked the optional facts that the profile wants besides the facts of every message
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {
     return near(dataDirectories, asked, System.getenv(), Path.of("/"));
   }
 
   /**
-   * The same with other clues than OSHI's from elsewhere.
-   *
-   * @param root of the file system
+   * Reads all facts from the given environment and file system root, which tests replace. OSHI
+   * always reads the real system.
    */
   static MessagePart.Section near(
       @Nullable List<String> dataDirectories,
@@ -68,7 +67,10 @@ final class MachineFacts {
     return new MessagePart.Section(facts.fields);
   }
 
-  /** The facts that a profile's messages may have and a section lacks, each with the reason. */
+  /**
+   * Returns the machine facts that a profile's messages may have but this section lacks, each with
+   * the reason.
+   */
   static Map<String, String> missingIn(MessagePart.Section known, Profile profile) {
     var unknown = new LinkedHashMap<String, String>();
     for (var field : CommonField.of(profile, List.of())) {
@@ -102,7 +104,10 @@ final class MachineFacts {
     return limit == Long.MAX_VALUE ? null : count(limit);
   }
 
-  /** Not seconds: the moment of a boot would link all servers of one machine. */
+  /**
+   * Converts the time since the boot to whole days. Seconds would reveal the moment of the boot,
+   * which would link all servers of one machine.
+   */
   private static @Nullable Value days(double seconds) {
     return seconds > 0 ? new Value.Count(Duration.ofSeconds((long) seconds).toDays()) : null;
   }
@@ -111,7 +116,7 @@ final class MachineFacts {
     return name.map(Value.Token::new).orElse(null);
   }
 
-  /** If a fact fails, only this fact is missing. */
+  /** Reads one fact and adds it. If the reading fails, only this fact is missing. */
   private void add(String key, Source fact) {
     try {
       var value = fact.read();
@@ -119,7 +124,7 @@ final class MachineFacts {
         fields.put(key, value);
       }
     } catch (IOException | RuntimeException | LinkageError | InternalError unknown) {
-      // The other facts stay.
+      // Leave this fact out, and keep the others.
     }
   }
 
@@ -129,7 +134,10 @@ final class MachineFacts {
         Volumes.totalSpace(paths.stream().map(path -> new File(path).getAbsoluteFile()).toList()));
   }
 
-  /** Messages tell four apart. */
+  /**
+   * Returns the token for an operating system. Messages distinguish only Linux, Windows, macOS and
+   * others.
+   */
   static Value.Token operatingSystem(PlatformEnum platform) {
     return new Value.Token(
         switch (platform) {
@@ -140,7 +148,10 @@ final class MachineFacts {
         });
   }
 
-  /** Zero means "unknown": no machine has zero processors, memory or disk space. */
+  /**
+   * Returns the size as a count, or null for zero, which means "unknown": no machine has zero
+   * processors, memory or disk space.
+   */
   private static Value.@Nullable Count count(long size) {
     return size > 0 ? new Value.Count(size) : null;
   }

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that is logged and sent, in the order of EventStoreDB's.
+ * The message that is logged and sent. Its format follows the telemetry message of EventStoreDB.
  *
- * @param parts EventStoreDB's keys first and in its order, then the server's own in the order
- *     given; a section or a cluster without values is dropped, since it counts as absent. An empty
- *     tally stays
+ * @param parts the keys that EventStoreDB has come first and in its order, then the server's own
+ *     keys in the order given. A section or a list of members without values is dropped, since it
+ *     counts as absent. An empty tally stays
  */
 public record Message(Map<String, MessagePart> parts) {
 
@@ -32,7 +32,7 @@ public record Message(Map<String, MessagePart> parts) {
           "projections");
 
   /**
-   * Orders a copy.
+   * Copies the parts into the order in which they are sent.
    *
    * @throws IllegalArgumentException if a key is not a camel case word of at most 40 letters
    */
@@ -49,19 +49,19 @@ public record Message(Map<String, MessagePart> parts) {
     parts = Collections.unmodifiableMap(ordered);
   }
 
-  /** What becomes of one value. */
+  /** Transforms or removes one value of a message. */
   interface Change {
     /**
      * Changes a value, or removes it.
      *
-     * @param key of the value, with its section, such as {@code cluster.nodeState}; members and
-     *     tallies count as one value
-     * @return null to remove it
+     * @param key the value's key with its section, such as {@code cluster.nodeState}; a list of
+     *     members or a tally counts as one value
+     * @return null to remove the value
      */
     @Nullable MessagePart of(String key, MessagePart value);
   }
 
-  /** This message with other values. */
+  /** Returns a copy of this message with the change applied to each value. */
   Message with(Change change) {
     var changed = new LinkedHashMap<String, MessagePart>();
     parts.forEach(

@@ -18,13 +18,15 @@ import tools.jackson.core.util.Separators;
  */
 public final class MessageJson {
 
-  /** Has no buffer pool: for one message a day, keeping buffers is not worth it. */
+  /**
+   * The factory has no buffer pool: for one message a day, keeping buffers is not worth the memory.
+   */
   private static final JsonFactory JSON =
       JsonFactory.builder().recyclerPool(JsonRecyclerPools.nonRecyclingPool()).build();
 
   private MessageJson() {}
 
-  /** The message as it is sent, without white space. */
+  /** Returns the message as it is sent, without white space. */
   public static String compact(Message message) {
     var text = new StringWriter();
     try (var json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -33,12 +35,11 @@ public final class MessageJson {
     return text.toString();
   }
 
-  /** The message as it is logged: indented by two spaces, lines separated by {@code \n}. */
+  /** Returns the message as it is logged: indented by two spaces, lines separated by {@code \n}. */
   public static String indented(Message message) {
     return indented(compact(message));
   }
 
-  /** Removes white space from JSON. */
   public static String compact(String json) {
     return copy(json, ObjectWriteContext.empty());
   }
@@ -142,7 +143,10 @@ public final class MessageJson {
     }
   }
 
-  /** EventStoreDB's layout; Jackson's default has a space before the colon. */
+  /**
+   * Indents JSON as EventStoreDB's telemetry does. Jackson's default layout has a space before the
+   * colon.
+   */
   private static final class Indented extends ObjectWriteContext.Base {
     @Override
     public boolean hasPrettyPrinter() {

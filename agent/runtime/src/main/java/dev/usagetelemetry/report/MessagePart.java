@@ -20,10 +20,12 @@ public sealed interface MessagePart
         MessagePart.VersionTally,
         MessagePart.Versions {
 
-  /** Calls the visitor's method for this part. */
   <R> R accept(Visitor<R> visitor);
 
-  /** Handles every part. */
+  /**
+   * Has one method for each kind of message part, so that the compiler finds a kind that is not
+   * handled.
+   */
   interface Visitor<R> {
     R whole(Value.Whole part);
 
@@ -57,7 +59,7 @@ public sealed interface MessagePart
    */
   record Section(Map<String, Value> fields) implements MessagePart {
     /**
-     * Keeps a copy.
+     * Copies the fields.
      *
      * @throws IllegalArgumentException if a key is not a camel case word of at most 40 letters
      */
@@ -78,12 +80,14 @@ public sealed interface MessagePart
    * @param states by pseudonym, in the order in which they are sent
    */
   record Members(Map<UUID, Value.Token> states) implements MessagePart {
-    /** Keeps a copy. */
     public Members {
       states = frozen(states);
     }
 
-    /** The first members by their pseudonyms, so that all nodes of a cluster name the same ones. */
+    /**
+     * Returns only the members with the lowest pseudonyms, so that all nodes of a large cluster
+     * report the same members.
+     */
     Members first(int limit) {
       var first = new LinkedHashMap<UUID, Value.Token>();
       states.keySet().stream()
@@ -100,13 +104,13 @@ public sealed interface MessagePart
   }
 
   /**
-   * A count for each kind.
+   * A count for each token (a word from the profile's fixed list).
    *
    * @param counts by token, none negative, in the order in which they are sent
    */
   record Tally(Map<String, Long> counts) implements MessagePart {
     /**
-     * Keeps a copy.
+     * Copies the counts.
      *
      * @throws IllegalArgumentException if a key does not have the shape of a {@link Value.Token},
      *     or a count is negative
@@ -130,11 +134,11 @@ public sealed interface MessagePart
    */
   record VersionTally(Map<String, Long> counts) implements MessagePart {
 
-    /** How many versions a message has in one tally. */
+    /** The most versions that one tally of a message may have. */
     public static final int MAX_SIZE = 32;
 
     /**
-     * Keeps a copy.
+     * Copies the counts.
      *
      * @throws IllegalArgumentException if a key is no version, or a count is negative
      */
@@ -144,7 +148,7 @@ public sealed interface MessagePart
       counts.values().forEach(Value.Count::new);
     }
 
-    /** The most frequent versions. */
+    /** Returns a tally of only the {@link #MAX_SIZE} most frequent versions. */
     VersionTally bounded() {
       var frequent = new TreeMap<String, Long>();
       counts.entrySet().stream()
@@ -167,7 +171,7 @@ public sealed interface MessagePart
    */
   record Versions(Map<String, Value.Version> versions) implements MessagePart {
     /**
-     * Keeps a copy.
+     * Copies the versions.
      *
      * @throws IllegalArgumentException if a key does not have the shape of a {@link Value.Token}
      */
@@ -182,7 +186,7 @@ public sealed interface MessagePart
     }
   }
 
-  /** Not {@link Map#copyOf}, which loses the order. */
+  /** Returns an unmodifiable copy that keeps the order, which {@link Map#copyOf} would lose. */
   private static <K, V> Map<K, V> frozen(Map<K, V> map) {
     map.values().forEach(Objects::requireNonNull);
     return Collections.unmodifiableMap(new LinkedHashMap<>(map));

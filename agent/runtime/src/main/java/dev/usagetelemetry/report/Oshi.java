@@ -22,27 +22,32 @@ import oshi.util.linux.ProcPath;
 import oshi.util.linux.SysPath;
 
 /**
- * Asks OSHI about the machine. It uses only the classes that read files: OSHI's {@code SystemInfo}
- * starts programs such as {@code uname} (decision 0018). Without native code, OSHI knows nothing of
- * other systems than Linux but their name.
+ * Reads facts about the machine through the OSHI library. It uses only OSHI's classes that read
+ * files, since {@code SystemInfo} starts programs such as {@code uname}
+ * (contributing/decisions/0018). Without native code, OSHI knows only the name of a system other
+ * than Linux.
  */
 final class Oshi {
 
-  /** Stands for a limit that does not exist, or that is unknown. */
+  /** The value for a limit that does not exist or is unknown. */
   static final long NO_LIMIT = Long.MAX_VALUE;
 
-  /** OSHI needs it for the swap space only, which is not read. */
+  /** An assumed page size. OSHI needs it only for the swap space, which the agent does not read. */
   private static final long PAGE_SIZE = 4096;
 
-  /** The first processor's entries end before this line; the whole file grows with each one. */
+  /**
+   * How many lines of {@code /proc/cpuinfo} to read. That covers the first processor; the whole
+   * file grows with each processor.
+   */
   private static final int LINES_OF_A_PROCESSOR = 40;
 
   static {
     try {
-      // Our copy of OSHI has just read what the host says to its own.
+      // The agent's copy of OSHI has just loaded the configuration that the host application meant
+      // for its own copy, so discard it.
       GlobalConfig.clear();
     } catch (LinkageError unreadableSettings) {
-      // Each question below fails too, and has an answer for that.
+      // Every query of this class will fail too, and each handles that failure.
     }
   }
 
@@ -52,51 +57,56 @@ final class Oshi {
     return PlatformEnum.getCurrentPlatform();
   }
 
-  /** The memory of the machine, in bytes. */
+  /** Returns the physical memory of the machine in bytes, or {@link #NO_LIMIT} if it is unknown. */
   static long machineMemory() {
     return limit(() -> new LinuxGlobalMemory(PAGE_SIZE).getTotal());
   }
 
-  /** The memory limit of the process's own control group, in bytes. */
+  /** Returns the memory limit of the process's own control group, in bytes. */
   static long groupMemory() {
     return limit(() -> new LinuxCgroupInfo().getMemoryLimit());
   }
 
-  /** The quota of the process's own control group, rounded up to whole processors. */
+  /** Returns the quota of the process's own control group, rounded up to whole processors. */
   static long groupProcessors() {
     return limit(() -> (long) Math.ceil(new LinuxCgroupInfo().getEffectiveCpus()));
   }
 
-  /** The processors that a cpuset or {@code taskset} leaves to the process. */
+  /** Returns the processors that a cpuset or {@code taskset} leaves to the process. */
   static long allowedProcessors() {
     return limit(
         () -> {
           var status = FileUtil.getKeyValueMapFromFile(ProcPath.PROC + "/self/status", ":");
-          // The first list may have processors that are offline, or not plugged in yet.
+          // Take the smaller list, since the allowed processors may include some that are offline
+          // or not plugged in yet.
           return Math.min(
               size(status.getOrDefault("Cpus_allowed_list", "")),
               size(FileUtil.getStringFromFile(SysPath.CPU + "online")));
         });
   }
 
-  /** Of a list such as {@code 0-3,8}. */
+  /** Counts the processors in a list such as {@code 0-3,8}. */
   private static long size(String list) {
     return ParseUtil.parseHyphenatedIntList(list.strip().replace(',', ' ')).size();
   }
 
-  /** Whether there is a marker file of Docker or Podman, or a group named after a runtime. */
+  /**
+   * Returns whether there is a marker file of Docker or Podman, or a control group named after a
+   * container runtime.
+   */
   static boolean isContainerized() {
     return platform() == PlatformEnum.LINUX && new LinuxCgroupInfo().isContainerized();
   }
 
-  /** Since the machine has booted; 0 if it is unknown. */
+  /** Returns the seconds since the machine booted; 0 if that is unknown. */
   static double secondsSinceBoot() {
     return platform() == PlatformEnum.LINUX ? UpTime.getSystemUptimeSeconds() : 0;
   }
 
   /**
-   * The maker, model, firmware version and asset tag of the machine, in one text; blank if they are
-   * unknown. It is only for comparing: a company may put its own name into the tag.
+   * Returns the maker, model, firmware version and asset tag of the machine in one text; blank if
+   * they are unknown. The text is only for matching and must never be sent: a company may put its
+   * own name into the tag.
    */
   static String firmware() {
     if (platform() != PlatformEnum.LINUX) {
@@ -111,7 +121,7 @@ final class Oshi {
         .collect(Collectors.joining(" "));
   }
 
-  /** The entries of the first processor in {@code /proc/cpuinfo}. */
+  /** Returns the entries of the first processor in {@code /proc/cpuinfo}. */
   static Map<String, String> processor() {
     var entries = new HashMap<String, String>();
     if (platform() == PlatformEnum.LINUX) {
@@ -126,13 +136,14 @@ final class Oshi {
   }
 
   /**
-   * A core of the machine.
+   * A physical processor core of the machine.
    *
-   * @param threads the logical processors that share it. Ids of cores repeat within a socket
+   * @param threads the logical processors that share the core. They identify it, whereas core ids
+   *     are not unique within a socket
    */
   record Core(String socket, String threads) {}
 
-  /** The core of each logical processor that is online. */
+  /** Returns the core of each logical processor that is online. */
   static List<Core> cores() {
     var names = platform() == PlatformEnum.LINUX ? new File(SysPath.CPU).list() : null;
     var cores = new ArrayList<Core>();
@@ -149,7 +160,7 @@ final class Oshi {
     return cores;
   }
 
-  /** The lines of one of the system's files; none if it cannot be read. */
+  /** Returns the lines of one of the system's files; none if it cannot be read. */
   static List<String> lines(Path file) {
     return FileUtil.readFile(file.toString(), false);
   }

@@ -11,16 +11,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the reading of one part of a message has given.
+ * The result of reading one top-level part of a message.
  *
  * @param value empty if the server has no such subsystem
- * @param leftOut why fields could not be read
- * @param absent why other fields have no value
+ * @param leftOut why fields could not be read, by field
+ * @param absent why other fields have no value, by field
  */
 record PartResult(
     Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
 
-  /** If a field fails, the rest of its section stays (contributing/decisions/0008). */
+  /**
+   * Reads one section or top-level field. If a field fails, the rest of its section stays
+   * (contributing/decisions/0008).
+   */
   static PartResult read(
       String key,
       Profile.Entry entry,
@@ -43,7 +46,7 @@ record PartResult(
                     .ifPresent(value -> values.put(name, (Value) value));
               } catch (Throwable failure) {
                 if (AgentThread.isCancelled()) {
-                  throw failure; // The whole section is late and gets discarded.
+                  throw failure; // The whole section has timed out and gets discarded.
                 }
                 swallowed.note("reading " + of, failure);
                 leftOut.put(of, ReadingRunner.reason(failure));

@@ -6,12 +6,15 @@ import java.util.Optional;
 import oshi.util.PlatformEnum;
 
 /**
- * Tells the maker and the layout of the machine's processors. OSHI's class for them starts {@code
- * lscpu}, so {@link Oshi} only reads the files (decision 0018).
+ * Finds the maker and the layout of the machine's processors. OSHI's class for them starts {@code
+ * lscpu}, so {@link Oshi} only reads the files (contributing/decisions/0018).
  */
 final class Processors {
 
-  /** By the vendor's text on x86 and s390, and by the implementer's number on Arm. */
+  /**
+   * The processor makers, recognized by the vendor string on x86 and s390, and by the implementer
+   * number on Arm.
+   */
   private static final TokenTable VENDORS =
       new TokenTable()
           .with("Amd", "AuthenticAMD")
@@ -32,16 +35,17 @@ final class Processors {
   private Processors() {}
 
   /**
-   * The maker.
+   * Returns the token for the processor's maker; empty if it is unknown.
    *
-   * @param environment Windows has a variable for it
+   * @param environment the environment variables, one of which names the maker on Windows
    * @param architecture the system property {@code os.arch}
    */
   static Optional<String> vendor(Map<String, String> environment, String architecture) {
     if (Oshi.platform() == PlatformEnum.WINDOWS) {
       return VENDORS.findOrOther(environment.getOrDefault("PROCESSOR_IDENTIFIER", ""));
     } else if (Oshi.platform() == PlatformEnum.MACOS) {
-      // A JVM for x86 may run on either maker's processor.
+      // On macOS, a JVM for x86 may run on an Intel processor or be emulated on Apple's, so the
+      // maker is unknown.
       return architecture.equals("aarch64") ? Optional.of("Apple") : Optional.empty();
     }
     var processor = Oshi.processor();
@@ -49,12 +53,15 @@ final class Processors {
         processor.getOrDefault("vendor_id", processor.getOrDefault("CPU implementer", "")));
   }
 
-  /** How many sockets have a processor; 0 if it is unknown. */
+  /** Returns how many sockets have a processor; 0 if it is unknown. */
   static long sockets() {
     return Oshi.cores().stream().map(Oshi.Core::socket).distinct().count();
   }
 
-  /** Counts the threads of a core once; 0 if it is unknown. */
+  /**
+   * Returns the number of physical cores, counting the hardware threads of a core once; 0 if it is
+   * unknown.
+   */
   static long physicalCores() {
     return Oshi.cores().stream().distinct().count();
   }

@@ -50,7 +50,7 @@ public final class Pseudonyms {
   private final byte[] rotation;
 
   /**
-   * Keeps a copy of the key.
+   * Creates pseudonyms with a cluster's key, which is copied.
    *
    * @param key a secret that only the nodes of one cluster share
    * @param rotation any text; changing it changes all pseudonyms at once; all nodes of a cluster
@@ -71,20 +71,24 @@ public final class Pseudonyms {
     this.clock = clock;
   }
 
-  /** Pseudonyms that nobody else can make, for a server without a cluster id. */
+  /**
+   * Creates pseudonyms with a random key that lasts for this process, for a server without a
+   * cluster id.
+   */
   public static Pseudonyms random(String rotation, Clock clock) {
     var key = new byte[RANDOM_KEY_BYTES];
     new SecureRandom().nextBytes(key);
     return new Pseudonyms(key, rotation, clock, true);
   }
 
-  /** The pseudonym of an id in the current period; never {@link #NONE}. */
+  /** Returns the pseudonym of an id in the current period; never {@link #NONE}. */
   public UUID forId(String id) {
     var period = Math.floorDiv(clock.millis(), PERIOD_MILLIS);
     var hash = ByteBuffer.wrap(hash(period, id));
     var high = (hash.getLong() & ~0xF000L) | 0x8000L;
     var low = (hash.getLong() & ~(0b11L << 62)) | (0b10L << 62);
-    // "-8efe-befe-" tells a receiver that the other nodes of the cluster have other pseudonyms.
+    // Mark a pseudonym that is made with this process's random key with "-8efe-befe-". That tells a
+    // receiver that the other nodes of the cluster have other pseudonyms.
     return isOfProcess
         ? new UUID((high & ~0xFFFFL) | 0x8efeL, (low & (-1L >>> 16)) | (0xbefeL << 48))
         : new UUID(high, low);

@@ -17,14 +17,14 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs readings one after another, each on a thread that can be abandoned, since a server's getter
- * may wait for a lock that is never released. There is a deadline for each reading and one for all.
- * Late results are ignored. A stuck reading is not started again, so a server in trouble has at
- * most one abandoned thread per reading.
+ * Runs the tasks that read from a server one after another, each on a thread that can be abandoned,
+ * since a server's getter may wait for a lock that is never released. There is a timeout for each
+ * task and a timeout for all together. Late results are ignored. A stuck task is not started again,
+ * so a server in trouble has at most one abandoned thread per task.
  *
- * <p>A late reader is not interrupted: the interrupt could hit the server's code while it reads one
+ * <p>A late thread is not interrupted: the interrupt could hit the server's code while it reads one
  * of its files, and Java would then close the file. Instead, {@link AgentThread#isCancelled} ends
- * the reading at the next element.
+ * the task at the next element.
  *
  * <p>Not thread-safe: start a second collection only after the first has ended.
  */
@@ -35,7 +35,6 @@ final class ReadingRunner {
   private final SwallowedErrors swallowed;
   private final Map<String, Future<?>> underWay = new HashMap<>();
 
-  /** Sets the deadlines, for each reading and for all. */
   ReadingRunner(Duration each, Duration inAll, SwallowedErrors swallowed) {
     this.each = each;
     this.inAll = inAll;
@@ -43,8 +42,8 @@ final class ReadingRunner {
   }
 
   /**
-   * The results of the readings, by their names and in their order. Never takes longer than the
-   * total deadline, and never throws.
+   * Runs the readings and returns their results, by name and in their order. Never takes longer
+   * than the total timeout, and never throws.
    *
    * <p>If the calling thread is interrupted, it stays interrupted, and the remaining readings are
    * left out.
@@ -64,7 +63,7 @@ final class ReadingRunner {
     return results;
   }
 
-  /** Whether an earlier reading of this name has not returned yet. */
+  /** Returns whether an earlier reading of this name has not returned yet. */
   boolean isStuck(String name) {
     var earlier = underWay.get(name);
     return earlier != null && !earlier.isDone();
@@ -94,7 +93,7 @@ final class ReadingRunner {
       return "was interrupted";
     } catch (RuntimeException | OutOfMemoryError e) {
       swallowed.note("starting a reader", e);
-      // Java throws this error when the system has no more threads.
+      // Java throws OutOfMemoryError when the operating system has no more threads.
       return "could not get a thread";
     } finally {
       reader.cancel();
@@ -104,7 +103,10 @@ final class ReadingRunner {
     }
   }
 
-  /** Notes a failure on the reader's thread, since nobody else hears of a late one. */
+  /**
+   * Runs a reading and writes its failure to the debug file from the reader's own thread, since
+   * nobody else sees a failure after the timeout.
+   */
   private <T> T noting(String name, Callable<T> reading) throws Exception {
     try {
       return reading.call();
@@ -114,7 +116,10 @@ final class ReadingRunner {
     }
   }
 
-  /** Describes a failure in our own words and with class names, never with an exception's text. */
+  /**
+   * Describes a failure in the agent's own words and with class names, never with an exception's
+   * message, which may hold the server's data.
+   */
   static String reason(Throwable failure) {
     return failure instanceof ReadingFailed known
         ? known.describe()

@@ -10,17 +10,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The sets of fields that the built-in profiles had in earlier releases. Operators have said yes to
- * their names, and that holds when a profile gets further fields.
+ * The sets of fields that the built-in profiles had in earlier releases. Operators have opted in
+ * with the names of these sets, and their opt-ins must still count when a profile gets further
+ * fields.
  *
- * <p>The build joins the file from those of the servers. It has a line for each product and
- * release: the id, a tab, and the output of {@code dictionary ID --format fields}.
+ * <p>The build joins {@code released-fields.txt} from a file for each server. It has a line for
+ * each product and release: the id, a tab, and the output of {@code dictionary ID --format fields}.
  */
 public final class ReleasedFields {
 
   private ReleasedFields() {}
 
-  /** The set of a product that had this name, under any settings. */
+  /**
+   * Finds the product's released set of fields that had this name, under any settings for precision
+   * and ids.
+   */
   public static Optional<FieldSet> find(String product, String name) {
     return all(product).stream()
         .flatMap(ReleasedFields::underAllSettings)
@@ -28,7 +32,7 @@ public final class ReleasedFields {
         .findFirst();
   }
 
-  /** The sets of a product under the default settings, the oldest first. */
+  /** Returns the product's released sets of fields under the default settings, the oldest first. */
   public static List<FieldSet> all(String product) {
     return text()
         .lines()

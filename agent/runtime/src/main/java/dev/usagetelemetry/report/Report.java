@@ -9,15 +9,17 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * What was read for one message.
+ * What was read from a server for one message.
  *
  * @param message the part that may be sent
- * @param withheld the part that is only logged; mostly empty
+ * @param withheld the part that is only logged, for lack of consent; usually empty
  * @param leftOut why parts and fields could not be read, by their names in the message, such as
  *     {@code queues} or {@code configuration.maxThreads}
- * @param absent why other fields have no value; only if somebody has asked
- * @param deprecated what is in use, and no earlier message has found; for the log only
- * @param lost the fields that this message is the first to lack because their object is gone
+ * @param absent why other fields have no value; filled only for a preview
+ * @param deprecated the deprecated features in use that no earlier message has found; for the log
+ *     only
+ * @param lost the fields that this message is the first to lack because their captured object is
+ *     gone
  */
 public record Report(
     Message message,
@@ -27,23 +29,23 @@ public record Report(
     List<DeprecatedUse> deprecated,
     List<String> lost) {
 
-  /** Copies the maps, in their order. */
   public Report {
     leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut));
     absent = Collections.unmodifiableMap(new LinkedHashMap<>(absent));
   }
 
-  /** A message that may be sent as a whole. */
+  /** Creates a report whose whole message may be sent. */
   public Report(Message message, Map<String, String> leftOut, Map<String, String> absent) {
     this(message, new Message(Map.of()), leftOut, absent, List.of(), List.of());
   }
 
   /**
-   * The same report, with a message of only what may leave.
+   * Returns a copy of this report, split into the message that may be sent and the part that is
+   * withheld.
    *
-   * @param fields decides on each field by its key with its section; members and tallies count as
-   *     one field
-   * @param tokens decides on each token in a field that may leave, by that key and the token
+   * @param fields decides on each field by its key with its section; a list of members or a tally
+   *     counts as one field
+   * @param tokens decides on each token in a field that may be sent, given that key and the token
    */
   public Report sending(Predicate<String> fields, BiPredicate<String, String> tokens) {
     BiFunction<String, MessagePart, TokenSplit> split =
@@ -60,7 +62,7 @@ public record Report(
         lost);
   }
 
-  /** The same report, which also names what else is missing. */
+  /** Returns a copy of this report with further entries in {@link #leftOut}. */
   public Report alsoLeavingOut(Map<String, String> more) {
     var all = new LinkedHashMap<>(leftOut);
     all.putAll(more);

@@ -31,15 +31,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates the messages of one server, each from the server's current state.
  *
- * <p>Each part has its own deadline, so that one that hangs does not take others with it. The
- * deadlines come from the specification.
+ * <p>Each top-level part of a message has its own timeout, so that a part that hangs does not lose
+ * the others.
  */
 public final class Reporter {
 
   static final Duration EACH_PART = Duration.ofSeconds(2);
   private static final Duration IN_ALL = Duration.ofSeconds(10);
 
-  /** For the parts that a profile calls slow. They come last, and take no time from the others. */
+  /**
+   * The timeout for each part that a profile marks as slow. These parts are read last, and take no
+   * time from the others.
+   */
   private static final Duration EACH_SLOW_PART = Duration.ofSeconds(30);
 
   private static final Duration SLOW_IN_ALL = Duration.ofSeconds(60);
@@ -56,7 +59,10 @@ public final class Reporter {
   private final Detail detail;
   private final Clock clock;
 
-  /** For a server without its own random id. Cryptography would slow down the server's start. */
+  /**
+   * The pseudonyms for a server without its own random id. Created lazily, since loading
+   * cryptography would slow down the server's start.
+   */
   private final Supplier<Pseudonyms> ofThisProcess;
 
   private final ReadingRunner runner;
@@ -71,14 +77,14 @@ public final class Reporter {
   private volatile List<RunningVersion> inside = List.of();
 
   /**
-   * A reporter for the server that a profile has recognized.
+   * Creates a reporter for the server that a profile has recognized.
    *
-   * @param newReadings gives fresh readings of the profile for one report
-   * @param embedded other products in this JVM, with fresh readings of them
+   * @param newReadings returns a fresh reader of the server's objects for one report
+   * @param embedded returns the other products in this JVM, each with a fresh reader
    * @param uptimeNanos nanoseconds since the server started, negative if unknown
    * @param clock determines the period of the pseudonyms
    * @param detail how much detail a message contains
-   * @param swallowed notes why a part is missing
+   * @param swallowed records why a part is missing
    */
   public Reporter(
       Profile profile,
@@ -100,21 +106,24 @@ public final class Reporter {
     this.swallowed = swallowed;
   }
 
-  /** Why a report is made. */
   public enum Occasion {
-    /** It is due. The counters then begin a new period. */
+    /** A scheduled message is due. The counters then begin a new period. */
     MESSAGE,
-    /** Somebody asks. That takes nothing from the counters, and finds out why fields are absent. */
+    /**
+     * A command asks for a preview, which resets no counter and also finds out why fields are
+     * absent.
+     */
     PREVIEW,
-    /** The agent looks for deprecated features between two messages. That takes nothing either. */
+    /** The agent checks for deprecated features between two messages, which resets no counter. */
     DEPRECATIONS
   }
 
   /**
    * Another product that runs inside the server and has a profile, such as a servlet container.
-   * Each deployed copy of a framework is one.
+   * Each deployed copy of a framework is a separate instance.
    *
-   * @param addsSections whether the message has more of it than its version
+   * @param addsSections whether the product adds its own sections to the message, besides its
+   *     version
    */
   public record Embedded(Profile profile, Readings readings, boolean addsSections) {
 
@@ -185,8 +194,8 @@ public final class Reporter {
   }
 
   /**
-   * What the profiles name and the message was made without: operands, and the key. Finding out why
-   * reads the server again, and so has a deadline.
+   * Returns, for a preview, why operands of the profiles' expressions were skipped and why the
+   * pseudonym key is not used. Finding out reads the server again, and so has a timeout.
    */
   private Map<String, String> unused(Readings own, List<Embedded> others) {
     Callable<Map<String, String>> reading =
@@ -210,17 +219,19 @@ public final class Reporter {
         && detail.ids() == Ids.PERIOD;
   }
 
-  /** The server's own version in the last report. */
+  /** Returns the server's own version in the last report. */
   public RunningVersion version() {
     return RunningVersion.of(profile, version);
   }
 
-  /** The components and the libraries of the last report, once for each version. */
+  /**
+   * Returns the versions of the components and libraries that the last report found, each version
+   * once.
+   */
   public List<RunningVersion> inside() {
     return inside;
   }
 
-  /** The deprecated features that were found in use so far. */
   public List<DeprecatedUse> deprecatedInUse() {
     return deprecated.inUse();
   }
@@ -242,8 +253,9 @@ public final class Reporter {
   }
 
   /**
-   * What the profiles put into a message. Other products add the sections that the server's own
-   * profile does not have, if they are components. If two components have the same, the first wins.
+   * Returns the entries of a message: those of the server's profile, plus the sections of embedded
+   * components that the server's profile does not have. If two components have the same section,
+   * the first wins.
    */
   private Map<String, Profile.Entry> entries(List<Embedded> others) {
     var entries = new LinkedHashMap<>(profile.message());
@@ -256,9 +268,9 @@ public final class Reporter {
   }
 
   /**
-   * Under a tight limit on processor time, loading our own readers, OSHI or the JDK's cryptography
-   * takes many seconds. The deadline of a part is for the server, so this has one of its own. If it
-   * fails, so does the part that needs it, and that is logged.
+   * Warms up the agent's own readers, OSHI and the JDK's cryptography, which take many seconds to
+   * load under a tight CPU limit. A part's short timeout is meant for the server, so the warm-up
+   * has a longer timeout. If it fails, so does the part that needs the library, and that is logged.
    */
   private void loadLibrariesOnce() {
     if (!hasLoadedLibraries) {
@@ -278,7 +290,7 @@ public final class Reporter {
     }
   }
 
-  /** The results in the order of the readings, although the slow ones are read last. */
+  /** Runs the readings, the slow readings last, and returns the results in the original order. */
   private Map<String, PartResult> collect(
       Map<String, Callable<PartResult>> all, Set<String> slow, Map<String, String> leftOut) {
     var quick = new LinkedHashMap<>(all);
@@ -311,7 +323,7 @@ public final class Reporter {
     return new PartResult(span.map(Value.Uptime::new), Map.of(), Map.of());
   }
 
-  /** How to read these entries, each from the product that has it. */
+  /** Returns a task for each entry, which reads it from the product that provides it. */
   private Map<String, Callable<PartResult>> readingsOf(
       Map<String, Profile.Entry> entries, Readings own, List<Embedded> others, boolean explains) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(own));
@@ -326,7 +338,10 @@ public final class Reporter {
     return all;
   }
 
-  /** The readings of the component that adds this key to the message, or else the server's own. */
+  /**
+   * Returns the reader of the component that adds this key to the message, or else the server's own
+   * reader.
+   */
   private Readings readingsFor(String key, Readings own, List<Embedded> others) {
     return others.stream()
         .filter(
@@ -336,7 +351,7 @@ public final class Reporter {
         .orElse(own);
   }
 
-  /** How to read each part of a message. */
+  /** Returns a task for each top-level part of a message, which reads that part. */
   private Map<String, Callable<PartResult>> readings(
       Readings readings, List<Embedded> others, ComponentVersions components, boolean explains) {
     var all = readingsOf(entries(others), readings, others, explains);
@@ -357,8 +372,9 @@ public final class Reporter {
   }
 
   /**
-   * Pseudonyms with the key that the profile names. It is read with the first id, so a deadline
-   * covers it. Without a random key, ids are comparable only within this process.
+   * Returns the pseudonyms for the key that the profile names. The key is read with the first id,
+   * so that part's timeout covers it. Without a usable key, ids are comparable only within this
+   * process.
    */
   private Pseudonyms pseudonyms(Readings readings) {
     var key = key(readings);

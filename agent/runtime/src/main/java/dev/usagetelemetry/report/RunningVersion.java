@@ -8,12 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exact version of a server, a component or a library, even if messages are coarse.
+ * The exact version of a server, a component or a library, even if messages are coarse. Advisories
+ * are matched against it.
  *
- * @param id of its profile, or the key of a library
- * @param name as its profile has it
- * @param version the mask if it could not be read
- * @param packages their URLs, as its profile has them
+ * @param id the id of its profile, or the key of a library
+ * @param name its name in the profile
+ * @param version the placeholder {@code 0.0.0} if the version could not be read
+ * @param packages its package URLs from the profile
  */
 public record RunningVersion(String id, String name, String version, List<String> packages) {
 
@@ -21,7 +22,10 @@ public record RunningVersion(String id, String name, String version, List<String
     return new RunningVersion(profile.id(), profile.product(), version.text(), profile.packages());
   }
 
-  /** The libraries that run, or may run: only a list that was read can say that one does not. */
+  /**
+   * Returns the libraries that run or may run. A library is left out only if a list of versions was
+   * read and lacks it.
+   */
   static List<RunningVersion> ofLibraries(List<Library> libraries, Map<String, MessagePart> parts) {
     var running = new ArrayList<RunningVersion>();
     for (var library : libraries) {
@@ -42,7 +46,7 @@ public record RunningVersion(String id, String name, String version, List<String
     return running;
   }
 
-  /** Its name with its version, for people. */
+  /** Returns the name with the version, for log lines. */
   public String describe() {
     return name
         + (version.equals(Value.Version.MASK.text()) ? " (version unknown)" : " " + version);

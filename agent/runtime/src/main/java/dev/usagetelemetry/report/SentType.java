@@ -2,19 +2,19 @@ package dev.usagetelemetry.report;
 
 import dev.usagetelemetry.model.FieldType;
 
-/** The type of a field as it is sent under some settings. */
+/** The type of a field, together with how the settings reduce its value before it is sent. */
 public record SentType(FieldType type, Reduction reduction) {
 
-  /** How the settings make a value tell less. */
+  /** How the settings make a value reveal less. */
   public enum Reduction {
     NONE,
-    /** It is rounded. */
+    /** The value is rounded. */
     COARSE,
-    /** Its ids change at each start. */
+    /** Returns the value's ids change at each start of the server. */
     OF_ONE_RUN
   }
 
-  /** Whether both are the same, apart from the tokens that they list. */
+  /** Returns whether both types are the same, apart from the tokens that they list. */
   public boolean differsOnlyInTokensFrom(SentType other) {
     return hasKindOf(other) && reduction == other.reduction;
   }
@@ -26,7 +26,10 @@ public record SentType(FieldType type, Reduction reduction) {
     return type.equals(other.type);
   }
 
-  /** Whether a yes to the other covers this one too, as far as both list the same tokens. */
+  /**
+   * Returns whether an opt-in to the other type covers this type too, for the tokens that both
+   * list.
+   */
   boolean revealsNoMoreThan(SentType other) {
     return hasKindOf(other) && (reduction == other.reduction || other.reduction == Reduction.NONE);
   }

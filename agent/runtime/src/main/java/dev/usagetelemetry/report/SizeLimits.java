@@ -7,13 +7,17 @@ import java.util.Map;
 final class SizeLimits {
 
   /**
-   * Members of a cluster in one message. Each takes about 50 bytes, and endpoints accept 64 KiB.
+   * The most cluster members in one message. Each takes about 50 bytes, and endpoints accept 64
+   * KiB.
    */
   private static final int MAX_MEMBERS = 1_000;
 
   private SizeLimits() {}
 
-  /** Notes in {@code leftOut} what it has cut. */
+  /**
+   * Truncates a list of members or a tally of versions that is too long, and records in {@code
+   * leftOut} what was cut.
+   */
   static MessagePart apply(String key, MessagePart part, Map<String, String> leftOut) {
     if (part instanceof MessagePart.Members all && all.states().size() > MAX_MEMBERS) {
       leftOut.put(

@@ -7,21 +7,23 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Reads the switches of products as a part of a message is read: on a thread, with a deadline. */
+/**
+ * Reads a product's own telemetry switch in the same way as a part of a message: on a separate
+ * thread, with a timeout.
+ */
 public final class SwitchReader {
 
   private final ReadingRunner runner;
 
-  /** Allows this time for each reading. */
   public SwitchReader(Duration deadline, SwallowedErrors swallowed) {
     this.runner = new ReadingRunner(deadline, deadline, swallowed);
   }
 
   /**
-   * The result of a reading.
+   * Runs a reading and returns its result.
    *
-   * @param name of what is read: a reading that is stuck is not started again
-   * @throws ReadingFailed if it fails or is late
+   * @param name identifies the reading, so that it is not started again while it is stuck
+   * @throws ReadingFailed if the reading fails or times out
    */
   public synchronized <T> T read(String name, Callable<T> reading) {
     if (runner.isStuck(name)) {

@@ -17,7 +17,7 @@ public record TimeSpan(long ticks) {
   private static final long PER_DAY = 24 * PER_HOUR;
 
   /**
-   * Rounds down to the tick.
+   * Converts a duration, rounded down to the tick of 100 ns.
    *
    * @throws ArithmeticException if the duration is longer than a TimeSpan can be, about 29,000
    *     years
@@ -28,7 +28,8 @@ public record TimeSpan(long ticks) {
   }
 
   /**
-   * Shows days only from one day on, and the fraction, always seven digits, only if it is not 0.
+   * Formats the span as .NET does: days appear only from one day on, and the fraction, always seven
+   * digits, only if it is not 0.
    */
   @Override
   public String toString() {
@@ -47,7 +48,10 @@ public record TimeSpan(long ticks) {
     return text.toString();
   }
 
-  /** Applied to each part and not to the whole, because {@code -Long.MIN_VALUE} does not exist. */
+  /**
+   * Returns the absolute value of days, hours or another component. It is not applied to the whole
+   * span, because {@code -Long.MIN_VALUE} does not exist.
+   */
   private static long magnitude(long part) {
     return Math.abs(part);
   }

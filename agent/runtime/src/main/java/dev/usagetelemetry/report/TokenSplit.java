@@ -6,7 +6,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The value of a field, split by the tokens that may leave. A side without a value is null. */
+/**
+ * The value of a field, split into the part whose tokens may be sent and the part that is withheld.
+ * A side without a value is null.
+ */
 record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld) {
 
   static TokenSplit of(MessagePart value, Predicate<String> mayLeave) {
@@ -29,7 +32,10 @@ record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld)
       return whollyIf(mayLeave.test(part.name()), part);
     }
 
-    /** Without some of its members, a cluster would pass for a smaller one. */
+    /**
+     * Sends a list of members whole or not at all. Without some of its members, a cluster would
+     * pass for a smaller cluster.
+     */
     @Override
     public TokenSplit members(MessagePart.Members part) {
       return whollyIf(
@@ -46,7 +52,10 @@ record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld)
       return byKey(part.versions(), MessagePart.Versions::new);
     }
 
-    /** An empty rest leaves too: its absence would tell that a withheld token was there. */
+    /**
+     * Splits a map by its tokens. The part to send is kept even if it is empty, since its absence
+     * would reveal that a withheld token was there.
+     */
     private <V> TokenSplit byKey(Map<String, V> all, Function<Map<String, V>, MessagePart> part) {
       var leaving = new LinkedHashMap<String, V>();
       var withheld = new LinkedHashMap<String, V>();

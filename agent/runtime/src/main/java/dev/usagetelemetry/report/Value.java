@@ -10,11 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Value extends MessagePart {
 
-  /**
-   * A whole number, such as a configured size or an epoch.
-   *
-   * @param value any
-   */
+  /** A whole number of any sign, such as a configured size or an epoch. */
   record Whole(long value) implements Value {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -29,9 +25,10 @@ public sealed interface Value extends MessagePart {
    */
   record Count(long value) implements Value {
     /**
-     * Checks the sign.
+     * Rejects a negative count.
      *
-     * @throws IllegalArgumentException if negative, which servers sometimes use for "unknown"
+     * @throws IllegalArgumentException if the value is negative, which servers sometimes use for
+     *     "unknown"
      */
     public Count {
       if (value < 0) {
@@ -45,11 +42,7 @@ public sealed interface Value extends MessagePart {
     }
   }
 
-  /**
-   * Whether something is so.
-   *
-   * @param value whether it is
-   */
+  /** A value that is true or false. */
   record Flag(boolean value) implements Value {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -66,20 +59,20 @@ public sealed interface Value extends MessagePart {
   record Version(String text) implements Value {
 
     /**
-     * Stands for the version of something that runs, if that version is not known. It fits every
-     * released schema, and no collector takes it for a release.
+     * The placeholder for something that runs but whose version is unknown. It fits every released
+     * schema, and no collector takes it for a release.
      */
     static final Version MASK = new Version("0.0.0");
 
-    /** The version that was read, or else the mask. */
+    /** Returns the version that was read, or else the placeholder for an unknown version. */
     static Version orMask(@Nullable MessagePart read) {
       return read instanceof Version version ? version : MASK;
     }
 
     /**
-     * Checks the shape.
+     * Validates the text.
      *
-     * @throws IllegalArgumentException if the text has another shape
+     * @throws IllegalArgumentException if the text does not look like a version
      */
     public Version {
       StringShape.VERSION.require(text);
@@ -98,9 +91,9 @@ public sealed interface Value extends MessagePart {
    */
   record Token(String name) implements Value {
     /**
-     * Checks the shape.
+     * Validates the name.
      *
-     * @throws IllegalArgumentException if the name has another shape
+     * @throws IllegalArgumentException if the name does not look like a token
      */
     public Token {
       StringShape.TOKEN.require(name);
@@ -125,9 +118,9 @@ public sealed interface Value extends MessagePart {
   }
 
   /**
-   * How long the server has been up, or has counted.
+   * How long the server has been up, or how long its counters have counted.
    *
-   * @param span since it started, or since the message before
+   * @param span the time since the server started, or since the previous message
    */
   record Uptime(TimeSpan span) implements Value {
     @Override

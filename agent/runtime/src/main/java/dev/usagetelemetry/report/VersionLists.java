@@ -6,18 +6,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds the versions in lists. Their texts come from clients and plug-ins, not from the vendor. */
+/**
+ * Extracts the versions from the texts in a list. These texts come from clients and plug-ins, not
+ * from the vendor, and so are not trusted.
+ */
 final class VersionLists {
 
   private VersionLists() {}
 
-  /** A client can call itself anything, so four numbers count as an address here. */
+  /**
+   * Extracts the version from a text. A client can call itself anything, so four numbers are
+   * rejected as a possible IP address.
+   */
   static Optional<String> find(String text) {
     return VersionText.find(text).filter(version -> !VersionText.beginsWithAddress(version));
   }
 
   /**
-   * The counts by version, without the texts that are none.
+   * Returns the counts by version, skipping texts that hold no version.
    *
    * @throws ReadingFailed if there are texts but no version, since the tally is not really empty
    */

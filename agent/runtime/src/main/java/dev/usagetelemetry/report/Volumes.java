@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 
-/** Measures the volumes that hold some directories. */
 final class Volumes {
 
   private Volumes() {}
@@ -16,7 +15,8 @@ final class Volumes {
   /**
    * Adds up the sizes of the directories' volumes, and counts each volume once.
    *
-   * @return bytes; 0 if the size of any volume is unknown, since the others would pass for all
+   * @return bytes; 0 if the size of any volume is unknown, since a partial sum would pass for the
+   *     total
    */
   static long totalSpace(List<File> directories) throws IOException {
     if (directories.size() == 1) {
@@ -36,7 +36,10 @@ final class Volumes {
     return total;
   }
 
-  /** Not from a {@code FileStore}, which needs a mount point: a chroot may have none. */
+  /**
+   * Returns the size of a directory's volume, or 0. Avoids {@code FileStore}, which needs a mount
+   * point that a chroot may lack.
+   */
   private static long totalSpace(File directory) {
     return directory.exists() ? directory.getTotalSpace() : 0;
   }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  */
 final class Cycle {
 
-  /** Waits between two attempts, and tells whether the server still runs. */
+  /** Waits between two attempts to send, and reports whether the server still runs. */
   interface Pause {
     /**
      * Waits until the given time.
@@ -60,11 +60,6 @@ final class Cycle {
     this.swallowed = swallowed;
   }
 
-  /**
-   * Runs the cycle.
-   *
-   * @param disclosed whether the disclosure was shown
-   */
   void run(boolean disclosed, Pause pause) throws Exception {
     if (sender.consent() instanceof Consent.Over over) {
       end(over);
@@ -74,13 +69,15 @@ final class Cycle {
     Report whole = sender.report();
     Optional<String> keyRefusal = hasNamedRefusedKey ? Optional.empty() : sender.keyRefusal();
     if (!pause.until(ticker.nanos())) {
-      // The values may be those of a half-stopped server, and a ledger would send them later.
+      // The server has stopped, so drop the message: its values may be those of a half-stopped
+      // server, and it could be sent from the ledger file later.
       return;
     }
-    // Ask again: creating the message takes time, and an opt-out in that time counts.
+    // Check consent again: creating the message takes time, and an opt-out in that time counts.
     Consent consent = sender.consent();
     if (sender.isLastReportTooDetailed()) {
-      // This ends, since a setting can only become stricter, and has few steps.
+      // Start over with the new restriction. The recursion ends, since settings can only become
+      // stricter, and have few levels.
       run(disclosed, pause);
       return;
     }
@@ -117,7 +114,10 @@ final class Cycle {
     notifyListeners(listener -> listener.ended(report, ending, consent));
   }
 
-  /** Whether it is in a log, now or since an earlier start. */
+  /**
+   * Logs a notice unless the ledger file shows that it was logged before, even at an earlier start.
+   * Returns whether the notice has been shown.
+   */
   private boolean logNotice(LogText notice) {
     var text = notice.body();
     var isShown = listeners.stream().anyMatch(each -> each.remembers(text)) || log.info(notice);
@@ -133,7 +133,7 @@ final class Cycle {
         .collect(Collectors.joining(", "));
   }
 
-  /** Logs once that nothing is collected any more. */
+  /** Logs once that nothing is collected any more, since the end date has come. */
   private void end(Consent.Over over) {
     if (!hasLoggedEnd) {
       hasLoggedEnd = log.info(LogLine.COLLECTION_ENDED.with(over.until().toString()));
@@ -143,7 +143,8 @@ final class Cycle {
   private CycleOutcome sendIfAllowed(
       Consent consent, boolean shown, Report report, Payload payload, Pause pause) {
     if (!shown && (consent instanceof Consent.Granted || consent instanceof Consent.NoEndpoint)) {
-      // Also without an endpoint: a ledger may be sent later, but only with what was shown.
+      // This applies without an endpoint too: the ledger file may be sent later, but only its
+      // messages that were shown.
       return new CycleOutcome(Kind.NOT_SHOWN);
     } else if (!(consent instanceof Consent.Granted granted)) {
       return new CycleOutcome(withoutConsent(consent));
@@ -164,7 +165,7 @@ final class Cycle {
     return consent instanceof Consent.Over ? Kind.OVER : Kind.FORBIDDEN;
   }
 
-  /** If one listener fails, for example on a full disk, the others still run. */
+  /** Notifies every listener. If one fails, for example on a full disk, the others still run. */
   private void notifyListeners(Consumer<CycleListener> what) {
     for (var listener : listeners) {
       try {
@@ -183,7 +184,7 @@ final class Cycle {
       return consent.notSent();
     }
     var url = granted.endpoint().toString();
-    // Only the names: the values are secret keys.
+    // Log only the names of the HTTP headers, since their values are secret keys.
     var names = payload.headers().stream().map(HeaderField::name).toList();
     var service = payload.service();
     if (service != null) {
@@ -200,7 +201,8 @@ final class Cycle {
     long first = ticker.nanos();
     long next = first;
     for (int attempt = 1; pause.until(next); attempt++) {
-      // Attempts go on for minutes, and an opt-out meanwhile counts.
+      // Check consent before each retry: the attempts go on for minutes, and an opt-out meanwhile
+      // counts.
       Consent now = attempt == 1 ? granted : sender.consent();
       if (!(now instanceof Consent.Granted)) {
         log.info(LogLine.NO_FURTHER_ATTEMPT.with(now.because()));

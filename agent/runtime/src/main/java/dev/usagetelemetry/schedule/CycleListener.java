@@ -4,32 +4,38 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.report.Report;
 import java.time.Duration;
 
-/** Hears of each message and its outcome, to keep a record. */
+/** Is notified of each message and its outcome, to keep a record such as the ledger file. */
 public interface CycleListener {
 
-  /** A message is about to be sent. Not called if it will not be sent. */
+  /** Called just before a message is sent, and not for a message that will not be sent. */
   default void sending(Report report, Consent.Granted consent) {}
 
   /**
-   * An attempt has failed, and another one follows.
+   * Called when an attempt to send has failed and another will follow.
    *
-   * @param reason in a few words without names
-   * @param delay until the next attempt
+   * @param reason the failure in a few words, without host or file names
+   * @param delay the time until the next attempt
    */
   default void retrying(Report report, String reason, Duration delay) {}
 
-  /** Whether its record shows that a log has had this notice, also before this start. */
+  /**
+   * Returns whether this listener's record shows that the notice was logged before, even at an
+   * earlier start of the server.
+   */
   default boolean remembers(String notice) {
     return false;
   }
 
-  /** A notice is in a log, now or since an earlier start. The message's outcome follows. */
+  /**
+   * Called for a notice that has been logged, now or at an earlier start. {@link #ended} is called
+   * afterward.
+   */
   default void noticed(String notice) {}
 
   /**
-   * The outcome of a message, sent or not.
+   * Called with the final outcome of a message, sent or not.
    *
-   * @param consent as it was for this message
+   * @param consent the decision that applied to this message
    */
   void ended(Report report, CycleOutcome ending, Consent consent);
 
@@ -38,7 +44,11 @@ public interface CycleListener {
 
     private static final long serialVersionUID = 1L;
 
-    /** A few words that follow "not recorded:". */
+    /**
+     * Creates the exception.
+     *
+     * @param why a few words that follow "not recorded:" in the log
+     */
     public NotRecorded(String why, Throwable cause) {
       super(why, cause);
     }

@@ -4,34 +4,30 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * How the cycle of one message ended.
+ * How the reporting cycle of one message ended.
  *
- * @param reason why it failed, in a few words without names; empty if it did not fail
+ * @param reason why sending failed, in a few words without host or file names; empty if it did not
+ *     fail
  */
 public record CycleOutcome(Kind kind, String reason) {
 
   /**
-   * The outcome of the message. Its token is a stored format, although it reads like English:
-   * ledgers have it, and {@code ledger send} decides by it. Never change one.
+   * The outcome of a message. Each constant's text is a stored format, although it reads like
+   * English: ledger files hold it, and {@code ledger send} decides by it. Never change these texts.
    */
   public enum Kind {
-    /** The endpoint accepted the message. */
     SENT("sent"),
-    /** All attempts failed. */
     FAILED("failed"),
-    /** The server stopped before it could be sent. */
+    /** The server stopped before the message could be sent. */
     STOPPED("not sent: the server stopped"),
     /** The disclosure or the message could not be shown, in a log or on standard error. */
     NOT_SHOWN("not sent: it could not be shown"),
-    /** Somebody has opted out. */
     OPTED_OUT("not sent: opted out"),
-    /** An opt-in is required, and nobody has clearly said yes. */
+    /** An opt-in is required, and nobody has clearly opted in. */
     NOT_OPTED_IN("not sent: not opted in"),
-    /** The collection has reached its end date. */
+    /** The end date in the setting {@code until} has come. */
     OVER("not sent: the collection is over"),
-    /** The organization's policy forbids sending. */
     FORBIDDEN("not sent: forbidden by policy"),
-    /** No endpoint is set. */
     NO_ENDPOINT("not sent: no endpoint");
 
     private final String token;
@@ -41,12 +37,11 @@ public record CycleOutcome(Kind kind, String reason) {
     }
   }
 
-  /** An outcome that needs no reason. */
   public CycleOutcome(Kind kind) {
     this(kind, "");
   }
 
-  /** The kind of an outcome that a ledger has stored; empty if it is none of ours. */
+  /** Parses the kind of an outcome that a ledger file has stored; empty if the text is unknown. */
   public static Optional<Kind> kindOf(String stored) {
     return Arrays.stream(Kind.values())
         .filter(kind -> stored.equals(kind.token) || stored.startsWith(kind.token + ": "))
@@ -54,7 +49,8 @@ public record CycleOutcome(Kind kind, String reason) {
   }
 
   /**
-   * As a ledger stores it: the token, and a reason for people, such as {@code failed: status 500}.
+   * Returns the outcome as a ledger file stores it: the kind's fixed text and any reason, such as
+   * {@code failed: status 500}.
    */
   @Override
   public String toString() {

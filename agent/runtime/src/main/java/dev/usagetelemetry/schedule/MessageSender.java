@@ -15,55 +15,82 @@ import java.util.function.Predicate;
 /** Makes and sends the messages of one server. */
 public interface MessageSender {
 
-  /** Whether a message may be sent now. Ask before each: a server can opt out at any time. */
+  /**
+   * Decides whether a message may be sent now. Call this before each message, since a server can
+   * opt out at any time.
+   */
   Consent consent();
 
-  /** What the answers so far mean until the restart. The disclosure tells this one. */
+  /**
+   * Returns the consent decision that lasts until the restart, without temporary failures to read a
+   * switch. The disclosure describes this decision.
+   */
   default Consent lastingConsent() {
     return consent();
   }
 
-  /** The longest that the ids in this server's messages can last. Reads nothing from the server. */
+  /**
+   * Returns the longest lifetime that the ids in this server's messages can have. Reads nothing
+   * from the server.
+   */
   Ids ids() throws IOException;
 
-  /** Reads the server's {@code pseudonymKey}, and returns why it is refused, if it is. */
+  /**
+   * Reads the server's {@code pseudonymKey} (the secret for hashing ids), and returns why it is
+   * unusable; empty if it is not refused.
+   */
   default Optional<String> keyRefusal() throws IOException {
     return Optional.empty();
   }
 
-  /** Reads the server. */
+  /** Reads the server's values and creates the next message. */
   Report report() throws Exception;
 
-  /** Whether a setting has restricted the messages since {@link #report} was last called. */
+  /**
+   * Returns whether a setting has restricted the messages since {@link #report} was last called.
+   */
   default boolean isLastReportTooDetailed() {
     return false;
   }
 
-  /** A line for each setting that has come too late to have an effect. The list only grows. */
+  /**
+   * Returns a log line for each setting that was set too late to have an effect. The list only
+   * grows.
+   */
   default List<LogText> ignoredSettings() {
     return List.of();
   }
 
-  /** False if there is nothing to look for between two messages. */
+  /**
+   * Returns whether the profiles may mark a feature as deprecated. If not, there is nothing to poll
+   * for between two messages.
+   */
   default boolean mayFindDeprecated() {
     return false;
   }
 
-  /** The deprecated features that have come into use. Makes no message, and resets no counter. */
+  /**
+   * Returns the deprecated features that have come into use since the last check. Makes no message,
+   * and resets no counter.
+   */
   default List<DeprecatedUse> newlyDeprecated() throws Exception {
     return List.of();
   }
 
-  /** What would be posted for a message: the log shows this, and {@link #send} sends it. */
+  /**
+   * Returns exactly what would be posted for a message. The log shows this payload, and {@link
+   * #send} sends it.
+   */
   Payload payload(Consent.Granted consent, Report report);
 
-  /** Makes one attempt. */
+  /** Makes one attempt to post the payload. */
   Outcome send(Consent.Granted consent, Payload payload);
 
   /**
-   * Logs the notices that are new. That needs no consent, and opens no connection.
+   * Logs the notices (advisories, newer releases, end of support) that are new. That needs no
+   * consent, and opens no connection.
    *
-   * @param log tells whether a line was shown
+   * @param log writes a line, and returns whether it was shown
    */
   default void logNotices(Predicate<LogText> log) {}
 }

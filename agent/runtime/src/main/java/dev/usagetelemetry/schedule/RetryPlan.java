@@ -15,15 +15,15 @@ public record RetryPlan(Duration window) {
   private static final int ATTEMPTS = 3;
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
-  /** The plan for messages that are sent at this interval. */
+  /** Returns the retry plan for messages that are sent at this interval. */
   public static RetryPlan within(Duration interval) {
     Duration quarter = interval.dividedBy(4);
     return new RetryPlan(quarter.compareTo(LONGEST) < 0 ? quarter : LONGEST);
   }
 
   /**
-   * How long to wait before the next attempt. With a window of 15 minutes, this is 1 minute after
-   * the first attempt and 5 after the second, or longer if the endpoint asks for it.
+   * Returns how long to wait before the next attempt. With a window of 15 minutes, this is 1 minute
+   * after the first attempt and 5 after the second, or longer if the endpoint asks for it.
    *
    * @param made attempts made so far, at least 1
    * @param sinceFirst the time since the start of the first attempt

@@ -12,18 +12,19 @@ import java.time.Duration;
  */
 public record Schedule(Duration first, Duration interval, Duration shift) {
 
-  /** Late enough that short-lived servers, above all in tests, never report. */
+  /**
+   * The default time from the server's start to the first message. It is late enough that
+   * short-lived servers, above all in tests, never report.
+   */
   public static final Duration FIRST = Duration.ofHours(1);
 
-  /** Once a day. */
   public static final Duration INTERVAL = Duration.ofHours(24);
 
-  /** The pauses between two looks for deprecated features, in nanoseconds. */
+  /** The shortest time between two checks for deprecated features in use. */
   private static final long SHORTEST_PAUSE = Duration.ofSeconds(2).toNanos();
 
   private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
 
-  /** Requires a positive interval and no negative values. */
   public Schedule {
     if (first.isNegative() || interval.isNegative() || interval.isZero() || shift.isNegative()) {
       throw new IllegalArgumentException("a schedule needs a positive interval");
@@ -31,11 +32,12 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
-   * When to look for deprecated features again: after an hour. An earlier first message shortens
-   * the pauses, so that a vendor can try a mark. They grow with the uptime, in case that setting
-   * stays in production.
+   * Returns when to check for deprecated features again, in nanoseconds since the start: normally
+   * after an hour. An earlier first message shortens the interval, so that a vendor can test a
+   * deprecation mark. The interval then grows with the uptime, in case that setting stays in
+   * production.
    *
-   * @param last nanoseconds from the start to the last look or message
+   * @param last nanoseconds from the start to the last check or message
    */
   long nextLookAfter(long last) {
     var pause = Math.max(SHORTEST_PAUSE, Math.max(first.toNanos(), last / 4));
@@ -43,7 +45,7 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
-   * The next message that is due strictly after a moment.
+   * Returns when the next message is due, strictly after a given time.
    *
    * @param elapsed nanoseconds since the start
    * @return nanoseconds since the start

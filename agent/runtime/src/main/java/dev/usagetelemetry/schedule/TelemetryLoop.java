@@ -28,7 +28,10 @@ public final class TelemetryLoop implements Runnable {
     final boolean serving;
     final boolean last;
 
-    /** In nanoseconds of the ticker. A message that is due after this gets sent, even if late. */
+    /**
+     * When the phase began, in nanoseconds of the ticker. A message that is due after this time
+     * gets sent, even if late.
+     */
     final long began;
 
     Phase(boolean serving, boolean last, long began) {
@@ -52,10 +55,10 @@ public final class TelemetryLoop implements Runnable {
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
 
-  /** How many of the ignored settings the log has shown. */
+  /** How many of the warnings about ignored settings have been logged. */
   private int namedSettings;
 
-  /** When the loop last looked for deprecated features, in nanoseconds of the ticker. */
+  /** When the loop last checked for deprecated features, in nanoseconds of the ticker. */
   private long lastLook;
 
   private volatile boolean isConsentCheckDue;
@@ -85,23 +88,32 @@ public final class TelemetryLoop implements Runnable {
     this.phase = new Phase(true, false, 0);
   }
 
-  /** The server has started again in this JVM. The schedule still counts from its first start. */
+  /**
+   * Resumes reporting because the server has started again in this JVM. The schedule still counts
+   * from its first start.
+   */
   public void serverStarted() {
     enter(new Phase(true, false, ticker.nanos()));
   }
 
-  /** The server has stopped or is stopping: nothing is collected, logged or sent from here on. */
+  /**
+   * Suspends reporting because the server has stopped or is stopping: nothing is collected, logged
+   * or sent from here on.
+   */
   public void serverStopped() {
     enter(new Phase(false, false, ticker.nanos()));
   }
 
-  /** Makes the loop ask for consent without a message, so that a "no" is heard and kept. */
+  /**
+   * Makes the loop check consent without sending a message, so that a short-lived opt-out is
+   * noticed and stored.
+   */
   public void askForConsent() {
     isConsentCheckDue = true;
     LockSupport.unpark(runner);
   }
 
-  /** How long it is until the next message; empty while the server is stopped. */
+  /** Returns how long it is until the next message; empty while the server is stopped. */
   public Optional<Duration> untilNext() {
     var now = phase;
     return now.serving
@@ -159,7 +171,10 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
-  /** When the first message after a given time is due; this may already be in the past. */
+  /**
+   * Returns when the first message after a given time is due, which may already be in the past;
+   * never while the server is stopped.
+   */
   private long nextDue(Phase now, long after) {
     return now.serving ? schedule.nextAfter(after) : Ticker.NEVER;
   }
@@ -183,7 +198,10 @@ public final class TelemetryLoop implements Runnable {
     return phase == now;
   }
 
-  /** The next message asks again, and reports a failure. */
+  /**
+   * Checks consent only to store any opt-out. A failure is not logged, since the next message
+   * checks again and reports it.
+   */
   private void tryAsk() {
     try {
       sender.consent();
@@ -192,7 +210,10 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
-  /** A server that restarts every night never reaches the next day's message. */
+  /**
+   * Logs the deprecated features that have come into use. This does not wait for the next message,
+   * which a server that restarts every night never reaches.
+   */
   private void tryLookForDeprecated() {
     try {
       for (var use : sender.newlyDeprecated()) {
@@ -243,16 +264,17 @@ public final class TelemetryLoop implements Runnable {
   private void failed(Throwable failure, boolean wasDisclosing) {
     swallowed.note("a cycle", failure);
     if (SwallowedErrors.isOfAnUnreadableJar(failure)) {
-      // The class loader has said so. Only a restart of the server helps.
+      // The class loader has already printed that the jar was overwritten. Only a restart of the
+      // server helps.
       end();
       return;
     }
     try {
-      // Chosen in here, since loading the lines may fail for the same reason.
+      // Choose the line inside the try block, since loading LogLine may fail for the same reason.
       var line = wasDisclosing ? LogLine.DISCLOSURE_FAILED : LogLine.REPORT_FAILED;
       log.info(line.withKindOf(failure));
     } catch (Throwable outOfMemory) {
-      // Silence until the next cycle.
+      // Even logging failed, so stay silent until the next cycle.
     }
   }
 }

@@ -8,30 +8,29 @@ import java.util.concurrent.locks.LockSupport;
  */
 public class Ticker {
 
-  /** For {@link #parkUntil}: until woken. */
+  /** The deadline that makes {@link #parkUntil} wait until the thread is unparked. */
   public static final long NEVER = Long.MAX_VALUE;
 
   private final long origin;
 
-  /** Starts at zero. */
   public Ticker() {
     this(0);
   }
 
-  /** Starts as if it had been made that many nanoseconds ago. */
+  /** Creates a ticker that starts as if it had been created that many nanoseconds ago. */
   public Ticker(long nanosAgo) {
     this.origin = System.nanoTime() - nanosAgo;
   }
 
-  /** Nanoseconds since the ticker was made; never goes back. */
+  /** Returns nanoseconds since the ticker was made; never goes back. */
   public long nanos() {
     return System.nanoTime() - origin;
   }
 
   /** Parks the current thread until the given time or until it is unparked; may return early. */
   public void parkUntil(long nanos) {
-    // An interrupted thread does not park at all. If other code interrupted this thread, it would
-    // spin.
+    // Clear the interrupt flag: an interrupted thread does not park at all, and the caller's loop
+    // would spin.
     Thread.interrupted();
     if (nanos == NEVER) {
       LockSupport.park(this);

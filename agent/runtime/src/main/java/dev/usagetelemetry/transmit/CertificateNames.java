@@ -8,8 +8,8 @@ import javax.net.ssl.SSLSession;
 
 /**
  * Checks whether a certificate is for a host whose name has an underscore. The JDK rejects every
- * such name as invalid, so we compare the names ourselves. The JDK has already decided whether to
- * trust the certificate.
+ * such name as invalid, so this class compares the names itself. The JDK has already decided
+ * whether to trust the certificate.
  */
 final class CertificateNames {
 
@@ -17,7 +17,10 @@ final class CertificateNames {
 
   private CertificateNames() {}
 
-  /** Checks only the alternative names; {@code *.} matches exactly one label. */
+  /**
+   * Returns whether the peer's certificate lists the host among its subject alternative names.
+   * {@code *.} matches exactly one label.
+   */
   static boolean has(SSLSession session, String host)
       throws SSLPeerUnverifiedException, CertificateParsingException {
     if (!(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {

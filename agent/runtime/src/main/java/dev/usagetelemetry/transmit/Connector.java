@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** Connects to an endpoint, directly or through a proxy, and encrypted if the endpoint is. */
 final class Connector {
 
-  /** How proxies such as nginx answer if they end the handshake first, and refuse afterward. */
+  /**
+   * The HTTP statuses with which proxies such as nginx refuse a missing client certificate after
+   * they have completed the TLS handshake.
+   */
   private static final List<Integer> WITHOUT_CERTIFICATE = List.of(400, 403, 496);
 
   private final Endpoint endpoint;
@@ -28,7 +31,10 @@ final class Connector {
   private final Duration atMost;
   private final Tls tls;
 
-  /** Null until TLS begins, so that plain HTTP loads none of its classes. */
+  /**
+   * The key manager of this connection. Null until TLS begins, so that plain HTTP loads no TLS
+   * classes.
+   */
   private @Nullable NoClientCertificate certificate;
 
   Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls tls) {
@@ -42,10 +48,10 @@ final class Connector {
     return endpoint;
   }
 
-  /** Gets each socket before it connects, so that another thread can close it. */
+  /** Receives each socket before it connects, so that another thread can close it on a timeout. */
   interface SocketOwner {
     /**
-     * Keeps the socket.
+     * Registers the socket, so that it can be closed from another thread.
      *
      * @throws IOException if the exchange is over and nothing may connect any more
      */
@@ -69,7 +75,10 @@ final class Connector {
     }
   }
 
-  /** A failure on this connection, with what TLS has lacked if that can explain it. */
+  /**
+   * Adds the likely cause to a failure on this connection, if a missing client certificate or
+   * missing elliptic curves can explain it.
+   */
   Failure explained(Failure failure) {
     if (certificate == null) {
       return failure;
@@ -78,7 +87,8 @@ final class Connector {
           failure.isRefusedConnection() || WITHOUT_CERTIFICATE.contains(failure.status());
       return isRefused ? failure.lacking(Lack.CLIENT_CERTIFICATE) : failure;
     }
-    // Without the curves, the signature of an authority that uses them cannot be checked either.
+    // Without elliptic curves, the JVM also cannot verify the signature of a certificate authority
+    // that uses them.
     var isOfTheHandshake =
         failure.isRefusedConnection() || failure.kind() == Kind.CERTIFICATE_NOT_TRUSTED;
     return isOfTheHandshake && !Tls.hasEllipticCurves()
@@ -101,15 +111,16 @@ final class Connector {
   }
 
   /**
-   * Tries the addresses of a host one after the other. Each gets half of the time that is left, and
-   * the last one all of it, so that one that hangs does not keep the agent from the others.
+   * Tries the addresses of a host one after the other. Each address gets half of the remaining time
+   * and the last gets all of it, so that an address that hangs does not keep the agent from trying
+   * the others.
    */
   Socket open(InetAddress[] addresses, int port, SocketOwner owner) throws IOException {
     IOException failure = new SocketTimeoutException();
     long end = System.nanoTime() + atMost.toNanos();
     for (int i = 0; i < addresses.length; i++) {
       InetAddress address = addresses[i];
-      // The machine's hosts file can point localhost anywhere.
+      // Plain HTTP must stay on this machine, and the hosts file can point localhost anywhere.
       if (!endpoint.isEncrypted() && !address.isLoopbackAddress()) {
         throw new SendingException(Kind.LOCALHOST_ELSEWHERE);
       }
@@ -118,7 +129,7 @@ final class Connector {
       if (millis <= 0) {
         break;
       }
-      // NO_PROXY, because a plain socket asks the server's ProxySelector for a SOCKS proxy.
+      // Pass NO_PROXY, because a plain socket asks the server's ProxySelector for a SOCKS proxy.
       Socket socket = new Socket(Proxy.NO_PROXY);
       owner.keep(socket);
       try {
@@ -146,7 +157,7 @@ final class Connector {
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     ResponseHead answer = ResponseHead.read(socket.getInputStream());
     if (!answer.isComplete()) {
-      // The rest of it would be read as the start of TLS.
+      // The unread rest of the proxy's response would be taken for the start of the TLS handshake.
       throw new SendingException(Kind.PROXY_RESPONSE_TOO_LONG);
     }
     if (!answer.isSuccess()) {

@@ -15,8 +15,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP request and its response. {@link #run} does it, {@link #end} aborts it from another
- * thread.
+ * One HTTP request and its response. {@link #run} performs the exchange, and {@link #end} aborts it
+ * from another thread.
  */
 final class Exchange implements Runnable {
 
@@ -57,7 +57,8 @@ final class Exchange implements Runnable {
 
   private Outcome post() throws IOException {
     Socket connected = connector.connect(this::keep);
-    // The head is read byte by byte, and each read of a socket is a system call.
+    // Buffer the stream: the response head is read byte by byte, and each read of a socket is a
+    // system call.
     InputStream in = new BufferedInputStream(connected.getInputStream());
     ResponseHead answer = exchange(connected, in);
     Outcome result = judge(answer);
@@ -71,7 +72,10 @@ final class Exchange implements Runnable {
     return result;
   }
 
-  /** An endpoint may answer and close before it has read everything, such as with a status 413. */
+  /**
+   * Writes the request and reads the response head. Tries to read even if writing fails, since an
+   * endpoint may answer and close before it has read everything, as with status 413.
+   */
   private ResponseHead exchange(Socket connected, InputStream in) throws IOException {
     try {
       connected.getOutputStream().write(request.request(connector.endpoint()));
@@ -85,7 +89,10 @@ final class Exchange implements Runnable {
     return ResponseHead.read(in);
   }
 
-  /** Reads what the endpoint says besides. If that never comes or is broken, the status counts. */
+  /**
+   * Reads the response body, which may hold notices or an OpenTelemetry rejection. If the body
+   * never comes or is broken, the message counts as delivered, as the status said.
+   */
   private Outcome withBody(ResponseHead answer, InputStream in) {
     Outcome delivered = new Outcome.Delivered();
     conclude(delivered);
@@ -123,7 +130,10 @@ final class Exchange implements Runnable {
         connector.explained(Failure.of(kind, answer.status())), wait, isFinal);
   }
 
-  /** A collector gives its reason as a code, since no text from the network may reach a log. */
+  /**
+   * Reads why a collector has refused the message. The reason is a code in a header field, since no
+   * text from the network may reach a log.
+   */
   private static Kind refusal(ResponseHead answer) {
     return switch (answer.field("usage-telemetry-refusal").orElse("")) {
       case "unknown-product" -> Kind.UNKNOWN_PRODUCT;
@@ -132,12 +142,12 @@ final class Exchange implements Runnable {
     };
   }
 
-  /** Tells the peer that we close the connection on purpose. Does not wait for its reply. */
+  /** Sends TLS's close notification to the peer. Does not wait for its reply. */
   private static void closeGracefully(SSLSocket tls) {
     try {
       tls.shutdownOutput();
     } catch (IOException ignored) {
-      // Nothing depends on it.
+      // The outcome is already known, and does not depend on a clean shutdown.
     }
   }
 
@@ -146,7 +156,7 @@ final class Exchange implements Runnable {
       next.close();
       throw new SendingException(Kind.TIMED_OUT);
     }
-    // An earlier attempt has failed.
+    // Close the socket of an earlier connection attempt that has failed.
     close();
     socket = next;
   }
@@ -173,7 +183,7 @@ final class Exchange implements Runnable {
     try {
       socket.close();
     } catch (IOException alreadyGone) {
-      // As wanted.
+      // The socket is unusable either way, which is all that closing is for.
     }
   }
 }

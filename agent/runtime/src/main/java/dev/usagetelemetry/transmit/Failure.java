@@ -4,17 +4,17 @@ package dev.usagetelemetry.transmit;
  * Why an attempt to send has failed. Code decides by the kind and the status; {@link #toString} is
  * for people, and has no name, address or path.
  *
- * @param status of HTTP, from the endpoint or the proxy; 0 if none came
- * @param exception the simple name of an exception that we have no words for; else empty
- * @param lack what TLS has lacked, which the endpoint only shows by refusing or by hanging up
+ * @param status the HTTP status from the endpoint or the proxy; 0 if none came
+ * @param exception the simple class name of an exception that no kind describes; else empty
+ * @param lack the missing TLS feature that probably made the endpoint refuse or hang up
  */
 public record Failure(Kind kind, int status, String exception, Lack lack) {
-  /** A failure that nothing missing explains. */
+  /** Creates a failure that no missing TLS feature explains. */
   public Failure(Kind kind, int status, String exception) {
     this(kind, status, exception, Lack.NOTHING);
   }
 
-  /** What this JVM or the agent does not have, and an endpoint may need. */
+  /** A TLS feature that this JVM or the agent does not have, and that an endpoint may need. */
   public enum Lack {
     NOTHING(""),
     CLIENT_CERTIFICATE(
@@ -27,13 +27,12 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
       this.words = words;
     }
 
-    /** What follows the words of a failure. */
+    /** Returns the explanation that is appended to a failure's description. */
     public String words() {
       return words;
     }
   }
 
-  /** The ways in which an attempt can fail. */
   public enum Kind {
     STATUS("status "),
     REDIRECT("status "),
@@ -70,34 +69,36 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
       "; the agent takes a password from https.proxyUser and https.proxyPassword, or from"
           + " HTTPS_PROXY if that names the same host and port";
 
-  /** A failure without a status. */
   public static Failure of(Kind kind) {
     return new Failure(kind, 0, "");
   }
 
-  /** A failure with a status of HTTP. */
+  /** Creates a failure with an HTTP status. */
   public static Failure of(Kind kind, int status) {
     return new Failure(kind, status, "");
   }
 
-  /** This failure with its likely cause. */
+  /** Returns a copy of this failure with its likely cause. */
   Failure lacking(Lack cause) {
     return new Failure(kind, status, exception, cause);
   }
 
-  /** Whether the peer has ended TLS, or the connection under it, without an answer. */
+  /** Returns whether the peer has ended TLS, or the connection under it, without an answer. */
   boolean isRefusedConnection() {
     return kind == Kind.HANDSHAKE_FAILED
         || kind == Kind.CONNECTION_BROKEN
         || kind == Kind.RESPONSE_CUT_OFF;
   }
 
-  /** Whether the endpoint says that it gets too many messages. */
+  /** Returns whether the endpoint has answered with status 429, Too Many Requests. */
   public boolean isThrottling() {
     return kind == Kind.STATUS && status == TOO_MANY_REQUESTS;
   }
 
-  /** Whether this one message may be the cause, so that another one may get through. */
+  /**
+   * Returns whether this particular message may have caused the failure, so that another message
+   * may get through.
+   */
   public boolean mayBeDueToTheMessage() {
     return switch (kind) {
       case STATUS -> !isThrottling();
@@ -113,7 +114,7 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
     };
   }
 
-  /** In a few words, such as {@code status 500}. */
+  /** Describes the failure in a few words, such as {@code status 500}. */
   @Override
   public String toString() {
     return what() + lack.words;

@@ -28,7 +28,7 @@ record IpNetwork(InetAddress address, int prefix) {
     return prefix < 0 ? Optional.empty() : Optional.of(new IpNetwork(address.get(), prefix));
   }
 
-  /** Whether a host is an address in this range; a name never is. */
+  /** Returns whether a host is an address in this range; a name never is. */
   boolean contains(String host) {
     return address(host).filter(this::contains).isPresent();
   }
@@ -37,13 +37,18 @@ record IpNetwork(InetAddress address, int prefix) {
     return other.getClass() == address.getClass() && begin(other).equals(begin(address));
   }
 
-  /** The bits that all addresses of this range have in common. */
+  /**
+   * Returns an address's network prefix: the leading bits that all addresses of this range have in
+   * common.
+   */
   private BigInteger begin(InetAddress of) {
     var bytes = of.getAddress();
     return new BigInteger(1, bytes).shiftRight(bytes.length * 8 - prefix);
   }
 
-  /** A numeric address, with or without the brackets of IPv6. */
+  /**
+   * Parses a numeric IP address, with or without the brackets of IPv6; empty for any other text.
+   */
   private static Optional<InetAddress> address(String text) {
     var isV6 = text.indexOf(':') >= 0;
     if (!isV6 && !FOUR_NUMBERS.matcher(text).matches()) {
@@ -51,7 +56,8 @@ record IpNetwork(InetAddress address, int prefix) {
     }
     var literal = isV6 && !text.startsWith("[") ? "[" + text + "]" : text;
     try {
-      // Java never looks up four such numbers or a text in brackets as a name.
+      // This causes no DNS lookup: Java never resolves a valid dotted quad or a text in brackets as
+      // a name.
       return Optional.of(InetAddress.getByName(literal));
     } catch (UnknownHostException notAnAddress) {
       return Optional.empty();

@@ -20,7 +20,6 @@ final class JvmProperties implements UnaryOperator<@Nullable String> {
     this.javaHome = javaHome;
   }
 
-  /** The settings of this JVM. */
   JvmProperties() {
     this(new File(System.getProperty("java.home", "")));
   }
@@ -37,12 +36,12 @@ final class JvmProperties implements UnaryOperator<@Nullable String> {
   private Properties defaults() {
     var defaults = new Properties();
     try {
-      // Java 8 has no folder "conf".
+      // Java 8 keeps net.properties in "lib", and has no folder "conf".
       var folder = new File(javaHome, "conf").isDirectory() ? "conf" : "lib";
       var file = new File(javaHome, folder + "/net.properties");
       defaults.load(new StringReader(SystemFile.text(file)));
     } catch (IOException | IllegalArgumentException noDefaults) {
-      // The JVM ignores such a file too.
+      // The JVM also ignores a net.properties that is missing or malformed.
     }
     return defaults;
   }

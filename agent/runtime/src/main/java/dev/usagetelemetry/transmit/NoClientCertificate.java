@@ -8,7 +8,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents no certificate, which would identify the server, and notes whether one was asked for.
+ * A key manager that presents no client certificate, since one would identify the server. It
+ * records whether the endpoint asked for one, to explain a failure.
  */
 final class NoClientCertificate extends X509ExtendedKeyManager {
   private volatile boolean wasAskedFor;

@@ -8,14 +8,15 @@ import dev.usagetelemetry.model.HeaderField;
 import java.util.List;
 
 /**
- * Asks for the notices of a product, without a message and without a version.
+ * A request for the notices (advisories, releases, end of support) of a product, which sends no
+ * message and no version.
  *
  * @param product the id of the profile
- * @param headers that the endpoint needs
+ * @param headers the HTTP header fields that the endpoint needs
  */
 public record NoticeRequest(String product, List<HeaderField> headers) implements Request {
 
-  /** Ensures that the id cannot add a header field. */
+  /** Validates the product id, so that it cannot inject an HTTP header field. */
   public NoticeRequest {
     if (!product.matches("[a-z][a-z0-9-]*")) {
       throw new IllegalArgumentException("not the id of a profile");

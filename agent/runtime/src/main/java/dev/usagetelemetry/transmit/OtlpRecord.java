@@ -20,9 +20,10 @@ final class OtlpRecord {
   private OtlpRecord() {}
 
   /**
-   * Writes a request with one record, of the service that has the id of the profile as its name.
+   * Writes an OTLP request with one log record, whose service name is the id of the profile.
    *
-   * @param key a relay drops the header fields, so the record itself tells a repetition
+   * @param key the idempotency key. It is written into the record, since a relay drops the HTTP
+   *     header fields and the receiver must still detect a repeated attempt
    */
   static void write(
       String event, String profile, UUID key, Instant time, String message, JsonGenerator out) {
@@ -50,7 +51,7 @@ final class OtlpRecord {
 
   private static void writeRecord(
       String event, UUID key, Instant time, String message, JsonGenerator out) {
-    // Log engines store a record under its time, and a record without a time under 1970.
+    // Set the time, since log stores file a record without a time under 1970.
     var nanos = time.getEpochSecond() + "000000000";
     out.writeStartObject();
     out.writeStringProperty("timeUnixNano", nanos);
@@ -67,7 +68,10 @@ final class OtlpRecord {
     out.writeEndObject();
   }
 
-  /** Converts a message, which has no lists, fractions or nulls. */
+  /**
+   * Converts a JSON value of a message to an OTLP {@code AnyValue}. A message has no lists,
+   * fractions or nulls.
+   */
   private static void writeValue(JsonParser in, JsonGenerator out) {
     out.writeStartObject();
     switch (in.currentToken()) {

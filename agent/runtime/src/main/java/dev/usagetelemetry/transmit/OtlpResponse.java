@@ -10,16 +10,18 @@ import java.util.regex.Pattern;
  */
 final class OtlpResponse {
 
-  /** In bytes. An answer to one record needs far less. */
+  /** The response to a single record needs far less. */
   static final int LONGEST = 4096;
 
-  /** A count above zero, which JSON has as text or as a number. */
+  /**
+   * Matches a count of rejected log records above zero, which the JSON may have as a string or as a
+   * number.
+   */
   private static final Pattern REJECTED =
       Pattern.compile("\"rejected(LogRecords|_log_records)\"\\s*:\\s*\"?0*[1-9]");
 
   private OtlpResponse() {}
 
-  /** Whether the endpoint has rejected the record. */
   static boolean isRejection(byte[] body) {
     return REJECTED.matcher(new String(body, StandardCharsets.UTF_8)).find();
   }

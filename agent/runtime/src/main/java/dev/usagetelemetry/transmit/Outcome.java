@@ -4,7 +4,6 @@ import dev.usagetelemetry.notice.Notices;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The outcome of one attempt to send. */
 public sealed interface Outcome {
 
   /**
@@ -14,7 +13,6 @@ public sealed interface Outcome {
    */
   record Delivered(Optional<Notices> notices) implements Outcome {
 
-    /** Without notices. */
     public Delivered() {
       this(Optional.empty());
     }
@@ -23,22 +21,22 @@ public sealed interface Outcome {
   /**
    * The attempt failed.
    *
-   * @param retryAfterSeconds how long the endpoint asked us to wait, if it did
+   * @param retryAfterSeconds how long the endpoint asked the agent to wait, if it did
    * @param isFinal whether a retry with the same message would fail again
    */
   record Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal)
       implements Outcome {
-    /** A failure after which a retry may succeed. */
+    /** Creates a failure after which a retry may succeed. */
     public Failed(Failure failure) {
       this(failure, OptionalLong.empty(), false);
     }
 
-    /** A few words for the log. */
+    /** Describes the failure in a few words, for the log. */
     public String reason() {
       return failure.toString();
     }
 
-    /** Whether any other message would fail now, too. */
+    /** Returns whether any other message would fail now, too. */
     public boolean concernsAllMessages() {
       return !isFinal && (retryAfterSeconds.isPresent() || !failure.mayBeDueToTheMessage());
     }

@@ -21,15 +21,16 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * What is posted for a message: the message in the format that the endpoint expects, with the
+ * The HTTP request for a message: the message in the format that the endpoint expects, with the
  * header fields that it asks for. Every request names its product, so that one URL can take all
  * products. OpenTelemetry and CloudEvents add what they require: a random id for each message, and
- * the former a time to the second.
+ * for OpenTelemetry a time to the second.
  *
  * @param product the id of the profile; empty in a message that is only logged
- * @param json without white space
- * @param key random for each message, so that a receiver counts a repeated attempt once
- * @param service goes beside the message, in a header field; null if there is none
+ * @param json the body, without white space
+ * @param key the idempotency key, random for each message, so that a receiver counts a repeated
+ *     attempt once
+ * @param service the service label, which is sent in a header field; null if there is none
  */
 public record Payload(
     Format format,
@@ -44,17 +45,16 @@ public record Payload(
   private static final String EVENT = "dev.usagetelemetry.message";
   private static final String KEY = "Idempotency-Key";
 
-  /** Copies the list. */
   public Payload {
     headers = List.copyOf(headers);
   }
 
-  /** With a new key, and of no product. */
+  /** Creates a payload with a new idempotency key and without a product. */
   public Payload(Format format, String json, List<HeaderField> headers) {
     this(format, "", json, headers, UUID.randomUUID(), false, null);
   }
 
-  /** A message as it is. */
+  /** Creates a payload of plain JSON, for a message that is only logged. */
   public Payload(String message) {
     this(Format.JSON, message, List.of());
   }
@@ -88,14 +88,14 @@ public record Payload(
     return new Payload(format, profile, json, headers, key, false, null);
   }
 
-  /** The same message, which asks for notices in return. */
+  /** Returns a copy of this payload that asks the endpoint for notices in its response. */
   public Payload askingForNotices() {
     return new Payload(format, product, json, headers, key, true, service);
   }
 
   /**
-   * The same with the label of this process, if it goes to the policy's endpoint. A message from a
-   * ledger gets none, since another process has made it.
+   * Returns a copy of this payload with this process's service label, if it goes to the policy's
+   * endpoint. A message from a ledger file must not be labeled, since another process has made it.
    */
   public Payload labeled(Settings settings, Consent.Granted consent) {
     var label = consent.hasPolicyEndpoint() ? settings.service().orElse(null) : null;
@@ -122,8 +122,9 @@ public record Payload(
   }
 
   /**
-   * The HTTP/1.1 request, as one piece so that it travels in as few packets as it can. It reveals
-   * nothing about the machine, while the JDK's own clients would send the exact Java version.
+   * Returns the HTTP/1.1 request as one array, so that it travels in as few packets as possible. It
+   * reveals nothing about the machine, while the JDK's own clients would send the exact Java
+   * version.
    */
   @Override
   public byte[] request(Endpoint endpoint) {
@@ -150,7 +151,7 @@ public record Payload(
     return (head + "\r\n" + json).getBytes(UTF_8);
   }
 
-  /** The lines that each request begins with. */
+  /** Returns the request line and the header fields that every request has. */
   static StringBuilder begin(String method, Endpoint endpoint, String product) {
     var head = new StringBuilder(method);
     head.append(' ').append(endpoint.pathAndQuery()).append(" HTTP/1.1\r\n");

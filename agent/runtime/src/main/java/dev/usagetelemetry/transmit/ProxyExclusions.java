@@ -10,7 +10,8 @@ final class ProxyExclusions {
   private ProxyExclusions() {}
 
   /**
-   * {@code http.nonProxyHosts}: separated by {@code |}, {@code *} at either end matches anything.
+   * Returns whether a list in the format of {@code http.nonProxyHosts} excludes the endpoint.
+   * Entries are separated by {@code |}, and {@code *} at either end matches anything.
    */
   static boolean isExcludedByProperty(String list, Endpoint endpoint) {
     String host = endpoint.host().toLowerCase(Locale.ROOT);
@@ -19,9 +20,10 @@ final class ProxyExclusions {
   }
 
   /**
-   * {@code no_proxy}: separated by commas. A host covers itself and its subdomains, with or without
-   * a leading dot; with a port, only that port. An address or a range such as {@code 10.0.0.0/8}
-   * covers numeric addresses. {@code *} covers everything.
+   * Returns whether a list in the format of {@code no_proxy} excludes the endpoint. Entries are
+   * separated by commas. A host covers itself and its subdomains, with or without a leading dot;
+   * with a port, only that port. An address or a range such as {@code 10.0.0.0/8} covers numeric
+   * addresses. {@code *} covers everything.
    */
   static boolean isExcludedByVariable(String list, Endpoint endpoint) {
     return anyOf(list, ",", entry -> entry.equals("*") || covers(entry, endpoint));
@@ -57,7 +59,7 @@ final class ProxyExclusions {
     }
     String host = entry;
     int colon = entry.indexOf(':');
-    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // else it is IPv6
+    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // Several colons mean IPv6.
     if (hasPort) {
       host = entry.substring(0, colon);
       if (!entry.substring(colon + 1).equals(Integer.toString(endpoint.port()))) {

@@ -35,14 +35,20 @@ final class ProxySettings {
 
   private static final String OF_THE_JDK = "sun.net.spi.DefaultProxySelector";
 
-  /** The beginnings of {@code https.proxyHost}, {@code http.proxyUser} and so on. */
+  /**
+   * The prefixes of the system properties for a proxy, such as {@code https.proxyHost} and {@code
+   * http.proxyUser}.
+   */
   private static final List<String> PROPERTY_PREFIXES =
       List.of("https.proxy", "proxy", "http.proxy");
 
   private static final List<String> PROXY_VARIABLES =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
-  /** Also those for plain HTTP, which the agent's own requests never use. */
+  /**
+   * All variables that can name a proxy, including those for plain HTTP, through which the agent's
+   * own requests never go.
+   */
   private static final List<String> ALL_PROXY_VARIABLES =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY", "http_proxy", "HTTP_PROXY");
 
@@ -50,10 +56,10 @@ final class ProxySettings {
   private final UnaryOperator<@Nullable String> environment;
 
   /**
-   * Reads nothing yet.
+   * Creates the settings, which are looked up again for each attempt to send.
    *
-   * @param properties looks one up, again for each attempt; null if it is not set
-   * @param environment the same for a variable
+   * @param properties returns a system property, or null if it is not set
+   * @param environment returns an environment variable, or null if it is not set
    */
   ProxySettings(
       UnaryOperator<@Nullable String> properties, UnaryOperator<@Nullable String> environment) {
@@ -113,8 +119,9 @@ final class ProxySettings {
         return named.credentials();
       }
     }
-    // The pair for HTTPS is for whichever proxy HTTPS takes. Any other pair without a host of its
-    // own may be meant for any proxy that is named.
+    // Use a user and password that have no host property of their own. The https.proxy pair applies
+    // to whichever proxy HTTPS takes. Any other pair might be meant for another proxy, so it
+    // applies only if no other proxy is set.
     for (String prefix : PROPERTY_PREFIXES) {
       String credentials = credentialsInProperties(prefix);
       if (credentials != null
@@ -156,7 +163,7 @@ final class ProxySettings {
     return named instanceof Route.Tunnel tunnel && tunnel.hasAddressOf(proxy);
   }
 
-  /** The proxy that the variables set for an endpoint; empty if there is none. */
+  /** Returns the proxy that the variables set for an endpoint; empty if there is none. */
   private String proxyInVariables(Endpoint endpoint) {
     String own = variable("https_proxy", "HTTPS_PROXY");
     String all = variable("all_proxy", "ALL_PROXY");
@@ -166,7 +173,10 @@ final class ProxySettings {
     return own.isEmpty() ? all : own;
   }
 
-  /** {@code socks}, {@code socks4}, {@code socks5h} and any later version. */
+  /**
+   * Returns whether a proxy URL has the scheme {@code socks}, {@code socks4}, {@code socks5h} or
+   * that of any later version.
+   */
   private static boolean isSocks(String proxy) {
     return proxy.regionMatches(true, 0, "socks", 0, "socks".length()) && proxy.contains("://");
   }
@@ -183,8 +193,9 @@ final class ProxySettings {
   }
 
   /**
-   * Only the JDK's own selector knows the proxies of the system. If the server has replaced it, the
-   * agent cannot ask, and does not bypass a proxy that may be there.
+   * Returns the route through the operating system's proxy, which only the JDK's own {@code
+   * ProxySelector} knows. If the server has replaced that selector, the route is unusable, so as
+   * not to bypass a proxy that may be there.
    */
   private static Route bySystem(Endpoint endpoint) {
     ProxySelector selector = ProxySelector.getDefault();
@@ -200,7 +211,10 @@ final class ProxySettings {
         : new Route.Unusable();
   }
 
-  /** {@code http://[user:password@]host[:port][/]}, the scheme is optional. */
+  /**
+   * Parses the value of a proxy variable, {@code http://[user:password@]host[:port][/]}. The scheme
+   * is optional.
+   */
   private static Route byVariable(String proxy) {
     try {
       URI uri = new URI(proxy.contains("://") ? proxy : "http://" + proxy);
@@ -224,10 +238,13 @@ final class ProxySettings {
         : new Route.Unusable();
   }
 
-  /** A password that is not there is empty, and the colon stays (RFC 7617). */
+  /**
+   * Decodes a URL's user info to {@code user:password}. A missing password is empty, and the colon
+   * stays (RFC 7617).
+   */
   private static String userAndPassword(String userInfo) {
     String both = userInfo.contains(":") ? userInfo : userInfo + ":";
-    // URLDecoder is made for forms, where "+" is a blank.
+    // Protect "+" from URLDecoder, which is made for forms and would turn it into a blank.
     return URLDecoder.decode(both.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 

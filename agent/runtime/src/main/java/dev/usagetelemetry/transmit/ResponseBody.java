@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 
-/** Reads the beginning of an HTTP response's body. The deadline of the exchange ends a slow one. */
+/**
+ * Reads the beginning of an HTTP response's body. The timeout of the exchange ends a body that
+ * arrives too slowly.
+ */
 final class ResponseBody {
 
   private static final int NO_CONTENT = 204;
@@ -13,10 +16,10 @@ final class ResponseBody {
   private ResponseBody() {}
 
   /**
-   * The body, as far as it came.
+   * Reads the response body, as far as it arrives.
    *
-   * @param head of the response, whose body is next in the stream
-   * @param longest how many bytes to read at most
+   * @param head the head of the response, whose body is next in the stream
+   * @param maxBytes how many bytes to read at most
    */
   static byte[] read(ResponseHead head, InputStream in, int longest) throws IOException {
     if (head.status() == NO_CONTENT || !head.isComplete()) {
@@ -27,7 +30,10 @@ final class ResponseBody {
     return isChunked ? chunks(in, longest) : in.readNBytes(length(head, longest));
   }
 
-  /** Without a length, the body ends with the connection. */
+  /**
+   * Returns how many bytes to read. Without a {@code Content-Length}, that is the limit, and the
+   * body ends with the connection.
+   */
   private static int length(ResponseHead head, int longest) {
     try {
       var length = Long.parseLong(head.field("content-length").orElse("" + longest));
@@ -49,7 +55,10 @@ final class ResponseBody {
     return body.toByteArray();
   }
 
-  /** The size of the next chunk, in hexadecimal digits that an extension may follow. */
+  /**
+   * Reads the line with the size of the next chunk: hexadecimal digits that a chunk extension may
+   * follow. The result is capped at the limit.
+   */
   private static int size(InputStream in, int longest) throws IOException {
     var size = 0L;
     var isSize = true;

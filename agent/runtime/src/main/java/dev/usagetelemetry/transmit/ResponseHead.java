@@ -11,15 +11,18 @@ import java.util.Optional;
 /**
  * The status of an HTTP response, and its header fields as far as they were read.
  *
- * @param lines the first with the status; a header field that goes on in the next line is one line
+ * @param lines the status line and then the header fields, with folded fields joined into one line
  * @param isComplete whether the head was read up to its blank line; false if it was too long
  */
 record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
-  /** In bytes. The status comes first, so a longer head loses only header fields. */
+  /** The status line comes first, so a longer response head loses only header fields. */
   private static final int LONGEST = 4096;
 
-  /** The agent asks for no other protocol, so this is no interim response but a mistake. */
+  /**
+   * Status 101 is treated as a final error and not as an interim response, since the agent asks for
+   * no other protocol.
+   */
   private static final int SWITCHING_PROTOCOLS = 101;
 
   /**
@@ -47,7 +50,6 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     return status >= 300 && status <= 399;
   }
 
-  /** The value of a header field. */
   Optional<String> field(String name) {
     return lines.stream()
         .skip(1)
@@ -65,7 +67,8 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     ByteArrayOutputStream read = new ByteArrayOutputStream(512);
     int lineLength = 0;
     boolean whole = false;
-    // Another response follows an interim one, so its head is read to the end, but not kept.
+    // An interim (1xx) head that is too long must still be read to its end, since the real response
+    // follows it. The excess is not kept.
     boolean mustEnd = false;
     while (!whole && (read.size() < LONGEST || mustEnd)) {
       int b = in.read();
@@ -94,7 +97,7 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     return new ResponseHead(statusIn(lines.get(0)), lines, whole);
   }
 
-  /** {@code HTTP/1.1 204 No Content}. */
+  /** Parses the status code from a status line such as {@code HTTP/1.1 204 No Content}. */
   private static int statusIn(String line) throws SendingException {
     boolean isStatusLine =
         line.length() >= 12
@@ -108,7 +111,7 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
           return status;
         }
       } catch (NumberFormatException notAStatus) {
-        // Reported below.
+        // Fall through to the exception for a response that is not HTTP.
       }
     }
     throw new SendingException(Kind.RESPONSE_NOT_HTTP);

@@ -20,12 +20,18 @@ import java.util.regex.Pattern;
  */
 final class RetryAfter {
 
-  /** The day of the week says nothing new, and a wrong one does no harm. */
+  /**
+   * Matches the day of the week at the start of a date, which is dropped: it is redundant, and a
+   * wrong day should not fail the parsing.
+   */
   private static final Pattern WEEKDAY = Pattern.compile("^\\p{Alpha}+,? +");
 
   private static final long MIN_SPREAD = 30;
 
-  /** A hundred years; the agent never waits that long anyway. */
+  /**
+   * A longer delay (over a hundred years) gets no jitter, which could overflow. The agent never
+   * waits that long anyway.
+   */
   private static final long FAR = 100L * 365 * 24 * 3600;
 
   private RetryAfter() {}
@@ -39,7 +45,7 @@ final class RetryAfter {
     return seconds > FAR ? seconds : seconds + random.nextLong(maxSpread + 1);
   }
 
-  /** The wait in seconds from now; empty if the value is neither a number nor a date. */
+  /** Returns the wait in seconds from now; empty if the value is neither a number nor a date. */
   static OptionalLong seconds(String value, Clock clock) {
     try {
       if (!value.isEmpty() && Character.isDigit(value.charAt(0))) {
@@ -56,15 +62,17 @@ final class RetryAfter {
   }
 
   /**
-   * All three forms: {@code 06 Nov 1994 08:49:37 GMT}, {@code 06-Nov-94 08:49:37 GMT} and {@code
-   * Nov 6 08:49:37 1994}. In English, whatever the server's language is.
+   * Returns a parser for all three forms of an HTTP date: {@code 06 Nov 1994 08:49:37 GMT}, {@code
+   * 06-Nov-94 08:49:37 GMT} and {@code Nov 6 08:49:37 1994}. Month names are English, whatever the
+   * server's locale is.
    */
   private static DateTimeFormatter form(LocalDate today) {
     return new DateTimeFormatterBuilder()
         .appendPattern("[dd MMM uuuu HH:mm:ss 'GMT'][MMM ppd HH:mm:ss uuuu]")
         .optionalStart()
         .appendPattern("dd-MMM-")
-        // More than 50 years ahead means the past.
+        // A two-digit year that would be more than 50 years ahead means the past century (RFC 9110,
+        // 5.6.7).
         .appendValueReduced(ChronoField.YEAR, 2, 2, today.minusYears(49))
         .appendPattern(" HH:mm:ss 'GMT'")
         .toFormatter(Locale.ENGLISH);

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** How to get to an endpoint. */
 sealed interface Route {
 
-  /** Directly, without a proxy. */
   record Direct() implements Route {}
 
   /**
@@ -15,19 +14,22 @@ sealed interface Route {
    */
   record Tunnel(String host, int port, @Nullable String credentials) implements Route {
 
-    /** Whether both tunnels name the same host and port. Looks up no name. */
+    /** Returns whether both tunnels name the same host and port. Looks up no name. */
     boolean hasAddressOf(Tunnel other) {
       return port == other.port && bareHost().equalsIgnoreCase(other.bareHost());
     }
 
-    /** A URL has an IPv6 address in brackets, and a property may have it without them. */
+    /**
+     * Returns the host without brackets. A URL has an IPv6 address in brackets, and a system
+     * property may have it without them.
+     */
     private String bareHost() {
       return host.replace("[", "").replace("]", "");
     }
 
     @Override
     public String toString() {
-      return "a tunnel"; // The default would show the password.
+      return "a tunnel"; // A record's default toString() would show the password.
     }
   }
 

@@ -11,7 +11,7 @@ import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Ends an attempt with a failure that we have found ourselves. */
+/** Ends an attempt to send with a failure that the agent has detected itself. */
 final class SendingException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -36,7 +36,7 @@ final class SendingException extends IOException {
   }
 
   /**
-   * The failure that any exception means. Never uses the messages of the JDK's exceptions: they
+   * Classifies any exception as a failure. Never uses the messages of the JDK's exceptions: they
    * contain host names, addresses and parts of certificates.
    */
   static Failure failureOf(Throwable thrown) {
@@ -54,7 +54,7 @@ final class SendingException extends IOException {
     }
     if (thrown instanceof SSLException) {
       if (isCausedBy(thrown, InvalidAlgorithmParameterException.class)) {
-        // The JDK fails like this if the trust store has no certificate, or no password.
+        // The JDK throws this if the trust store is empty or was opened without its password.
         return Failure.of(Kind.NO_TRUSTED_CERTIFICATES);
       }
       return Failure.of(

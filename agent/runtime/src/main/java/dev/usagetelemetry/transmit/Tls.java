@@ -29,25 +29,30 @@ import org.jspecify.annotations.Nullable;
  */
 class Tls {
 
-  /** Whether the JDK never tells an endpoint the name of this host. It calls such names invalid. */
+  /**
+   * Returns whether a host name has an underscore. The JDK considers such a name invalid, so it
+   * neither sends it with SNI nor matches it with a certificate.
+   */
   static boolean isUnderscored(String host) {
     return host.indexOf('_') >= 0;
   }
 
   /**
-   * Encrypts a connection, and checks who is at the other end.
+   * Starts TLS on a connected socket, and verifies the peer's certificate.
    *
-   * @param sendsServerName also tells the endpoint the name of an underscored host. Without it, a
-   *     server with several hosts shows the certificate of another one; with it, a server in Java
-   *     refuses the connection
+   * @param sendsServerName whether to send a host name with an underscore through SNI. Without SNI,
+   *     a server with several hosts shows another host's certificate; with it, a server written in
+   *     Java refuses the connection
    */
   SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName, KeyManager keys)
       throws IOException {
-    // A certificate and a virtual host have no final dot.
+    // Drop the final dot of a fully qualified name, which certificates and virtual hosts do not
+    // have.
     String host = named.endsWith(".") ? named.substring(0, named.length() - 1) : named;
     SSLSocket socket = (SSLSocket) factory(keys).createSocket(connected, host, port, true);
     SSLParameters parameters = socket.getSSLParameters();
-    // Without it a socket accepts a trusted certificate of any other host.
+    // Without endpoint identification, a socket accepts a trusted certificate of any other host.
+    // Names with an underscore are checked below.
     parameters.setEndpointIdentificationAlgorithm(isUnderscored(host) ? null : "HTTPS");
     if (sendsServerName && isUnderscored(host)) {
       parameters.setServerNames(List.of(new HostName(host)));
@@ -60,7 +65,10 @@ class Tls {
     return socket;
   }
 
-  /** Other providers, such as Bouncy Castle's for FIPS, throw exceptions of their own. */
+  /**
+   * Performs the TLS handshake. Other security providers, such as Bouncy Castle's for FIPS, throw
+   * exceptions of their own, which become an {@link SSLException}.
+   */
   private static void handshake(SSLSocket socket) throws IOException {
     try {
       socket.startHandshake();
@@ -72,7 +80,7 @@ class Tls {
     }
   }
 
-  /** {@code SNIHostName} refuses an underscore. */
+  /** A server name for SNI that may have an underscore, which {@code SNIHostName} refuses. */
   private static final class HostName extends SNIServerName {
     HostName(String host) {
       super(StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.US_ASCII));
@@ -91,8 +99,8 @@ class Tls {
   }
 
   /**
-   * Whether this JVM can agree on a key as nearly all endpoints demand. Up to Java 21, an image
-   * from jlink lacks that unless it has the module {@code jdk.crypto.ec}.
+   * Returns whether this JVM has ECDH key agreement, which nearly all endpoints demand. Up to Java
+   * 21, an image from jlink lacks it unless it has the module {@code jdk.crypto.ec}.
    */
   static boolean hasEllipticCurves() {
     return Security.getProviders("KeyAgreement.ECDH") != null;
@@ -104,7 +112,8 @@ class Tls {
       try {
         context.init(new KeyManager[] {keys}, trusted(), null);
       } catch (KeyManagementException inFipsMode) {
-        // There, the JDK takes only key managers of its own. Without one, it presents nothing.
+        // In FIPS mode the JDK accepts only its own key managers. Without any key manager, it
+        // presents no client certificate either.
         context.init(null, trusted(), null);
       }
       return context.getSocketFactory();
@@ -113,7 +122,9 @@ class Tls {
     }
   }
 
-  /** Null stands for the JVM's trust store. */
+  /**
+   * Returns the trust managers; null selects the JVM's default trust store. Tests override this.
+   */
   TrustManager @Nullable [] trusted() throws GeneralSecurityException, IOException {
     return null;
   }

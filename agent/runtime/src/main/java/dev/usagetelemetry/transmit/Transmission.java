@@ -32,10 +32,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transmission {
 
-  /** For everything, including the name lookup. Half of it is for the TCP connection. */
+  /**
+   * The time limit for a whole attempt, including the DNS lookup. Half of it is for the TCP
+   * connection.
+   */
   static final Duration AT_MOST = Duration.ofSeconds(10);
 
-  /** Time for a thread to notice that its socket is closed; it needs well under a millisecond. */
+  /**
+   * How long to wait for the sending thread to notice that its socket is closed. It needs well
+   * under a millisecond.
+   */
   private static final Duration TO_LEAVE = Duration.ofMillis(500);
 
   private final Duration atMost;
@@ -46,10 +52,11 @@ public final class Transmission {
   private @Nullable Thread stuck;
 
   /**
-   * Trusts the certificates that the JVM trusts, and uses its proxy.
+   * Creates a transmission that trusts the certificates which the JVM trusts, and uses the JVM's
+   * proxy.
    *
    * @param variables the environment variables, which may name a proxy too; null if one is not set
-   * @param swallowed notes why an attempt failed
+   * @param swallowed records why an attempt failed
    */
   public Transmission(UnaryOperator<@Nullable String> variables, SwallowedErrors swallowed) {
     this(
@@ -61,9 +68,9 @@ public final class Transmission {
   }
 
   /**
-   * Creates one with its own parts.
+   * Creates a transmission from the given parts, for tests.
    *
-   * @param atMost how long an attempt may take
+   * @param timeout how long an attempt may take
    * @param clock turns a date in {@code Retry-After} into a delay
    */
   Transmission(
@@ -76,17 +83,18 @@ public final class Transmission {
   }
 
   /**
-   * Posts once, and returns within its time plus half a second. Does not follow redirects, not even
-   * on the same host: a message goes where the log says, or nowhere. An interrupt ends the attempt
-   * and stays set.
+   * Posts once, and returns within the timeout plus half a second. Does not follow redirects, not
+   * even on the same host: a message goes where the log says, or nowhere. An interrupt ends the
+   * attempt and stays set.
    */
   public Outcome send(Consent.Granted consent, Payload payload) {
     return attempt(consent.endpoint(), payload);
   }
 
   /**
-   * Asks once for notices, in the same way. That sends nothing about a server and needs no consent,
-   * so only a person's command may do it ({@code HouseTest}).
+   * Makes one attempt to fetch notices, with the same time limit as {@link #send}. It sends nothing
+   * about a server and needs no consent, so only a command that a person runs may call it ({@code
+   * HouseTest} checks that).
    */
   public Outcome fetch(Endpoint endpoint, NoticeRequest request) {
     return attempt(endpoint, request);
