@@ -14,12 +14,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a value is absent: it names the first step of its path that gave nothing. It uses
- * the words of the profile and never a text of the server.
+ * Explains why a field has no value, by naming the first step of its expression that yielded
+ * nothing. It uses the words of the profile and never a text of the server.
  */
 public final class Absence {
 
-  /** Begins the key of a skipped operand among those of absent fields. No field has a space. */
+  /**
+   * The prefix that marks a skipped operand among the keys of absent fields. It cannot clash with a
+   * field, since no field's name has a space.
+   */
   public static final String OPERAND = "operand ";
 
   private final Readings readings;
@@ -29,8 +32,8 @@ public final class Absence {
   }
 
   /**
-   * Why a field is absent. If the field accepts only listed words, there may be a value. That is
-   * the server's text, so it is not repeated.
+   * Returns why a field has no value. If the field accepts only listed words, the server may have
+   * an unlisted value, which is not quoted since it is the server's text.
    */
   public String why(Field field) {
     if (field.kind() instanceof FieldKind.Members && !isAbsent(field.source())) {
@@ -54,7 +57,10 @@ public final class Absence {
     return readings.read(source, null) == null;
   }
 
-  /** Why each operand that the readings have passed over had no value, by its text. */
+  /**
+   * Returns, for each operand that was skipped during the readings, its expression and why it had
+   * no value.
+   */
   public Map<String, String> ofSkippedOperands() {
     var reasons = new LinkedHashMap<String, String>();
     for (var operand : readings.skippedOperands()) {
@@ -72,7 +78,10 @@ public final class Absence {
         : "it has no value";
   }
 
-  /** Why the last alternative of a source, the one for the oldest versions, gives nothing. */
+  /**
+   * Returns why a source has no value. Of several alternatives it explains the last, which is meant
+   * for the oldest versions.
+   */
   public String why(Source source) {
     if (source instanceof Alternatives) {
       return why(source.expressions());
@@ -83,7 +92,10 @@ public final class Absence {
     return "there are no conditions";
   }
 
-  /** If a captured object is gone, that is the reason: the alternatives after it were not tried. */
+  /**
+   * Explains the alternative whose captured object is gone, since the alternatives after it were
+   * not tried; otherwise explains the last alternative.
+   */
   private String why(List<Expr> alternatives) {
     for (var alternative : alternatives) {
       if (readings.dependsOnGoneObject(alternative)) {
@@ -102,7 +114,6 @@ public final class Absence {
     return inner == null ? ExprText.of(expr) + " has no value" : why(inner);
   }
 
-  /** The first absent operand; null if all have a value. */
   private @Nullable Expr firstAbsent(Expr expr) {
     for (var operand : evaluatedBefore(expr)) {
       if (isAbsent(operand) || readings.dependsOnGoneObject(operand)) {
@@ -120,13 +131,19 @@ public final class Absence {
     }
   }
 
-  /** The operands that are evaluated first, without those that are evaluated for each element. */
+  /**
+   * Returns the operands that are evaluated before the expression itself. A condition that is
+   * evaluated for each element is not among them.
+   */
   private static List<Expr> evaluatedBefore(Expr expr) {
     var operands = expr.operands();
     return expr instanceof Expr.Quantified ? operands.subList(0, 1) : operands;
   }
 
-  /** Says when the garbage collector took the object of a capture, and what to do about it. */
+  /**
+   * Describes when the garbage collector took the object of a capture, and what the profile's
+   * author can do about it.
+   */
   static String describeGone(String capture, CapturedObject gone) {
     return ("%s was captured at %s, released since: last seen at %s, gone at %s; the agent holds"
             + " objects weakly, unless they are single and cannot keep an application's classes"

@@ -12,7 +12,9 @@ final class Aggregates {
   private Aggregates() {}
 
   /**
-   * @param operands those that are not absent, at least one
+   * Applies an aggregate function.
+   *
+   * @param operands the values of the operands that are not absent, at least one
    */
   static @Nullable Object of(Function function, List<Object> operands, Elements elements) {
     return switch (function) {
@@ -40,7 +42,10 @@ final class Aggregates {
     return total;
   }
 
-  /** An empty sum is 0; the minimum or maximum of nothing is absent. */
+  /**
+   * Computes a sum, a minimum or a maximum. An empty sum is 0; the minimum or maximum of nothing is
+   * absent (null).
+   */
   private static @Nullable Long number(Function function, List<Object> items) {
     @Nullable Long result = function == Function.SUM ? (Long) 0L : null;
     for (var item : items) {
@@ -61,20 +66,24 @@ final class Aggregates {
     return result;
   }
 
-  /** Each operand's elements, or the operand itself if it is not a container. */
+  /**
+   * Flattens the operands into one list: each operand's elements, or the operand itself if it is
+   * not a container.
+   */
   private static List<Object> spread(List<Object> operands, Elements elements) {
     var items = new ArrayList<Object>();
     for (var operand : operands) {
       var inner = elements.of(operand);
       var more = inner == null ? List.of(operand) : inner;
-      // Thirty lets that each double the one before would fill the host's heap.
+      // Limit the size: thirty lets that each double the previous let would fill the host
+      // application's heap.
       Elements.checkLimits(items.size() + more.size());
       items.addAll(more);
     }
     return items;
   }
 
-  /** The first of all items with the same text. */
+  /** Removes duplicates, keeping the first of all items with the same text. */
   private static List<Object> distinct(List<Object> items) {
     var byText = new LinkedHashMap<String, Object>();
     for (var item : items) {

@@ -4,13 +4,13 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One captured object, held weakly. Plain values are held strongly, since nobody else may hold a
- * number that was an argument. It records when the object was captured, last seen, and first found
- * gone. The garbage collector took it between the last two.
+ * One object that a hook has captured, held weakly. Plain values are held strongly, since nobody
+ * else may hold a number that was an argument. It records when the object was captured, last seen,
+ * and first found gone. The garbage collector took it between the last two times.
  */
 final class CapturedObject {
 
-  /** For a text. A longer one may take half of the server's memory. */
+  /** A longer string is held only weakly, since it may take half of the server's memory. */
   private static final int MAX_LETTERS = 1_000;
 
   private final WeakReference<Object> object;
@@ -24,7 +24,10 @@ final class CapturedObject {
     this.value = isValue(object) ? object : null;
   }
 
-  /** Null once it is gone. */
+  /**
+   * Returns the captured object, or null once it has been garbage collected. Updates the times when
+   * it was last seen or found gone.
+   */
   @Nullable Object object() {
     var alive = value == null ? object.get() : value;
     if (alive != null) {
@@ -35,7 +38,10 @@ final class CapturedObject {
     return alive;
   }
 
-  /** Whether it is an immutable value of a JDK type. */
+  /**
+   * Returns whether an object is a small immutable value of a JDK type, which is safe to hold
+   * strongly.
+   */
   private static boolean isValue(Object object) {
     return object instanceof String text
         ? text.length() <= MAX_LETTERS
@@ -46,7 +52,10 @@ final class CapturedObject {
                 && object.getClass().getClassLoader() == null);
   }
 
-  /** In milliseconds since the epoch, like the next two. */
+  /**
+   * Returns when the object was captured. All times of this class are in milliseconds since the
+   * epoch.
+   */
   long capturedAt() {
     return captured;
   }

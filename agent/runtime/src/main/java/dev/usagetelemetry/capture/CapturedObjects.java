@@ -10,32 +10,41 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that one profile has captured in this JVM. It holds all but plain values weakly;
- * {@link Retention} decides which of them are kept alive. It distinguishes an object that is gone
- * from one that was never captured: only the latter says something about the server.
+ * The objects that the hooks of one profile have captured in this JVM, each in a named slot. It
+ * holds all but plain values weakly; {@link Retention} decides which of them are kept alive. It
+ * distinguishes an object that was garbage collected from one that was never captured: only the
+ * latter says something about the server.
  *
  * <p>The server's threads fill it, in a few instructions; the agent's threads read it.
  */
 public final class CapturedObjects {
 
-  /** Single objects, and of a set the one that has started last. */
+  /**
+   * The object of each slot that keeps a single object. For a slot that keeps a set of started
+   * servers, the server that started last.
+   */
   private final Map<String, CapturedObject> singles;
 
   private final Map<String, WeakIdentitySet> sets;
 
-  /** Why a hook could not read what it takes or tests, by its slot. */
+  /** Why a hook could not read the value that it captures or tests, by the name of its slot. */
   private final Map<String, String> unknown;
 
-  /** The class whose hook fired last, which counts until the server has started. */
+  /**
+   * The class whose hook fired last. Until the server has started, the agent reads through this
+   * class's loader.
+   */
   private volatile @Nullable WeakReference<Class<?>> latest;
 
   /**
-   * The class whose hook said "started": the agent reads the server through its class loader and
-   * jar.
+   * The class whose hook signaled the start. The agent reads the server through this class's loader
+   * and jar.
    */
   private volatile @Nullable WeakReference<Class<?>> started;
 
-  /** The slot of the first server that has started, from then until it stops. */
+  /**
+   * The slot that holds the first server that started; null before that start and after its stop.
+   */
   private @Nullable String runningSlot;
 
   private volatile @Nullable Succession succession;
@@ -46,7 +55,10 @@ public final class CapturedObjects {
     unknown = new ConcurrentHashMap<>(0);
   }
 
-  /** The same objects, to be read through one application's copy of a woven class. */
+  /**
+   * Creates a view of the same objects that reads through one application's copy of an instrumented
+   * class.
+   */
   CapturedObjects(CapturedObjects all, Class<?> woven) {
     singles = all.singles;
     sets = all.sets;
@@ -54,7 +66,6 @@ public final class CapturedObjects {
     latest = new WeakReference<>(woven);
   }
 
-  /** Keeps the object that a hook has captured. */
   public void keep(Hook hook, Class<?> woven, @Nullable Object object) {
     var reference = new WeakReference<Class<?>>(woven);
     latest = reference;
@@ -78,7 +89,8 @@ public final class CapturedObjects {
       }
       if (effect == Effect.DROP) {
         set.remove(object);
-        // The server itself has reported the stop, so an empty set is correct.
+        // The server itself has reported the stop, so an empty set is correct and must not count as
+        // garbage collected.
         singles.remove(hook.slot());
       } else {
         set.add(object);
@@ -94,23 +106,31 @@ public final class CapturedObjects {
     }
   }
 
-  /** A hook has missed something, so neither what its slot has nor that it is empty is true. */
+  /**
+   * Marks a slot as unknown because its hook has missed a value, so that neither its content nor
+   * its being empty can be trusted.
+   */
   public void recordUnknown(String slot, String why) {
     unknown.put(slot, why);
   }
 
-  /** Why a capture or a counter is unknown; null unless its hook has missed something. */
+  /** Returns why a capture or a counter is unknown; null unless its hook has missed a value. */
   public @Nullable String whyUnknown(String slot) {
     return unknown.get(slot);
   }
 
-  /** The living objects of a slot that keeps all. */
+  /**
+   * Returns the objects of a slot with {@code "keep": "all"} that have not been garbage collected.
+   */
   public List<Object> all(String slot) {
     var set = sets.get(slot);
     return set == null ? List.of() : set.liveElements();
   }
 
-  /** The server that has started stays the server while it runs; a later one waits. */
+  /**
+   * Stores a server that has started, unless an earlier server still runs. In that case the new
+   * server is queued to take over.
+   */
   private synchronized void keepFirstThatRuns(
       String slot, WeakReference<Class<?>> woven, Object server) {
     var running = slot.equals(runningSlot) ? single(slot) : null;
@@ -126,11 +146,11 @@ public final class CapturedObjects {
   }
 
   /**
-   * Takes note of a stop, and tells whether a server still runs: the stop was that of a later one,
-   * or a later one takes over.
+   * Records a stop, and returns whether a server still runs: either a queued server has stopped, or
+   * a queued server takes over.
    *
-   * @param stopping what the hook has captured. If it is of another kind than the servers, it does
-   *     not tell which one stops, so all do
+   * @param stopping the object that the hook has captured. If it is of another class than the
+   *     servers, it does not show which server stops, so all count as stopped
    */
   public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
     var slot = runningSlot;
@@ -167,7 +187,7 @@ public final class CapturedObjects {
     return slot.equals(runningSlot) && waits(server);
   }
 
-  /** The object in a slot, {@link ManyValues} for a set, null while there is none. */
+  /** Returns the object in a slot, a {@link ManyValues} for a set, or null if there is none. */
   @Nullable Object get(String slot) {
     var set = sets.get(slot);
     if (set == null) {
@@ -178,23 +198,26 @@ public final class CapturedObjects {
   }
 
   /**
-   * Whether a slot had too many objects to keep, or one that the garbage collector has taken. The
-   * latter does not apply to slots that keep all living objects, since that is how objects leave
-   * them. The exception is a slot for objects that have started: if all are gone without a stop,
-   * the server still runs but cannot be read. For example, a program may drop its {@code Undertow}
-   * at once, and still serve with it.
+   * Returns whether a slot has lost its content: it had too many objects to keep, or its object was
+   * garbage collected. The latter does not apply to slots that keep all living objects, since that
+   * is how objects leave them. The exception is a slot for servers that have started: if all are
+   * collected without a stop, the server still runs but cannot be read. For example, a program may
+   * drop its {@code Undertow} at once, and still serve with it.
    */
   boolean isGone(String slot) {
     return isFull(slot) || findGoneObject(slot) != null;
   }
 
-  /** Whether a slot had too many objects to keep. How many there are is then unknown. */
+  /** Returns whether a slot had too many objects to keep. How many there are is then unknown. */
   public boolean isFull(String slot) {
     var set = sets.get(slot);
     return set != null && set.isFull();
   }
 
-  /** When an object was captured and last seen, if it is gone now. */
+  /**
+   * Returns the record of a slot's object if that object has been garbage collected, and otherwise
+   * null.
+   */
   @Nullable CapturedObject findGoneObject(String slot) {
     var set = sets.get(slot);
     if (set != null && !set.liveElements().isEmpty()) {
@@ -204,7 +227,7 @@ public final class CapturedObjects {
     return kept == null || kept.object() != null ? null : kept;
   }
 
-  /** Whether a slot holds this very object: alone, among others, or as a server that waits. */
+  /** Returns whether a slot holds this very object: alone, in a set, or as a queued server. */
   public boolean holds(String slot, @Nullable Object object) {
     if (object == null) {
       return false;
@@ -220,13 +243,15 @@ public final class CapturedObjects {
     return reference == null ? null : reference.get();
   }
 
-  /** The class loader of the server: null for the boot loader or when nothing was captured. */
+  /**
+   * Returns the class loader of the server: null for the boot loader or when nothing was captured.
+   */
   public @Nullable ClassLoader loader() {
     var woven = hostClass();
     return woven == null ? null : woven.getClassLoader();
   }
 
-  /** The object of a capture that keeps one; null while there is none. */
+  /** Returns the object of a slot that keeps a single object, or null if there is none. */
   @Nullable Object single(String slot) {
     var kept = singles.get(slot);
     return kept == null ? null : kept.object();

@@ -5,8 +5,9 @@ import java.security.PrivilegedAction;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Finds the adder for the name of a class, once for each class, and keeps no class alive. A proxy
- * counts as the class that it extends; any other subclass counts under its own name or not at all.
+ * Caches the counter for each class, for a hook that counts by class, without keeping any class
+ * alive. A proxy counts as the class that it extends; any other subclass counts under its own name
+ * or as unlisted.
  */
 final class ClassAdders extends ClassValue<LongAdder> {
 
@@ -17,7 +18,7 @@ final class ClassAdders extends ClassValue<LongAdder> {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // adders have no other equality
+  @SuppressWarnings("ReferenceEquality") // A LongAdder has only identity.
   protected LongAdder computeValue(Class<?> type) {
     var adder = counter.of(type.getName());
     var parent = type.getSuperclass();

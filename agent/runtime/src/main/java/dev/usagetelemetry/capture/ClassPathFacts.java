@@ -18,29 +18,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads properties files and manifests in a server's jars. The JVM puts each agent's jar on the
- * class path, where ours names the versions of its own libraries. So this class passes over every
- * copy of this agent, whatever its file is called.
+ * class path, and this agent's jar names the versions of its own libraries. So this class skips
+ * every copy of this agent, whatever its file is called.
  */
 final class ClassPathFacts {
 
-  /** In bytes. A longer file is something else, and might fill the host's heap. */
+  /**
+   * A larger file is no manifest or properties file, and might fill the host application's heap.
+   */
   private static final int LONGEST = 1 << 20;
 
   /**
-   * Where an application's own classes are, after its jar, war or folder. They have no manifest
-   * beside them. Spring Boot before 3.2 separates the two with {@code !/}, later ones with {@code
-   * /!}, and Tomcat with a star.
+   * Matches the URL of an application's own classes inside its jar, war or folder, which have no
+   * manifest beside them. Spring Boot before 3.2 separates the archive from the inner path with
+   * {@code !/}, later versions with {@code /!}, and Tomcat with a star.
    */
   private static final Pattern APPLICATION =
       Pattern.compile(
           "(?:jar:file|jar:nested|war:file|file):(.+?)(?:!/|/!|\\*/|/)(?:BOOT|WEB)-INF/classes/?(?:!/)?");
 
-  /** The main class of every release of the agent, and of every vendor's copy. */
   private static final String AGENT_MAIN_CLASS = "dev.usagetelemetry.entry.Main";
 
   private ClassPathFacts() {}
 
-  /** An entry of a properties file, as the loader of a class of the server sees it. */
+  /**
+   * Reads an entry of a properties file through the class loader of a class of the server; null if
+   * it is missing or unreadable.
+   */
   static @Nullable String resource(Class<?> near, String path, String key) {
     var loader = near.getClassLoader();
     try (var in = open(loader == null ? ClassLoader.getSystemClassLoader() : loader, path)) {
@@ -63,7 +67,8 @@ final class ClassPathFacts {
   private static @Nullable InputStream open(ClassLoader loader, String path) throws IOException {
     var first = loader.getResource(path);
     if (first == null || !isInAgent(first)) {
-      // Only the loader knows how to open and to close some of its resources.
+      // Let the loader open the resource, since only it knows how to open and close some kinds of
+      // resources.
       return loader.getResourceAsStream(path);
     }
     for (var resource : Collections.list(loader.getResources(path))) {
@@ -91,8 +96,8 @@ final class ClassPathFacts {
   }
 
   /**
-   * The URL of the jar or the folder that a class came from, with links resolved; empty if it is
-   * not known.
+   * Returns the URL of the jar or the folder that a class came from, with links resolved; empty if
+   * it is not known.
    */
   static String location(@Nullable Class<?> of) {
     var source = of == null ? null : of.getProtectionDomain().getCodeSource();
@@ -106,7 +111,9 @@ final class ClassPathFacts {
     }
   }
 
-  /** A main attribute in the manifest of the jar or the application that a class came from. */
+  /**
+   * Returns a main attribute in the manifest of the jar or the application that a class came from.
+   */
   static @Nullable String manifest(Class<?> of, String key) {
     var source = of.getProtectionDomain().getCodeSource();
     if (source == null || source.getLocation() == null) {
@@ -140,7 +147,10 @@ final class ClassPathFacts {
     }
   }
 
-  /** Containers unpack a war, and images often an executable jar. */
+  /**
+   * Reads the manifest of an application's archive or of its unpacked folder. Servlet containers
+   * unpack a war, and container images often an executable jar.
+   */
   private static @Nullable Manifest ofApplication(File root) throws IOException {
     if (root.isFile()) {
       return ofJar(root);
@@ -154,8 +164,8 @@ final class ClassPathFacts {
   }
 
   /**
-   * The URL of a jar file. JBoss Modules gives {@code jar:file:/a.jar!/}, most loaders {@code
-   * file:/a.jar}. A jar inside a jar, as in Spring Boot, keeps its URL.
+   * Normalizes the URL of a jar file: JBoss Modules gives {@code jar:file:/a.jar!/}, most loaders
+   * {@code file:/a.jar}. A jar inside a jar, as in Spring Boot, keeps its URL.
    */
   private static URI file(URI location) throws URISyntaxException {
     var inJar = location.getRawSchemeSpecificPart();
@@ -167,11 +177,14 @@ final class ClassPathFacts {
         : location;
   }
 
-  /** Uses the server's own handler for such a URL, which came with the class. */
+  /**
+   * Reads the manifest of a jar inside a jar, through the server's own URL handler, which came with
+   * the class's location.
+   */
   private static @Nullable Manifest nested(URL jar) throws IOException {
     var address = jar.toString();
     if (!address.startsWith("jar:file:") && !address.startsWith("jar:nested:")) {
-      // The agent fetches nothing from any other URL.
+      // Open local jars only: the agent never fetches anything from another kind of URL.
       return null;
     }
     try (var in = new URL(jar, "META-INF/MANIFEST.MF").openStream()) {

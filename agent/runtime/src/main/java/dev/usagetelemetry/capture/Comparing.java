@@ -15,8 +15,8 @@ final class Comparing {
   private Comparing() {}
 
   /**
-   * Compares numbers by value, whatever their types; strings and URLs by {@link #text}; all else
-   * with {@code equals}.
+   * Returns whether two values are equal: numbers by value, whatever their types; strings and URLs
+   * by {@link #text}; all else with {@code equals}.
    */
   static boolean equal(Object one, Object other) {
     var a = Numbers.of(one);
@@ -31,8 +31,8 @@ final class Comparing {
   }
 
   /**
-   * Whether a value is or contains a URL. To compare two, the JDK looks up the addresses of their
-   * hosts.
+   * Returns whether a value is or contains a URL. Such values must not be compared with {@code
+   * equals}, for which the JDK looks up their hosts in the DNS.
    */
   static boolean hasUrl(@Nullable Object value) {
     if (value instanceof URL) {
@@ -48,8 +48,8 @@ final class Comparing {
   }
 
   /**
-   * The text by which a profile compares a value: the name of an enum constant, or the result of
-   * {@code toString}. Only {@code report.Gate} decides what of it may be sent.
+   * Returns the text by which a profile compares a value: the name of an enum constant, or the
+   * result of {@code toString}. Only {@code report.Gate} decides what of it may be sent.
    *
    * @throws ReadingFailed if it is a container of many or nested elements, whose text may be larger
    *     than the server's heap
@@ -81,7 +81,9 @@ final class Comparing {
     return value instanceof Collection<?> elements ? elements : List.of();
   }
 
-  /** Negative if the first number is less. */
+  /**
+   * Compares two numbers, with a negative result if the first is less. Fails for any other values.
+   */
   static int order(Object one, Object other) {
     var a = Numbers.of(one);
     var b = Numbers.of(other);

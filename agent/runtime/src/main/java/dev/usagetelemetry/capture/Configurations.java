@@ -11,16 +11,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for some names in the configuration of applications. It goes through the names that each
- * source has, and does not leave the search to the framework: each framework has its own ideas of
- * which spellings are the same, of what an empty value means, and of which source wins.
+ * Searches the configuration of Spring, Micronaut and MicroProfile applications for certain
+ * property names, such as opt-outs. It goes through the names that each source has, and does not
+ * leave the search to the framework: each framework has its own ideas of which spellings are the
+ * same, of what an empty value means, and of which source wins.
  *
- * <p>This is Java and not a part of three profiles, since a start reads it, and would need twice as
- * many classes to parse and evaluate expressions (contributing/decisions/0026).
+ * <p>This is Java and not a part of three profiles, since it runs while a server starts, and
+ * parsing and evaluating expressions would load twice as many classes
+ * (contributing/decisions/0026).
  */
 public final class Configurations {
 
-  /** The interfaces through which applications are configured. */
+  /** The configuration interfaces of the supported frameworks. */
   private enum Api {
     SPRING(
         "org.springframework.core.env.ConfigurableEnvironment",
@@ -31,10 +33,13 @@ public final class Configurations {
 
     final String type;
 
-    /** The method that lists the sources. */
+    /** The name of the method that lists a configuration's property sources. */
     final String sources;
 
-    /** The method of a source that gives a value as it is written. */
+    /**
+     * The name of a property source's method that returns a raw value, with placeholders
+     * unresolved.
+     */
     final String value;
 
     Api(String type, String sources, String value) {
@@ -44,7 +49,10 @@ public final class Configurations {
     }
   }
 
-  /** It refuses to list its names if one of its sources cannot. */
+  /**
+   * Spring's composite property source. It is searched part by part, since it refuses to list its
+   * names if one of its parts cannot.
+   */
   private static final String COMPOSITE = "org.springframework.core.env.CompositePropertySource";
 
   private final Members members;
@@ -52,10 +60,10 @@ public final class Configurations {
   private final List<String> usualNames;
 
   /**
-   * Reads nothing yet.
+   * Creates the search.
    *
-   * @param isSought whether a name is one of those to look for
-   * @param usualNames to ask for in sources that cannot list their names, such as JNDI
+   * @param isSought tests whether a property name is wanted
+   * @param usualNames the names to query in sources that cannot list their names, such as JNDI
    * @param opener opens the package of a class to this code
    */
   public Configurations(
@@ -66,12 +74,12 @@ public final class Configurations {
   }
 
   /**
-   * Each value that any source has for a sought name, whether or not another source overrides it.
-   * Call it on a thread of its own: it sets the context class loader, by which a servlet container
-   * knows whose JNDI entries are meant.
+   * Returns each value that any source has for a wanted name, whether or not another source
+   * overrides it. Call it on a thread of its own: it sets the context class loader, by which a
+   * servlet container knows whose JNDI entries are meant.
    *
    * @return empty if the application has ended
-   * @throws ReadingFailed if it is no configuration, or the framework fails
+   * @throws ReadingFailed if the object is no configuration, or the framework fails
    */
   public Optional<List<Map.Entry<String, String>>> valuesIn(Object captured) {
     var configuration = SpringContexts.environmentOf(captured, members);
@@ -86,13 +94,15 @@ public final class Configurations {
     for (var source : sources) {
       for (var name : soughtIn(source)) {
         names.add(withoutProfile(name));
-        // YAML has no value for "optout:".
+        // A YAML key without a value, as in "optout:", is listed but yields null. Count it as an
+        // empty value.
         if (!name.startsWith("%") && members.call(source, api.value, name) == null) {
           values.add(Map.entry(name, ""));
         }
       }
     }
-    // Last, so that the disclosure has the spelling that the operator has typed.
+    // Add the usual names last, so that the disclosure has the spelling that the operator has
+    // typed.
     for (var name : usualNames) {
       addIfSought(name, names);
     }
@@ -131,7 +141,10 @@ public final class Configurations {
     return sources;
   }
 
-  /** Micronaut lists one source for each name, and application.yml has that of its neighbors. */
+  /**
+   * Returns Micronaut's configuration files. Its public list has only one source for each name, and
+   * application.yml has the same name as the files beside it.
+   */
   private List<?> filesOfMicronaut(Object environment) {
     if (members.field(environment, "refreshablePropertySources") instanceof List<?> files) {
       return new ArrayList<>(files);
@@ -161,7 +174,10 @@ public final class Configurations {
     }
   }
 
-  /** Whether {@code %prod.name} counts as {@code name} is for the framework to say. */
+  /**
+   * Strips a profile prefix, turning {@code %prod.name} into {@code name}. The framework then
+   * decides whether that profile is active.
+   */
   private static String withoutProfile(String name) {
     return name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
   }
@@ -183,7 +199,10 @@ public final class Configurations {
     return values;
   }
 
-  /** What the framework makes of placeholders. MicroProfile tells it only for the winning value. */
+  /**
+   * Resolves the placeholders in a value through the framework. MicroProfile can do that only for
+   * the value that wins.
+   */
   private @Nullable Object resolved(
       String text, @Nullable Object effective, Object configuration, Api api) {
     if (api == Api.MICROPROFILE) {
@@ -196,7 +215,7 @@ public final class Configurations {
 
   private @Nullable Object effective(String name, Object configuration, Api api) {
     if (api == Api.MICROPROFILE) {
-      // Its other methods take an empty value for none.
+      // Use getConfigValue, since MicroProfile's other methods treat an empty value as missing.
       var found = members.call(configuration, "getConfigValue", name);
       if (found == null) {
         throw new ReadingFailed("is older than MicroProfile Config 2");

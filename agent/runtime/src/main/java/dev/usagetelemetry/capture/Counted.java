@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many there are of each text.
+ * How often each text was counted.
  *
  * @param byText only the texts that occur
- * @param others how many more there are, whose text is not known
+ * @param others the count for everything whose text is unknown or not listed
  */
 public record Counted(Map<String, Long> byText, long others) {
 

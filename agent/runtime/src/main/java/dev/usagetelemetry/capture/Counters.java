@@ -13,10 +13,13 @@ public final class Counters {
   private final Map<String, UseCounter> uses = new ConcurrentHashMap<>();
   private final Map<String, PeakCounter> peaks = new ConcurrentHashMap<>();
 
-  /** How long the server had run when the current period began. */
+  /** When the current counting period began, in nanoseconds since the server's first start. */
   private long periodBegan;
 
-  /** No lambdas here and below: a class with a counter may load while the server starts. */
+  /**
+   * Returns the use counter of a hook's capture, and creates it if needed. Uses no lambda, since a
+   * class with a counter may load while the server starts.
+   */
   UseCounter usesOf(Hook hook) {
     if (!uses.containsKey(hook.slot())) {
       uses.putIfAbsent(hook.slot(), new UseCounter(hook.texts()));
@@ -31,7 +34,7 @@ public final class Counters {
     return requireNonNull(peaks.get(hook.slot()));
   }
 
-  /** What a counting hook's capture has counted in the current period. */
+  /** Returns what a counting hook's capture has counted since the previous message. */
   Counted read(Hook hook, boolean endsPeriod) {
     return hook.countsUses()
         ? usesOf(hook).read(endsPeriod)
@@ -39,7 +42,8 @@ public final class Counters {
   }
 
   /**
-   * How long the current period is.
+   * Returns the length of the current counting period, and starts a new period if {@code
+   * endsPeriod}.
    *
    * @param now in nanoseconds since the server's first start
    */

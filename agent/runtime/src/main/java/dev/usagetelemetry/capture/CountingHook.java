@@ -19,13 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CountingHook implements BiConsumer<@Nullable Object, @Nullable Object> {
 
-  /** Set for the usual case, in which every call counts the same. */
+  /** The adder for the usual case, in which every call counts the same; otherwise null. */
   private final @Nullable LongAdder plain;
 
-  /** Set if every call counts, by the value itself. */
+  /**
+   * The counter for the fast path on which every call counts by the captured enum constant;
+   * otherwise null.
+   */
   private final @Nullable UseCounter byConstant;
 
-  /** Set if every call counts, by the class of the value itself. */
+  /**
+   * The adders for the fast path on which every call counts by the captured value's class;
+   * otherwise null.
+   */
   private final @Nullable ClassAdders byOwnClass;
 
   private final Hook hook;
@@ -38,14 +44,22 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   private final @Nullable FieldPath toTaken;
   private final @Nullable FieldPath toTested;
 
-  /** Remembers {@link #isDue}, which never turns false again. A stale false only asks again. */
+  /**
+   * Caches {@link #isDue}, which never turns false again. Not volatile, since a stale false only
+   * repeats the test.
+   */
   private boolean hasBegun;
 
-  /** Whether a field could not be read. A stale false only tries again. */
+  /**
+   * Whether a field could not be read, which makes the count unknown. Not volatile, since a stale
+   * false only repeats the attempt.
+   */
   private boolean isUnknown;
 
   /**
-   * @param isDue whether the capture that the hook has to come after has fired
+   * Creates the counter for one hook.
+   *
+   * @param isDue tests whether the capture that the hook has to come after has fired
    * @param opener opens the package of a class to this code
    */
   public CountingHook(
@@ -79,7 +93,10 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     return label.isEmpty() ? counter.unlisted() : counter.ofPlace(label);
   }
 
-  /** Null if the hook takes the value itself, so that a start loads no class for reading fields. */
+  /**
+   * Returns a reader for a path of fields, or null if the hook takes the value itself, so that a
+   * server's start loads no class for reading fields.
+   */
   private static @Nullable FieldPath path(Hook.Taken taken, Consumer<Class<?>> opener) {
     return taken.fields().isEmpty() ? null : new FieldPath(taken.fields(), opener);
   }
@@ -91,8 +108,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /**
    * Counts one call.
    *
-   * @param taken what the hook takes, if it counts by that or adds it
-   * @param tested what its condition tests
+   * @param taken the value that the hook captures, if it counts by that value or adds it
+   * @param tested the value that the hook's condition tests
    */
   @Override
   public void accept(@Nullable Object taken, @Nullable Object tested) {
@@ -107,7 +124,10 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     }
   }
 
-  /** A count that has missed a call is wrong for good, since nobody knows how many follow. */
+  /**
+   * Counts a call if the hook's condition holds. If a field cannot be read, the counter becomes
+   * unknown for good, since nobody knows how many calls it misses.
+   */
   private void countIf(@Nullable Object taken, @Nullable Object tested) {
     try {
       if (holds(tested)) {
@@ -154,7 +174,10 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     }
   }
 
-  /** Only the JDK's own kinds of whole numbers: asking any other would run the server's code. */
+  /**
+   * Returns the amount that a call adds. Accepts only the JDK's own integer types, since converting
+   * any other number would run the server's code.
+   */
   private static long amount(@Nullable Object value) {
     if (value instanceof Long || value instanceof Integer || value instanceof Short) {
       var amount = ((Number) value).longValue();

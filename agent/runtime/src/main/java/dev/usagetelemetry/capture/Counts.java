@@ -9,17 +9,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the counters of a profile say for one report. All are read at the same moment. */
+/** A snapshot of a profile's counters for one report. All are read at the same moment. */
 public final class Counts {
 
-  /** Of a profile without counters. */
+  /** The counts of a profile without counters. */
   static final Counts NONE = new Counts(Map.of(), null, name -> false);
 
   private final Map<String, Counted> byName;
   private final @Nullable Duration period;
   private final Predicate<String> isInThisVersion;
 
-  /** Finding that out may read a class file, so it is done once for a report. */
+  /**
+   * Caches whether this version of the server has each counter's methods. Finding that out may read
+   * a class file, so it is done once for a report.
+   */
   private final Map<String, Boolean> present = new ConcurrentHashMap<>();
 
   private Counts(
@@ -32,11 +35,11 @@ public final class Counts {
   /**
    * Reads the counters.
    *
-   * @param hooks all of the profile
+   * @param hooks all hooks of the profile
    * @param now in nanoseconds since the server's first start
-   * @param endsPeriod whether these counts go into a message, so that the next begin at zero
-   * @param isInThisVersion whether the server has the methods that a capture counts. If not, its
-   *     count is absent and not zero
+   * @param endsPeriod whether these counts go into a message, so that the next counts begin at zero
+   * @param isInThisVersion tests whether the server has the methods that a capture counts. If not,
+   *     its count is absent and not zero
    */
   public static Counts read(
       Counters counters,
@@ -55,22 +58,30 @@ public final class Counts {
         : new Counts(byName, counters.period(now, endsPeriod), isInThisVersion);
   }
 
-  /** The time that these counts cover; null if this version has none of the counters. */
+  /**
+   * Returns the time span that these counts cover; null if this version of the server has none of
+   * the counted methods.
+   */
   @Nullable Duration period() {
     return byName.keySet().stream().anyMatch(this::isPresent) ? period : null;
   }
 
-  /** Whether a capture is a counter. */
   boolean has(String name) {
     return byName.containsKey(name);
   }
 
-  /** Null if it is absent. */
+  /**
+   * Returns the counts of a counter; null if it is no counter, or if this version of the server
+   * lacks its methods.
+   */
   @Nullable Counted of(String name) {
     return has(name) && isPresent(name) ? byName.get(name) : null;
   }
 
-  /** Not {@code computeIfAbsent}: a class loader that hangs must not hold up other readers. */
+  /**
+   * Returns whether this version of the server has a counter's methods. Avoids {@code
+   * computeIfAbsent}, whose lock would let a class loader that hangs hold up other readers.
+   */
   private boolean isPresent(String name) {
     var known = present.get(name);
     if (known == null) {

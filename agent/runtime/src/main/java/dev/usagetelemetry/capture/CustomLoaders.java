@@ -5,9 +5,9 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether this JVM has class loaders beside the JDK's and the agent's. Any such loader may
- * be that of an application which is undeployed later. Only none, one and several are told apart:
- * one is usually the server's own, as in an executable Spring Boot jar.
+ * Tracks whether this JVM has class loaders besides the JDK's and the agent's. Any such loader may
+ * belong to an application that is undeployed later. It distinguishes only none, one and several: a
+ * single loader is usually the server's own, as in an executable Spring Boot jar.
  */
 final class CustomLoaders {
 
@@ -20,6 +20,8 @@ final class CustomLoaders {
   private volatile boolean hasSeenEarlierClasses;
 
   /**
+   * Creates the tracker.
+   *
    * @param jvm lists the classes that were loaded before the agent began to watch
    */
   CustomLoaders(JvmClasses jvm) {
@@ -45,7 +47,10 @@ final class CustomLoaders {
     return true;
   }
 
-  /** Whether no custom loader exists, apart from the one that has defined this class. */
+  /**
+   * Returns whether no custom class loader exists, apart from the loader that has defined the given
+   * class.
+   */
   boolean areOnlyThatOf(Class<?> type) {
     if (!hasSeenEarlierClasses && !areSeveral) {
       for (var loaded : jvm.loaded()) {

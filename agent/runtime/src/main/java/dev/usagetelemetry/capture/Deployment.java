@@ -7,14 +7,16 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * An application in somebody else's server. It never starts as a server, but its context is open,
- * and it has a copy of its framework, whose version may differ from its neighbor's.
+ * An application that is deployed in another product's server, such as a Spring application in
+ * Tomcat. It never starts as a server, but its context is open, and it has its own copy of its
+ * framework, whose version may differ from another application's.
  *
- * @param classes only its own, since a search of the whole JVM for each application takes too long
+ * @param classes only the application's own classes, since searching the whole JVM for each
+ *     application takes too long
  */
 public record Deployment(CapturedObjects captured, JvmClasses classes) {
 
-  /** One for each copy of a framework that has an open context. */
+  /** Returns a deployment for each copy of a framework that has an open application context. */
   public static List<Deployment> open(
       CapturedObjects all, List<Hook> configurationHooks, JvmClasses jvm) {
     var deployments = new ArrayList<Deployment>();

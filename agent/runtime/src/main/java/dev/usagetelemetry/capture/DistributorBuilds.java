@@ -6,15 +6,21 @@ import dev.usagetelemetry.version.PlacedVersion;
 import java.util.regex.Pattern;
 
 /**
- * Marks the version of a server that a distributor has built, and may have patched without changing
- * its number. With the mark, no advisory matches it (contributing/decisions/0032).
+ * Appends {@code +build} to the version of a server that a distributor has built, and may have
+ * patched without changing its number. No advisory matches such a version
+ * (contributing/decisions/0032).
  */
 final class DistributorBuilds {
 
-  /** Where the packages of Debian, Fedora, SUSE and their relatives put jars. */
+  /**
+   * Matches the folders in which the packages of Debian, Fedora, SUSE and their relatives put jars.
+   */
   private static final Pattern PLACE = Pattern.compile("file:.*/usr/share/(java|maven-repo)/.*");
 
-  /** What distributors and development builds add to a version, and the gate would cut off. */
+  /**
+   * Matches the suffixes that distributors and development builds add to a version. They would be
+   * cut off before sending, so that the build would pass for the release.
+   */
   private static final Pattern SUFFIX =
       Pattern.compile(
           "(?i)(?<![a-z])(deb|debian|dfsg|ubuntu|el(?=\\d)|suse|amzn|cdh|mapr|jbossorg|atlassian|tuxcare|dev|preview|milestone|nightly)(?![a-z])");
@@ -22,7 +28,8 @@ final class DistributorBuilds {
   private DistributorBuilds() {}
 
   /**
-   * The same text, unless it or the jar shows such a build.
+   * Returns the version with {@code +build} appended if its text or its jar's location shows a
+   * distributor's build, and otherwise the text unchanged.
    *
    * @param jar the URL that the server's classes came from; empty if it is not known
    */

@@ -15,12 +15,15 @@ final class ElementSteps {
     this.elements = elements;
   }
 
-  /** One step of a path. */
+  /** One step of an expression's path, such as reading a field or calling a method. */
   interface Step {
     @Nullable Object take(Object from);
   }
 
-  /** {@code [*]}: the elements; after another {@code [*]}, the elements of each. */
+  /**
+   * Evaluates {@code [*]}: returns a container's elements or, after another {@code [*]}, the
+   * elements of each container.
+   */
   @Nullable ManyValues elements(Object of) {
     if (!(of instanceof ManyValues many)) {
       var items = elements.of(of);
@@ -51,7 +54,7 @@ final class ElementSteps {
     return new ManyValues(open);
   }
 
-  /** A step from one value, or from each of several. */
+  /** Applies a step to a single value, or to each of several values. */
   @Nullable Object step(@Nullable Object of, Step step) {
     if (!(of instanceof ManyValues many)) {
       return of == null ? null : step.take(of);
@@ -68,8 +71,9 @@ final class ElementSteps {
   }
 
   /**
-   * The results of a step for several values. If there are none, this version of the server does
-   * not have that member. The result is then absent, since a count or a sum would invent a zero.
+   * Wraps the results of a step that was applied to several values. If no value had a result, this
+   * version of the server lacks that member, and null (absent) is returned, since a count or a sum
+   * would invent a zero.
    */
   private static @Nullable ManyValues many(List<Object> before, List<Object> after) {
     return after.isEmpty() && !before.isEmpty() ? null : new ManyValues(after);

@@ -16,27 +16,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the elements of containers: arrays, maps (their values), collections, iterables, and Scala
  * collections, which it recognizes by the names of their interfaces. Iterators, streams and
- * enumerations are not containers: reading one uses it up, and the host may need it. If a method
- * returns one, it is read at once.
+ * enumerations are not containers: reading them uses them up, and the host application may need
+ * them. If a called method returns one, it is read at once.
  */
 final class Elements {
 
   /**
-   * More than any server has of anything worth a report. Without this limit, an endless iterator
-   * could fill the host's heap before the reading times out.
+   * The most elements that are read, which is more than any server has of anything worth a report.
+   * Without this limit, an endless iterator could fill the host application's heap before the
+   * reading times out.
    */
   static final int MAX_ELEMENTS = 1_000_000;
 
   private final Members members;
 
-  /** Whether a class is a Scala collection, for all classes seen so far. */
+  /** Caches whether a class is a Scala collection. */
   private final Map<Class<?>, Boolean> scala = new ConcurrentHashMap<>();
 
   Elements(Members members) {
     this.members = members;
   }
 
-  /** The elements, or null if the value is not a container. */
+  /** Returns the elements, or null if the value is not a container. */
   @Nullable List<Object> of(Object value) {
     if (value instanceof ManyValues many) {
       return many.items();
@@ -53,7 +54,10 @@ final class Elements {
     return scala(value);
   }
 
-  /** The elements of an iterator, stream or enumeration from a method; any other value as it is. */
+  /**
+   * Reads an iterator, stream or enumeration that a method has returned into a list. Returns any
+   * other value as it is.
+   */
   @Nullable Object drainIfIterator(@Nullable Object handedOut) {
     if (handedOut instanceof Iterator<?> iterator) {
       return list(iterator);
@@ -66,9 +70,8 @@ final class Elements {
   }
 
   /**
-   * The number of elements, without reading them if the container knows its size.
-   *
-   * <p>Null if the value is not a container.
+   * Returns the number of elements, without reading them if the container knows its size; null if
+   * the value is not a container.
    */
   @Nullable Long count(Object value) {
     if (value instanceof ManyValues many) {
@@ -89,8 +92,8 @@ final class Elements {
   }
 
   /**
-   * The size of a server's own container class that implements no JDK interface. Texts and numbers
-   * are not containers.
+   * Returns the {@code size()} of a server's own container class that implements no JDK interface,
+   * or null. Texts and numbers are not containers.
    */
   private @Nullable Long ownSize(Object value) {
     return PureCalls.isJdk(value.getClass())
@@ -101,8 +104,9 @@ final class Elements {
   }
 
   /**
-   * Types that can be iterated but do not count as containers: characters and bytes, which are a
-   * text; a path; and JDK types that open files, wait for input or load classes while they iterate.
+   * Returns whether a value can be iterated but must not count as a container: arrays of characters
+   * or bytes, which are a text; a path; and JDK types that open files, wait for input or load
+   * classes while they iterate.
    */
   private static boolean isNotContainer(Object value) {
     if (value instanceof char[] || value instanceof byte[]) {
@@ -128,7 +132,7 @@ final class Elements {
     }
   }
 
-  /** Stops a reading that has too many elements, or that nobody waits for. */
+  /** Aborts a reading that has too many elements, or that has timed out. */
   static void checkLimits(int size) {
     ReadingFailed.throwIfCancelled();
     if (size > MAX_ELEMENTS) {

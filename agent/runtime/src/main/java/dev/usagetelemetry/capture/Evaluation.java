@@ -50,7 +50,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     return readings.evaluate(expr, it);
   }
 
-  /** Null means unknown. */
+  /** Evaluates a condition. Returns null if its result is unknown because a value is absent. */
   @Nullable Boolean test(Expr condition, @Nullable Object it) {
     var value = value(condition, it);
     if (value == null || value instanceof Boolean) {
@@ -74,7 +74,10 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     return it;
   }
 
-  /** A class alone is not a value; {@link #field} and {@link #call} read its members. */
+  /**
+   * Returns null, since {@code static(a.b.C)} alone is not a value. {@link #field} and {@link
+   * #call} read the class's members.
+   */
   @Override
   public @Nullable Object staticMembers(Expr.Static expr, @Nullable Object it) {
     return null;
@@ -105,8 +108,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * A runtime with few modules may lack the one for MBeans, and with it the classes to ask for
-   * them.
+   * Reads an MBean's attribute. Returns null in a trimmed runtime without {@code java.management},
+   * where the classes for that cannot be loaded.
    */
   @Override
   public @Nullable Object mbean(Expr.MBean expr, @Nullable Object it) {
@@ -164,8 +167,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Reads a map through {@link KeyedValue}: the {@code get} of a cache may reorder it while its
-   * owner iterates.
+   * Calls a method that a profile names. A map's {@code get} goes through {@link KeyedValue}
+   * instead, since the {@code get} of a cache may reorder it while its owner iterates.
    */
   private @Nullable Object read(Object target, String method, @Nullable Object[] arguments) {
     var key = arguments.length == 0 ? null : arguments[0];
@@ -186,7 +189,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * The class of an expression's value, or the value itself if it is a class; without an
+   * Returns the class of an expression's value, or the value itself if it is a class; without an
    * expression, the class that the server started with.
    */
   private @Nullable Class<?> classNear(@Nullable Expr expr, @Nullable Object it) {
@@ -198,8 +201,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * A number selects one of several values, or is the key of a map. A text is a key to look up in
-   * each of them.
+   * Evaluates {@code [key]}. A number selects an element by its index, or is the key of a map. A
+   * text is a key to look up in a map, or in each of several maps.
    */
   @Override
   public @Nullable Object at(Expr.At expr, @Nullable Object it) {
@@ -223,8 +226,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   public @Nullable Object each(Expr.Each expr, @Nullable Object it) {
     var of = value(expr.of(), it);
     var inside = of == null ? null : several.elements(of);
-    // A capture that keeps all is several values already. If these are containers themselves,
-    // released profiles rely on [*] to go into them.
+    // A capture with "keep": "all" already yields several values, so [*] leaves them as they are.
+    // If these values are containers themselves, released profiles rely on [*] to go into them.
     return inside == null && of instanceof ManyValues && expr.of() instanceof Expr.Name
         ? of
         : inside;
@@ -244,7 +247,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
       if (value != null) {
         operands.add(value);
       } else if (readings.dependsOnGoneObject(operand)) {
-        return null; // The other operands alone would give a number that is too small.
+        return null; // The other operands alone would give a wrong number.
       } else {
         absent.add(operand);
       }
@@ -297,7 +300,10 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     };
   }
 
-  /** If a captured object is gone, the answer is unknown: it has existed, and may still exist. */
+  /**
+   * Evaluates {@code exists}. If a captured object was garbage collected, the result is unknown
+   * (null): the value has existed, and may still exist.
+   */
   private @Nullable Boolean exists(Expr expr, @Nullable Object it) {
     if (value(expr, it) != null) {
       return true;
@@ -323,12 +329,14 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     };
   }
 
-  /** Computes a value from two others. */
+  /** Computes the result of a binary operator from its two operands. */
   private interface Computation {
     @Nullable Object of(Object left, Object right);
   }
 
-  /** Null if a side is absent. */
+  /**
+   * Evaluates both operands and applies the computation. Returns null if either operand is absent.
+   */
   private @Nullable Object both(Expr.Binary expr, @Nullable Object it, Computation computation) {
     var left = value(expr.left(), it);
     var right = value(expr.right(), it);
@@ -378,9 +386,9 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Combines both sides.
+   * Evaluates {@code and} or {@code or} in three-valued logic, where null is unknown.
    *
-   * @param decisive the value of one side that decides alone: false for {@code and}, true for
+   * @param decisive the value with which one side decides alone: false for {@code and}, true for
    *     {@code or}
    */
   private @Nullable Boolean combine(Expr.Binary expr, @Nullable Object it, boolean decisive) {

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a path of fields like {@link HookedFields}, for a hook that fires all the time. It looks a
- * field up once for each class, and keeps no class of the server alive.
+ * Reads a path of fields like {@link HookedFields}, for a counting hook on the server's hot path.
+ * It looks a field up once for each class, and keeps no class of the server alive.
  */
 final class FieldPath {
 
@@ -17,7 +17,9 @@ final class FieldPath {
   private final Members members;
 
   /**
-   * @param fields their names, with dots between them; empty for the value itself
+   * Creates the reader.
+   *
+   * @param fields the names of the fields, with dots between them; empty for the value itself
    */
   FieldPath(String fields, Consumer<Class<?>> opener) {
     var names = fields.isEmpty() ? new String[0] : fields.split("\\.", -1);
@@ -28,7 +30,6 @@ final class FieldPath {
     }
   }
 
-  /** The value at the end of the path; null if a field is missing. */
   @Nullable Object read(@Nullable Object from) {
     var at = from;
     for (var step : steps) {
@@ -47,7 +48,7 @@ final class FieldPath {
 
     private final String name;
 
-    /** Most hooks only ever see one class. */
+    /** Caches the last lookup, since most hooks only ever see one class. */
     private volatile WeakReference<@Nullable Found> last = new WeakReference<>(null);
 
     Step(String name) {

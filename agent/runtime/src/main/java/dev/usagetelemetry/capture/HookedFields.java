@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads fields when a hook fires, on the server's own thread. It calls no methods of the server's
- * classes, since these may wait, throw or call the very method that is hooked. The exception is
+ * classes, since these may block, throw or call the very method that is hooked. The exception is
  * {@code getSource} of an event, which Spring overrides to narrow its type.
  */
 public final class HookedFields {
@@ -15,7 +15,8 @@ public final class HookedFields {
   private HookedFields() {}
 
   /**
-   * Reads for the hook of a slot. If a field is unknown, so is that slot, and the result is null.
+   * Reads a path of fields for a hook. If a field cannot be read, marks the hook's slot as unknown
+   * and returns null.
    */
   public static @Nullable Object readFor(
       String slot,
@@ -32,7 +33,7 @@ public final class HookedFields {
   }
 
   /**
-   * The value at the end of a path of fields; null if a field is missing.
+   * Returns the value at the end of a path of fields; null if a field is missing.
    *
    * @param fields their names, with dots between them
    * @param opener opens the package of a class to this code

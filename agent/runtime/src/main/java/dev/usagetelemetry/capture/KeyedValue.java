@@ -17,20 +17,26 @@ final class KeyedValue {
       return lookedUp(map, key);
     }
     var found = isOrdered(map) ? lookedUp(map, key) : null;
-    // A map behind a wrapper may compare keys in its own way, such as without case.
+    // If the search found nothing, still call get(): a map behind a wrapper may compare keys in its
+    // own way, such as ignoring case.
     return found != null || map instanceof LinkedHashMap ? found : map.get(key);
   }
 
   /**
-   * Whether {@code get} may reorder the map. A synchronized wrapper prevents harm to its owner, an
-   * unmodifiable one does not.
+   * Returns whether {@code get} may reorder the map, as in a {@code LinkedHashMap} in access order.
+   * An unmodifiable wrapper may hide such a map; a synchronized wrapper at least protects the map's
+   * owner.
    */
   private static boolean isOrdered(Map<?, ?> map) {
     return map instanceof LinkedHashMap
         || map.getClass().getName().startsWith("java.util.Collections$Unmodifiable");
   }
 
-  /** Checks only JDK maps: another map may have to fetch its keys from elsewhere. */
+  /**
+   * Returns whether the map's keys are enum constants or numbers, which {@code get} may not match
+   * with the profile's key. Checks only JDK maps, since another map may have to fetch its keys from
+   * elsewhere.
+   */
   private static boolean hasOtherKeys(Map<?, ?> map, Object key) {
     if (PureCalls.isJdk(map.getClass())) {
       for (var first : map.keySet()) {
@@ -40,7 +46,10 @@ final class KeyedValue {
     return false;
   }
 
-  /** Avoids {@code get}, which marks an entry of a cache as recently used. */
+  /**
+   * Finds a key by scanning the entries. Avoids {@code get}, which marks an entry of a cache as
+   * recently used.
+   */
   private static @Nullable Object lookedUp(Map<?, ?> map, Object key) {
     for (var entry : map.entrySet()) {
       ReadingFailed.throwIfCancelled();
@@ -51,7 +60,10 @@ final class KeyedValue {
     return null;
   }
 
-  /** Does not call {@code equals} or {@code toString} of the map's keys. */
+  /**
+   * Returns whether a key from the profile matches a key of the map, without calling {@code equals}
+   * or {@code toString} on the map's key.
+   */
   private static boolean matches(Object written, @Nullable Object key) {
     if (key instanceof Enum<?> constant) {
       return constant == written || constant.name().equals(written);

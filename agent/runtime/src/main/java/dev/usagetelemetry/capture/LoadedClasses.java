@@ -22,11 +22,11 @@ final class LoadedClasses {
   }
 
   /**
-   * The class of this name that the server sees.
+   * Finds the loaded class of this name that the server sees.
    *
    * @param loader the loader that must see the class: it or an ancestor has defined the class, or
    *     another loader has passed it on
-   * @return null when no such class is loaded
+   * @return null if no such class is loaded
    */
   @Nullable Class<?> find(String name, @Nullable ClassLoader loader) {
     var candidates = found.computeIfAbsent(name, this::named);

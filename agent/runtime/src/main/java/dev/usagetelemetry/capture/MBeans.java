@@ -22,7 +22,9 @@ final class MBeans {
   private MBeans() {}
 
   /**
-   * @param name exact, or a pattern of which the first match counts
+   * Reads an attribute of an MBean; null if it does not exist.
+   *
+   * @param name an exact object name, or a pattern of which the first match counts
    */
   static @Nullable Object attribute(String name, String attribute) {
     try {
@@ -37,7 +39,10 @@ final class MBeans {
     }
   }
 
-  /** Turns JMX's own containers into maps and lists, which the language can read. */
+  /**
+   * Turns JMX's composite and tabular data into maps and lists, which a profile's expressions can
+   * read.
+   */
   private static @Nullable Object plain(@Nullable Object value) {
     if (value instanceof CompositeData composite) {
       var items = new HashMap<String, @Nullable Object>();
@@ -54,7 +59,10 @@ final class MBeans {
     return value;
   }
 
-  /** An MXBean shows a map as a table with these two columns. */
+  /**
+   * Returns whether a table represents a map, which an MXBean shows with the columns "key" and
+   * "value".
+   */
   private static boolean isMap(TabularData table) {
     var type = table.getTabularType();
     return type.getRowType().keySet().equals(Set.of("key", "value"))

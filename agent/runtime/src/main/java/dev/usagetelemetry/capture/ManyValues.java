@@ -3,7 +3,7 @@ package dev.usagetelemetry.capture;
 import java.util.List;
 
 /**
- * Several values, such as the result of {@code [*]}. Further steps apply to each one, and absent
- * results drop out.
+ * Several values, such as the result of {@code [*]}. Further steps of the expression apply to each
+ * value, and absent results drop out.
  */
 record ManyValues(List<Object> items) {}

@@ -27,15 +27,17 @@ final class Members {
   private final Consumer<Class<?>> opener;
 
   /**
-   * Caches methods by class and call, and fields by class and name, since many elements have the
-   * same class. The caches last for one report, like this object. Their keys are not records, since
-   * the first hash of one loads classes.
+   * Caches methods by class and call signature, since many elements have the same class. The cache
+   * lasts for one report, like this object. Its keys are not records, since the first {@code
+   * hashCode} of a record loads classes.
    */
   private final Map<Class<?>, Map<String, Optional<Method>>> methods = new ConcurrentHashMap<>();
 
   private final Map<Class<?>, Map<String, Optional<Field>>> fields = new ConcurrentHashMap<>();
 
   /**
+   * Creates the reader.
+   *
    * @param opener opens the package of a class to this code
    */
   Members(Consumer<Class<?>> opener) {
@@ -56,7 +58,11 @@ final class Members {
     return orSource(field(target.getClass(), target, name), target, name);
   }
 
-  /** The one field of a JDK class that can be read: a listener learns from it whose event it is. */
+  /**
+   * Falls back to {@code getSource()} for the field {@code source} of an event. It is the only
+   * field of a JDK class that can be read, since a hook in a listener needs it to learn whose event
+   * it is.
+   */
   static @Nullable Object orSource(@Nullable Object value, Object target, String name) {
     return value == null && target instanceof EventObject event && name.equals("source")
         ? event.getSource()
@@ -67,13 +73,18 @@ final class Members {
     return field(type, null, name);
   }
 
-  /** A call that the agent itself needs, to open a box or to iterate over a container. */
+  /**
+   * Calls a method without checking it for side effects. For calls that the agent itself makes, to
+   * unwrap a value or to iterate over a container.
+   */
   @Nullable Object call(Object target, String name, @Nullable Object... arguments) {
     var method = method(target.getClass(), target, name, arguments);
     return method == null ? null : invoke(method, target, arguments);
   }
 
-  /** The result of a public {@code size()}; null if no such method returns a whole number. */
+  /**
+   * Returns the result of a public {@code size()}; null if no such method returns a whole number.
+   */
   @Nullable Long size(Object target) {
     var method = method(target.getClass(), target, "size");
     if (method == null
@@ -85,15 +96,17 @@ final class Members {
   }
 
   /**
-   * A call that a profile contains.
+   * Calls a method that a profile names.
    *
-   * @throws ReadingFailed if the method is not a reader
+   * @throws ReadingFailed if the method may have side effects
    */
   @Nullable Object read(Object target, String name, @Nullable Object... arguments) {
     return read(target.getClass(), target, name, arguments);
   }
 
-  /** The same for a static method. */
+  /**
+   * Calls a static method that a profile names, and refuses a method that may have side effects.
+   */
   @Nullable Object callStatic(Class<?> type, String name, @Nullable Object... arguments) {
     return read(type, null, name, arguments);
   }
@@ -120,14 +133,16 @@ final class Members {
   }
 
   /**
-   * A field of a class or of its superclasses; null if there is none.
+   * Finds a field of a class or of its superclasses; null if there is none.
    *
-   * @throws ReadingFailed if it is not what it seems ({@link StandIns})
+   * @throws ReadingFailed if the class is a proxy, whose fields do not hold the real values ({@link
+   *     Proxies})
    */
   @Nullable Field find(Class<?> start, boolean isStatic, String name) {
     for (var type : Types.of(start)) {
       if (PureCalls.isJdk(type)) {
-        // If the host was started with --add-opens, a profile could read the hash of a text.
+        // Skip the fields of JDK classes: if the JVM was started with --add-opens, a profile could
+        // otherwise read the hash of a string.
         continue;
       }
       Field field;
@@ -162,7 +177,7 @@ final class Members {
   private @Nullable Object read(
       Class<?> start, @Nullable Object target, String name, @Nullable Object... arguments) {
     if (target == null || start == String.class) {
-      // Not cached: whether a text may be split depends on the separator.
+      // Calls on a string are not cached, since whether it may be split depends on the separator.
       var method = method(start, target, name, arguments);
       return method == null ? null : invoke(pure(method, start, arguments), target, arguments);
     }
@@ -177,7 +192,7 @@ final class Members {
     return reader.isEmpty() ? null : invoke(reader.get(), target, arguments);
   }
 
-  /** The name and the classes of the arguments. */
+  /** Returns the cache key of a call: the method's name and the classes of the arguments. */
   private static String shape(String name, @Nullable Object[] arguments) {
     if (arguments.length == 0) {
       return name;
@@ -190,8 +205,8 @@ final class Members {
   }
 
   /**
-   * Arguments of the same classes may not fit: a text that names no constant, or a number too large
-   * for a short.
+   * Returns whether a cached method accepts these arguments. Arguments of the same classes may not
+   * fit: a text may name no enum constant, and a number may be too large for a short.
    */
   private static boolean fits(Optional<Method> method, @Nullable Object[] arguments) {
     return arguments.length == 0
@@ -253,7 +268,10 @@ final class Members {
     return found;
   }
 
-  /** A bridge method has a less precise return type. The closest overload wins, as in Java. */
+  /**
+   * Returns whether a method is a better match than the other. A bridge method loses, since its
+   * return type is less precise; otherwise the closest overload wins, as in Java.
+   */
   private static boolean isBetter(Method method, Method other, @Nullable Object[] arguments) {
     return other.isBridge()
         || (!method.isBridge()
@@ -281,7 +299,10 @@ final class Members {
     }
   }
 
-  /** Opens only a server's modules, never the JDK's. */
+  /**
+   * Opens a class's package for reflection, and returns whether it did. Opens only a server's
+   * modules, never the JDK's.
+   */
   private boolean openPackage(Class<?> type) {
     var module = type.getModule().getName();
     if (module == null || module.startsWith("java.") || module.startsWith("jdk.")) {

@@ -20,7 +20,10 @@ final class MethodArguments {
     return true;
   }
 
-  /** Whether the first parameters match the arguments more closely, if both fit. */
+  /**
+   * Returns whether the first parameter list matches the arguments more closely than the other
+   * list, given that both fit.
+   */
   static boolean fitCloser(Class<?>[] parameters, Class<?>[] others, @Nullable Object[] arguments) {
     for (var i = 0; i < arguments.length; i++) {
       var type = boxed(parameters[i]);
@@ -42,12 +45,15 @@ final class MethodArguments {
     return converted;
   }
 
-  /** {@code Integer} for {@code int}; any other type as it is. */
+  /**
+   * Returns the wrapper class of a primitive type, such as {@code Integer} for {@code int}, and any
+   * other type as it is.
+   */
   private static Class<?> boxed(Class<?> type) {
     return MethodType.methodType(type).wrap().returnType();
   }
 
-  /** The argument, converted to the parameter's type; null if it does not fit. */
+  /** Returns the argument, converted to the parameter's type; null if it does not fit. */
   private static @Nullable Object convert(Class<?> parameter, @Nullable Object argument) {
     var type = boxed(parameter);
     if (type.isInstance(argument)) {

@@ -5,28 +5,37 @@ import dev.usagetelemetry.version.PlacedVersion;
 import java.util.List;
 
 /**
- * Chooses the one version that a message has for a library with several modules. Advisories of all
- * modules are compared with that version, so the oldest module counts: a newer version would clear
- * a module that is still affected.
+ * Chooses the single version that a message reports for a library with several modules. Advisories
+ * of all modules are compared with that version, so the oldest module counts: a newer version would
+ * hide that a module is still vulnerable.
  */
 final class ModuleVersions {
 
-  /** What a message has for a library that runs in an unknown version. */
+  /** The placeholder that a message has for a library that runs in an unknown version. */
   private static final String UNKNOWN = "0.0.0";
 
-  /** A fourth number marks a patch that was released for one module alone. */
+  /**
+   * A release has three numbers. A fourth number marks a patch that was released for one module
+   * alone.
+   */
   private static final int NUMBERS_OF_A_RELEASE = 3;
 
   private ModuleVersions() {}
 
-  /** The text of a version. Several values are the versions of modules, the main module first. */
+  /**
+   * Returns the text of a version. If the value holds the versions of several modules, the main
+   * module first, returns the oldest.
+   */
   static String text(Object value) {
     return value instanceof ManyValues modules && !modules.items().isEmpty()
         ? oldest(modules.items().stream().map(Comparing::text).distinct().toList())
         : Comparing.text(value);
   }
 
-  /** Versions that cannot be ordered, or that differ in their first number, give no version. */
+  /**
+   * Returns the oldest of several versions, or the placeholder for an unknown version if they
+   * cannot be ordered or differ in their major number.
+   */
   private static String oldest(List<String> versions) {
     if (versions.size() == 1) {
       return versions.get(0);
@@ -43,7 +52,11 @@ final class ModuleVersions {
     return String.valueOf(oldest);
   }
 
-  /** Jackson's databind 2.13.4.2 belongs with the other modules of 2.13.4, which have no patch. */
+  /**
+   * Returns whether {@code patch} is {@code release} with a fourth number. Jackson's databind
+   * 2.13.4.2 belongs with the other modules of 2.13.4, which have no patch and so do not count as
+   * older.
+   */
   private static boolean isPatchOf(PlacedVersion release, PlacedVersion patch) {
     return release.equals(patch.line(NUMBERS_OF_A_RELEASE));
   }

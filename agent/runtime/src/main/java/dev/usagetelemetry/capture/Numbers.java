@@ -11,9 +11,10 @@ final class Numbers {
   private Numbers() {}
 
   /**
-   * A value as a number: the seconds of a duration, or the seconds since 1970 of an instant.
+   * Converts a value to a number. A duration becomes its seconds, and an instant the seconds since
+   * 1970.
    *
-   * @return null if it is not a number
+   * @return null if the value is none of these
    */
   static @Nullable Number of(@Nullable Object value) {
     if (value instanceof Duration duration) {
@@ -25,7 +26,7 @@ final class Numbers {
   }
 
   /**
-   * The number as a long.
+   * Returns the number as a long.
    *
    * @throws ReadingFailed if it is a fraction or too large, since a truncated number would be wrong
    */
@@ -36,21 +37,27 @@ final class Numbers {
     return number.longValue();
   }
 
-  /** Compares a BigDecimal exactly, since a double could lose its fraction. */
+  /**
+   * Returns whether a number is an integer that fits a long. A BigDecimal is compared exactly,
+   * since a double could lose its fraction.
+   */
   private static boolean isWhole(Number number) {
     return number instanceof BigDecimal exact
         ? exact.compareTo(BigDecimal.valueOf(exact.longValue())) == 0
         : number.longValue() == number.doubleValue();
   }
 
-  /** Compares by value, whatever the types. */
+  /** Compares two numbers by value, whatever their types. */
   static int compare(Number left, Number right) {
     return isWhole(left) && isWhole(right)
         ? Long.compare(left.longValue(), right.longValue())
         : Double.compare(left.doubleValue(), right.doubleValue());
   }
 
-  /** Null if one side is not a number. An overflow fails, since the number would be wrong. */
+  /**
+   * Adds or subtracts two whole numbers. Returns null if either is not a number, and fails on an
+   * overflow.
+   */
   static @Nullable Long sum(Object left, Object right, boolean minus) {
     var a = of(left);
     var b = of(right);

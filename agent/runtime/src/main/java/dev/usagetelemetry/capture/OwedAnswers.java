@@ -10,8 +10,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the applications that were asked for their configuration and have never answered. One that
- * goes in this state may have said no, and nobody can ask it any more, so the doubt stays.
+ * Tracks the applications whose configuration the agent has tried to read, without success so far.
+ * If such an application goes away, it may have opted out and can no longer be read, so the doubt
+ * stays until the restart.
  */
 public final class OwedAnswers {
 
@@ -19,10 +20,13 @@ public final class OwedAnswers {
   private final WeakIdentitySet owing = new WeakIdentitySet();
   private final Set<Map.Entry<String, String>> heard = new LinkedHashSet<>();
 
-  /** How many owe an answer, including those that the garbage collector has taken. */
+  /** How many applications have not been read yet, including those that were garbage collected. */
   private int owed;
 
-  /** Notes that these are asked now, and returns those that were never asked before. */
+  /**
+   * Notes that these applications are about to be read, and returns those that were never tried
+   * before.
+   */
   public synchronized List<Object> expectFrom(List<Object> applications) {
     var newcomers = new ArrayList<Object>();
     for (var each : applications) {
@@ -36,19 +40,23 @@ public final class OwedAnswers {
     return newcomers;
   }
 
-  /** An application runs that cannot be asked. The answer of a later one is not its answer. */
+  /**
+   * Notes that an application runs whose configuration was not captured. It stays unread for good:
+   * reading a later application does not make up for it.
+   */
   public synchronized void expectFromUnseen() {
     owed++;
   }
 
   /**
-   * Asks each application, also after one has failed. This calls their code, so it belongs on a
-   * reader's thread.
+   * Reads the configuration of each application, even after one has failed. This calls the
+   * applications' code, so it must run on a reader thread.
    *
-   * @param newcomers of which one that has ended already owes nothing
-   * @param question gives the values of one application; empty if that has ended
-   * @return all values so far, also those of a round that has failed or was late
-   * @throws ReadingFailed if one fails, or one has gone that owes an answer
+   * @param newcomers the applications that are tried for the first time; those that have already
+   *     ended need no reading
+   * @param question returns the values of one application; empty if it has ended
+   * @return all values so far, including those of a round that failed or timed out
+   * @throws ReadingFailed if an application fails, or has gone without ever being read
    */
   public List<Map.Entry<String, String>> ask(
       List<Object> applications,

@@ -4,23 +4,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The most of something that goes up and down, such as open connections.
+ * Tracks the peak of a quantity that goes up and down, such as open connections.
  *
- * <p>One shared level would make all threads write to one cache line. So it counts like a pool:
- * going up takes a free permit, going down frees a held one, and a permit is created only if none
- * is free. The number of permits is then the peak. Each thread has a slot for one permit, where it
- * goes up and down without disturbing the others (contributing/decisions/0025).
+ * <p>A single shared gauge would make all threads write to one cache line. So it counts like a
+ * pool: going up takes a free permit, going down frees a held permit, and a permit is created only
+ * if none is free. The number of permits is then the peak. Each thread has a slot for one permit,
+ * where it goes up and down without disturbing other threads (contributing/decisions/0025).
  */
 final class PeakCounter {
 
-  /** A slot has one of these states in its lowest bits, and the number of its changes above. */
+  /**
+   * A slot's two lowest bits say whether it has a free permit, a held permit or none. The bits
+   * above count its changes.
+   */
   private static final int FREE = 1;
 
   private static final int HELD = 2;
   private static final int EMPTY = 0;
   private static final int STATE = 3;
 
-  /** In longs: each slot has two cache lines, since processors fetch them in pairs. */
+  /**
+   * The distance between two slots, in longs. Each slot has two cache lines to avoid false sharing,
+   * since processors fetch them in pairs.
+   */
   private static final int SPACING = 16;
 
   private static final int SLOTS =
@@ -31,10 +37,13 @@ final class PeakCounter {
   private final Spare held = new Spare();
   private final AtomicLong created = new AtomicLong();
 
-  /** The permits that were free when a period ended. */
+  /** How many permits were removed because they were free when a counting period ended. */
   private long retired;
 
-  /** The permits of one state for which there is no slot. Both numbers only grow. */
+  /**
+   * Counts the free or the held permits that are in no slot, as the difference of two numbers that
+   * only grow.
+   */
   private static final class Spare {
     private final AtomicLong added = new AtomicLong();
     private final AtomicLong taken = new AtomicLong();
@@ -49,7 +58,10 @@ final class PeakCounter {
     }
   }
 
-  /** Never below zero: a server may close something twice, or close what it failed to open. */
+  /**
+   * Decrements the gauge, but never below zero: a server may close something twice, or close what
+   * it failed to open.
+   */
   void lower() {
     if (!change(ownSlot(), HELD, FREE) && take(HELD, held)) {
       put(FREE, free);
@@ -57,14 +69,15 @@ final class PeakCounter {
   }
 
   /**
-   * The peak of the current period.
+   * Returns the peak of the current counting period.
    *
-   * @param endsPeriod whether the next period begins now, with what is still open
+   * @param endsPeriod whether the next period begins now, with the current level as its first peak
    */
   synchronized long read(boolean endsPeriod) {
     var permits = created.get();
     var peak = permits - retired;
-    // Once somebody has created another, none was free, and the next period has begun.
+    // Retire the free permits. Stop once another thread has created a permit: none was free then,
+    // so the next period has begun.
     while (endsPeriod && created.get() == permits && take(FREE, free)) {
       retired++;
     }
@@ -87,8 +100,9 @@ final class PeakCounter {
   }
 
   /**
-   * Takes a permit from anywhere. One search could miss it, if it moves meanwhile. But if two
-   * searches find none and no change between them, there was a moment without one.
+   * Takes a permit in this state from any slot or from the spares, and returns false if there is
+   * none. One scan could miss a permit that moves meanwhile. But if two scans find none and no
+   * change between them, there was a moment without a permit.
    */
   private boolean take(int state, Spare spare) {
     for (long before = -1; ; ) {

@@ -7,20 +7,22 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 
 /**
- * Refuses to call a method that does more than read, judging by the method that reflection has
- * found. A method that returns nothing acts. The accessor of a field reads, whatever its name. For
- * any other method of a server, the name decides ({@link MethodNames}).
+ * Refuses to call a method that may have side effects, judging by the method that reflection has
+ * found. A method that returns nothing has side effects. The accessor of a field has none, whatever
+ * its name. For any other method of a server, the name decides ({@link MethodNames}).
  *
  * <p>The rules for JDK types also apply to a server's class that extends or implements them. If any
- * JDK type declares the method, one of them has to list it as a reader: {@code start()} of a
- * server's own thread is {@code Thread.start()}, {@code run()} of any runnable class is {@code
- * Runnable.run()}.
+ * JDK type declares the method, {@link JdkReaders} has to allow it for one of these types: {@code
+ * start()} of a server's own thread is {@code Thread.start()}, {@code run()} of any runnable class
+ * is {@code Runnable.run()}.
  */
 final class PureCalls {
 
   private PureCalls() {}
 
-  /** Whether a class belongs to the JDK. A proxy does not, since it has a server's methods. */
+  /**
+   * Returns whether a class belongs to the JDK. A proxy does not, since it has a server's methods.
+   */
   static boolean isJdk(Class<?> type) {
     if (Proxy.isProxyClass(type)) {
       return false;
@@ -32,12 +34,12 @@ final class PureCalls {
   }
 
   /**
-   * Refuses a method that is not a reader.
+   * Refuses a method that may have side effects.
    *
-   * @param receiver class of the target object, or the class with the static method
-   * @throws ReadingFailed if the method returns nothing, or something it has just opened, if JDK
-   *     types declare it and none of them lists it, if its name is that of an action, or if an
-   *     argument has a URL
+   * @param receiver the class of the target object, or the class with the static method
+   * @throws ReadingFailed if the method returns nothing or a resource that it has just opened, if
+   *     JDK types declare it and it is allowed for none of them, if its name is that of an action,
+   *     or if an argument has a URL
    */
   static void require(Method method, Class<?> receiver, Object[] arguments) {
     if (!isReader(method, receiver)) {
@@ -71,11 +73,14 @@ final class PureCalls {
         }
       }
     }
-    // An interface also has the methods of Object, but Types.of does not include it.
+    // A JDK method that is not allowed is refused. Any other method is allowed if its name shows no
+    // side effect, or if it is a field's accessor.
     return !ofTheJdk && (!acts || isAccessor(method, receiver));
   }
 
-  /** Whether an object has a field, or a record component, of the method's name and type. */
+  /**
+   * Returns whether an object has a field, or a record component, of the method's name and type.
+   */
   private static boolean isAccessor(Method method, Class<?> receiver) {
     if (method.getParameterCount() > 0) {
       return false;
@@ -93,7 +98,8 @@ final class PureCalls {
   }
 
   /**
-   * Compares the name and the number of parameters: overrides of generic methods have other types.
+   * Returns whether a type declares an instance method that this method may override. Compares only
+   * the name and the number of parameters, since overrides of generic methods have other types.
    */
   private static boolean declares(Class<?> type, Method method) {
     for (var declared : type.getDeclaredMethods()) {

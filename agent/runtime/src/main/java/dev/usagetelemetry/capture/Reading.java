@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What was read from a server for one field of a profile. Its texts are still the server's own, and
- * must not leave: {@code report.Gate} turns them into values that may.
+ * What was read from a server for one field of a profile. Its texts are still the server's own and
+ * must not be sent: {@code report.Gate} turns them into values that may be.
  */
 public sealed interface Reading {
 
-  /** Calls the visitor's method for this reading. */
   <R> R accept(Visitor<R> visitor);
 
-  /** Handles every reading. */
+  /**
+   * Has one method for each kind of reading, so that the compiler finds a kind that is not handled.
+   */
   interface Visitor<R> {
     R whole(Whole reading);
 
@@ -39,7 +40,6 @@ public sealed interface Reading {
     R members(Members reading);
   }
 
-  /** A whole number with any meaning. */
   record Whole(long value) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -47,7 +47,6 @@ public sealed interface Reading {
     }
   }
 
-  /** A quantity, never negative. */
   record Count(long value) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -55,7 +54,7 @@ public sealed interface Reading {
     }
   }
 
-  /** True or false. */
+  /** A value that is true or false. */
   record Flag(boolean value) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -71,7 +70,7 @@ public sealed interface Reading {
     }
   }
 
-  /** An id of the server. */
+  /** A raw id from the server, which is sent only as a pseudonym. */
   record Id(String text) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -79,7 +78,10 @@ public sealed interface Reading {
     }
   }
 
-  /** The id of nobody, such as the leader during an election. */
+  /**
+   * An id that is currently unknown, such as the leader's during an election. It is sent as all
+   * zeros.
+   */
   record NoId() implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -87,7 +89,7 @@ public sealed interface Reading {
     }
   }
 
-  /** A text for which the vocabulary may have a token. */
+  /** A text of the server that is to be mapped to a token, a word from the profile's fixed list. */
   record Token(String text, Vocabulary vocabulary) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -95,7 +97,9 @@ public sealed interface Reading {
     }
   }
 
-  /** How often each such text occurs. */
+  /**
+   * How often each text of the server occurs, with the vocabulary that maps these texts to tokens.
+   */
   record Tally(Counted texts, Vocabulary vocabulary) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -103,7 +107,7 @@ public sealed interface Reading {
     }
   }
 
-  /** How often each text occurs that should begin with a version. */
+  /** How often each text occurs, where each text should begin with a version. */
   record VersionTally(Map<String, Long> texts) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -112,7 +116,8 @@ public sealed interface Reading {
   }
 
   /**
-   * The versions of things, with the vocabulary of their names.
+   * The versions of named items such as plug-ins, with the vocabulary that maps their names to
+   * tokens.
    *
    * @param libraries the tokens for which the profile names packages
    */
@@ -124,7 +129,9 @@ public sealed interface Reading {
     }
   }
 
-  /** One of these things. Its version is empty if it has none. */
+  /**
+   * The name and version of one item, such as a plug-in. The version is empty if the item has none.
+   */
   record Named(String name, String version) {}
 
   /** The members of a cluster, with the vocabulary of their states. */
@@ -135,6 +142,6 @@ public sealed interface Reading {
     }
   }
 
-  /** One of these members. */
+  /** The raw id and state of one member of a cluster. */
   record Member(String id, String state) {}
 }

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a reading causes an exception in the server, or gives a value that cannot be read that
- * way. A value that is merely absent is null instead.
+ * Thrown if reading a value causes an exception in the server, or yields a value of an unusable
+ * type. A value that is merely absent is null instead.
  *
  * <p>Its message contains only words of the agent and of the profile, and class names. It never
  * contains a text of the server.
@@ -19,32 +19,32 @@ public final class ReadingFailed extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** The step of a path that failed, as the profile writes it. */
+  /** The step of the expression that failed, as the profile writes it. */
   private @Nullable String step;
 
   /**
-   * With a reason that can follow the name of a field.
+   * Creates the exception.
    *
-   * @param reason in the agent's words
+   * @param reason in the agent's own words, which can follow the name of a field
    */
   public ReadingFailed(String reason) {
-    // No cause and no stack: a server's exception contains names, paths and addresses.
+    // Keep no cause and no stack trace: a server's exception contains names, paths and addresses.
     super(reason, null, false, true);
     setStackTrace(new StackTraceElement[0]);
   }
 
-  /** For a value with a different type than the profile expects. */
+  /** Creates the exception for a value of a different type than the profile expects. */
   public static ReadingFailed wrongType(Object value, String wanted) {
-    // The name of a server's class helps the author of a profile, that of an agent's class does
-    // not.
+    // The name of a server's class helps a profile's author, but the agent's own class ManyValues
+    // would mean nothing to them.
     var what = value instanceof ManyValues ? "several values" : value.getClass().getName();
     return new ReadingFailed("was " + what + ", not " + wanted);
   }
 
   /**
-   * For an exception of the server. It keeps the class and the stack trace, but neither the object
-   * nor its message. The stack trace is for the file that an operator has asked for with {@code
-   * debug}.
+   * Wraps an exception that the server has thrown. Keeps its class name and stack trace, but
+   * neither the object nor its message. The stack trace is for the file that an operator has asked
+   * for with {@code debug}.
    */
   static ReadingFailed of(InvocationTargetException thrown) {
     var exception = thrown.getTargetException();
@@ -56,7 +56,7 @@ public final class ReadingFailed extends RuntimeException {
     return failed;
   }
 
-  /** Notes which step failed; of nested steps, the innermost counts. */
+  /** Records which step of the expression failed. Of nested steps, the innermost counts. */
   ReadingFailed at(Expr failed) {
     if (step == null) {
       step = ExprText.of(failed);
@@ -64,18 +64,21 @@ public final class ReadingFailed extends RuntimeException {
     return this;
   }
 
-  /** The reason and the place: {@code server.size() threw java.lang.IllegalStateException}. */
+  /**
+   * Returns the failed step and the reason: {@code server.size() threw
+   * java.lang.IllegalStateException}.
+   */
   public String describe() {
     return (step == null ? "" : step + " ") + getMessage();
   }
 
-  /** Does nothing, since nobody reads the agent's own stack trace. */
+  /** Skips the stack trace, since nobody reads the agent's own frames. */
   @Override
   public synchronized Throwable fillInStackTrace() {
     return this;
   }
 
-  /** Stops a reading that nobody waits for any more. */
+  /** Aborts the current reading if it has timed out, so that nobody waits for it any more. */
   static void throwIfCancelled() {
     if (AgentThread.isCancelled()) {
       throw new ReadingFailed("took too long");

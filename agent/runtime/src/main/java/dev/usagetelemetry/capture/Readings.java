@@ -44,7 +44,7 @@ public final class Readings {
   private final SkippedOperands skipped = new SkippedOperands();
   private @Nullable Field upstreamVersion;
 
-  /** For a profile without counters. */
+  /** Creates the readings for a profile without counters. */
   public Readings(
       Map<String, List<Expr>> lets,
       CapturedObjects captured,
@@ -54,9 +54,11 @@ public final class Readings {
   }
 
   /**
-   * @param lets of the profile, in its order
+   * Creates the readings for one report.
+   *
+   * @param lets the profile's named expressions, in dependency order
    * @param opener opens the package of a class to this code
-   * @param jvm the classes that are loaded; none is ever loaded for a profile
+   * @param jvm the classes that are loaded; no class is ever loaded for a profile
    */
   public Readings(
       Map<String, List<Expr>> lets,
@@ -83,11 +85,11 @@ public final class Readings {
   }
 
   /**
-   * The current value of a field.
+   * Reads the current value of a field.
    *
    * @return null if it is absent
-   * @throws ReadingFailed if it has another type, or if it would be a number or a version that was
-   *     made of a text, which can only be compared
+   * @throws ReadingFailed if the value has another type, or if it is a number or a version that was
+   *     computed from a text, which may only be compared and not sent
    */
   public @Nullable Reading read(Field field) {
     var reading = new TypedReadings(this, elements).of(field);
@@ -98,20 +100,23 @@ public final class Readings {
     return reading;
   }
 
-  /** Names the version of a product that distributors build too. Call it before any reading. */
+  /**
+   * Declares the field whose version gets the suffix {@code +build} if a distributor has built the
+   * server. Call this before any reading.
+   */
   public void markDistributorsIn(Field version) {
     upstreamVersion = version;
   }
 
-  /** The time that the counts cover; empty if there are none. */
+  /** Returns the time that the counts cover; empty if there are none. */
   public Optional<Duration> countedFor() {
     return Optional.ofNullable(counts.period());
   }
 
   /**
-   * Whether a condition holds.
+   * Returns whether the first alternative that has a value is true.
    *
-   * @throws ReadingFailed if that is unknown
+   * @throws ReadingFailed if no alternative has a value, or if it is no boolean
    */
   public boolean holds(List<Expr> alternatives) {
     var value = first(alternatives, null);
@@ -123,7 +128,7 @@ public final class Readings {
         : ReadingFailed.wrongType(value, "true or false");
   }
 
-  /** The text of the first of several expressions that gives a value. */
+  /** Returns the text of the first alternative expression that has a value, or null. */
   public @Nullable String text(List<Expr> alternatives) {
     var value = first(alternatives, null);
     return value == null ? null : Comparing.text(value);
@@ -135,14 +140,15 @@ public final class Readings {
     if (value == null) {
       return null;
     }
-    // A path iterates over its own names.
+    // Treat a Path as one value, although it is iterable over its own name elements.
     var each = value instanceof Path ? null : elements.of(value);
     return (each == null ? List.of(value) : each).stream().map(Comparing::text).toList();
   }
 
   /**
-   * The value of a source, null if it is absent. For cases, it is the token of the first condition
-   * that holds, or an empty text if none does. It is absent if all conditions are unknown.
+   * Returns the value of a source, null if it is absent. For cases, it is the token of the first
+   * condition that holds, or an empty text if none does. It is absent if all conditions are
+   * unknown.
    */
   @Nullable Object read(Source source, @Nullable Object it) {
     if (source instanceof Alternatives alternatives) {
@@ -166,7 +172,10 @@ public final class Readings {
     return despite(unknown, token);
   }
 
-  /** Passes a value on, and notes the operands that it lacks unless it is absent itself. */
+  /**
+   * Returns the value. If it is present, records that these operands were absent and skipped, which
+   * a preview shows.
+   */
   <T> @Nullable T despite(List<Expr> absentOperands, @Nullable T value) {
     for (var i = 0; value != null && i < absentOperands.size(); i++) {
       skipped.add(absentOperands.get(i));
@@ -174,18 +183,21 @@ public final class Readings {
     return value;
   }
 
-  /** The operands that the readings so far have passed over. */
+  /** Returns the absent operands that the readings so far have skipped. */
   List<Expr> skippedOperands() {
     return skipped.all();
   }
 
-  /** The first of several expressions that gives a value. */
+  /** Returns the value of the first alternative expression that has one, or null. */
   public @Nullable Object first(List<Expr> alternatives, @Nullable Object it) {
     return first(alternatives, it, false);
   }
 
   /**
-   * @param canRevealText whether the value is sent as a number or a version
+   * Returns the value of the first alternative expression that has one, or null.
+   *
+   * @param canRevealText whether the value is sent as a number or a version, and so must not be
+   *     computed from a text
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {
@@ -204,7 +216,10 @@ public final class Readings {
     return null;
   }
 
-  /** Whether expressions are absent, or may be, because a captured object is gone. */
+  /**
+   * Returns whether these expressions use a captured object that is gone, so that their value is
+   * lost and not merely absent.
+   */
   public boolean dependsOnGoneObject(List<Expr> expressions) {
     for (var capture : capturesIn(expressions)) {
       if (captured.isGone(capture)) {
@@ -214,12 +229,14 @@ public final class Readings {
     return false;
   }
 
-  /** Whether an expression depends on a capture that is gone, directly or through lets. */
+  /**
+   * Returns whether an expression uses a captured object that is gone, directly or through lets.
+   */
   boolean dependsOnGoneObject(Expr expr) {
     return dependsOnGoneObject(List.of(expr));
   }
 
-  /** Whether expressions depend on captures, and none of these has an object. */
+  /** Returns whether the expressions use captures, and none of these captures has an object. */
   public boolean lackAllCaptures(List<Expr> expressions) {
     var captures = capturesIn(expressions);
     for (var capture : captures) {
@@ -237,7 +254,10 @@ public final class Readings {
     return names;
   }
 
-  /** Follows each let once. One may use another twice, so the time could double with each. */
+  /**
+   * Collects the names that expressions use, following each {@code let} only once. A let may use
+   * another let twice, so the time could otherwise double with each.
+   */
   private void addNames(List<Expr> expressions, Set<String> to) {
     for (var expression : expressions) {
       if (!(expression instanceof Expr.Name name)) {
@@ -248,7 +268,9 @@ public final class Readings {
     }
   }
 
-  /** Whether an expression has a value only for an element, directly or through a let. */
+  /**
+   * Returns whether an expression uses the current element {@code it}, directly or through a let.
+   */
   boolean isOfAnElement(Expr expr) {
     if (expr instanceof Expr.Quantified quantified) {
       return isOfAnElement(quantified.of());
@@ -258,12 +280,14 @@ public final class Readings {
         || expr.operands().stream().anyMatch(this::isOfAnElement);
   }
 
-  /** The alternatives of a {@code let}; null if the name is that of a capture. */
+  /**
+   * Returns the alternative expressions of a {@code let}; null if the name is that of a capture.
+   */
   @Nullable List<Expr> let(String name) {
     return lets.get(name);
   }
 
-  /** Why a capture gives nothing. */
+  /** Returns why a capture or a counter has no value. */
   String whyAbsent(String capture) {
     if (counts.has(capture)) {
       return "this version does not have what " + capture + " counts";
@@ -275,20 +299,21 @@ public final class Readings {
   }
 
   /**
-   * The server's own logger, to which an expression leads; null when there is none, or one that
-   * logs nothing.
+   * Returns the server's own logger that an expression leads to; null if there is none, or if it is
+   * a no-op logger.
    */
   public @Nullable Object logger(Expr path) {
     var found = evaluate(path, null);
     return found == null || isPlaceholder(found) ? null : found;
   }
 
-  /** Logs a text with a logger of the server. False if it has no method {@code info(String)}. */
   public boolean log(Object logger, String text) {
     return members.logInfo(logger, text);
   }
 
-  /** Whether the name says that a logger logs nothing: {@code NullLog}, {@code NOPLogger}. */
+  /**
+   * Returns whether the name says that a logger logs nothing: {@code NullLog}, {@code NOPLogger}.
+   */
   private static boolean isPlaceholder(Object logger) {
     var name = logger.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     return name.startsWith("null") || name.startsWith("nop") || name.startsWith("noop");
@@ -309,15 +334,17 @@ public final class Readings {
     }
   }
 
-  /** What a counter says; null if it is absent. */
+  /**
+   * Returns the counts of a counter; null if this version of the server lacks the counted methods.
+   */
   @Nullable Counted counted(String name) {
     requireKnown(name);
     return counts.of(name);
   }
 
   /**
-   * The value of a name in the profile: a capture, or a {@code let}, which is read once per report
-   * unless it uses {@code it}.
+   * Returns the value of a name in the profile: a capture, or a {@code let}, which is read once per
+   * report unless it uses {@code it}.
    */
   @Nullable Object named(String name, @Nullable Object it) {
     var let = lets.get(name);

@@ -17,25 +17,24 @@ import org.jspecify.annotations.Nullable;
  * garbage collection.
  *
  * <p>No class loader may leak through this. So an object whose class is not on the JVM's class path
- * is kept by {@link ObjectsOfClasses}, only as long as its loader lives anyway. An object other
- * than the server itself, called a part here, may refer to one of the server's applications, and
- * nothing tells the agent when that application is undeployed. Parts are therefore kept only while
- * the JVM has no class loader that could be an application's (contributing/decisions/0043).
+ * is kept by {@link ObjectsOfClasses}, only as long as its loader lives anyway. A captured object
+ * other than the server itself may refer to one of the server's applications, and nothing tells the
+ * agent when that application is undeployed. Such objects are therefore kept only while the JVM has
+ * no class loader that could be an application's (contributing/decisions/0043).
  */
 public final class Retention {
 
   private final JvmClasses jvm;
 
-  /** By the id of their profile. */
+  /** The captured objects of each profile, by the profile's id. */
   private final Map<String, CapturedObjects> captured = new HashMap<>();
 
-  /** The ids of the profiles whose server has stopped. */
   private final Set<String> stopped = new HashSet<>();
 
-  /** The hook that has last fired for each capture, by the names of its profile and its slot. */
+  /** The hook that fired last for each capture, by profile id and slot name. */
   private final Map<String, Hook> hooks = new HashMap<>();
 
-  /** The class in which that hook has fired. */
+  /** The class in which each capture's hook fired last, by profile id and slot name. */
   private final Map<String, WeakReference<Class<?>>> wovenClasses = new HashMap<>();
 
   private final Map<String, Object> onClassPath = new HashMap<>();
@@ -65,9 +64,9 @@ public final class Retention {
   }
 
   /**
-   * A web application may start a server from its container's libraries, and the server then refers
-   * to that application. The signs are the thread's context class loader and the classes on its
-   * stack.
+   * Records whether a web application has started this server from its container's libraries. Such
+   * a server refers to the application and must not be kept alive. The signs are the thread's
+   * context class loader and the classes on its stack.
    */
   private void noteStarter(Object server, @Nullable Class<?> owner) {
     if (owner != null
@@ -80,7 +79,11 @@ public final class Retention {
     }
   }
 
-  /** A stack trace has only names, and a {@code StackWalker} would load a dozen classes. */
+  /**
+   * Returns whether a class on the current stack comes from an application's class loader. It
+   * matches loaded classes by name, since a stack trace has only names and a {@code StackWalker}
+   * would load a dozen classes.
+   */
   private boolean isCalledByApplication(Class<?> owner) {
     var callers = new HashSet<String>();
     for (var frame : new Throwable().getStackTrace()) {
@@ -96,8 +99,9 @@ public final class Retention {
   }
 
   /**
-   * Whether a loader is one that the JDK makes for reflection, or one of a copy of the agent. A
-   * branded jar that follows a plain one has a second loader for its entry.
+   * Returns whether a class loader is one that the JDK makes for reflection, or belongs to a copy
+   * of the agent. A vendor's branded jar that follows a plain jar has a second loader for its entry
+   * classes.
    */
   static boolean isHelper(ClassLoader loader) {
     var name = loader.getClass().getName();
@@ -108,9 +112,9 @@ public final class Retention {
   }
 
   /**
-   * Call this after each start and each stop. A stop releases all objects of the profile, and no
-   * new ones are kept until the next start. If the server still runs, another object may have taken
-   * over.
+   * Updates what is kept alive, and must be called after each start and each stop. A stop releases
+   * all objects of the profile, and no new objects are kept until the next start. If the server
+   * still runs, another server object may have taken over.
    */
   public synchronized void setRunning(String profile, boolean isRunning) {
     if (isRunning) {
@@ -121,7 +125,10 @@ public final class Retention {
     updateAll();
   }
 
-  /** Releases the parts if this is a new loader. Called for each class that the JVM loads. */
+  /**
+   * Releases the objects that could leak an application's classes if this is a new custom class
+   * loader. Called for each class that the JVM loads.
+   */
   public void noteClassLoader(ClassLoader loader) {
     var known = loaders;
     if (known != null && known.add(loader)) {
@@ -136,7 +143,7 @@ public final class Retention {
   }
 
   private void update(String key, Hook hook) {
-    // Read first: releasing the object may leave no other reference to it.
+    // Read the object before releasing it, since there may be no other strong reference to it.
     var object = Objects.requireNonNull(captured.get(hook.profile())).single(hook.slot());
     onClassPath.remove(key);
     if (inOtherLoaders != null) {
@@ -168,20 +175,24 @@ public final class Retention {
   }
 
   /**
-   * The class whose loader an object may live as long as: the hooked class or the object's class,
-   * whichever has the more specific loader. Null if neither loader is an ancestor of the other.
+   * Returns the class whose loader limits how long an object may be kept: the hooked class or the
+   * object's class, whichever has the more specific loader. Null if neither loader is an ancestor
+   * of the other.
    */
   private static @Nullable Class<?> ownerOf(Object object, Class<?> woven) {
     var owner = outlives(object.getClass().getClassLoader(), woven) ? woven : object.getClass();
     return outlives(woven.getClassLoader(), owner) ? owner : null;
   }
 
-  /** Whether a loader is the JVM's own, the loader of a class, or one of its ancestors. */
+  /**
+   * Returns whether a loader lives at least as long as a class: it is the JVM's own, the class's
+   * loader, or an ancestor of that.
+   */
   private static boolean outlives(@Nullable ClassLoader loader, Class<?> type) {
     return isOfTheJvm(loader) || isAtOrAbove(loader, type.getClassLoader());
   }
 
-  /** Whether a loader is that of the class path, or one of the JDK's above it. */
+  /** Returns whether a loader is that of the class path, or one of the JDK's above it. */
   private static boolean isOfTheJvm(@Nullable ClassLoader loader) {
     return isAtOrAbove(loader, ClassLoader.getSystemClassLoader());
   }

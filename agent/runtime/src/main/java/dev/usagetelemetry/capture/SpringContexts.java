@@ -4,7 +4,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
-/** Leads from an application context of Spring to its configuration. */
+/**
+ * Gets the configuration (the environment) from a Spring application context, and finds out whether
+ * the context is still open.
+ */
 public final class SpringContexts {
 
   private static final String CONTEXT =
@@ -13,10 +16,10 @@ public final class SpringContexts {
   private SpringContexts() {}
 
   /**
-   * The environment of a context, and any other object as it is.
+   * Returns the environment of a Spring application context, and any other object as it is.
    *
    * @return null for a context that has closed or failed: its server may have stopped its class
-   *     loader, and logs an error for each class that is asked for
+   *     loader, and then logs an error for each class that is requested
    */
   static @Nullable Object environmentOf(Object captured, Members members) {
     if (contextType(captured) == null) {
@@ -34,13 +37,16 @@ public final class SpringContexts {
     return null;
   }
 
-  /** Whether it is a context that has closed or failed. */
+  /** Returns whether an object is a Spring application context that has closed or failed. */
   static boolean hasEnded(Object captured) {
     var type = contextType(captured);
     return type != null && hasEnded(captured, type);
   }
 
-  /** Whether an object is a context that has not closed or failed, as far as it tells. */
+  /**
+   * Returns whether an object is a Spring application context that has not closed or failed. False
+   * if that cannot be read.
+   */
   static boolean isOpen(Object captured) {
     try {
       return contextType(captured) != null && !hasEnded(captured);
@@ -49,13 +55,16 @@ public final class SpringContexts {
     }
   }
 
-  /** Not by reflection, which loads the types of all methods of a class. */
+  /**
+   * Returns whether a context has started and is no longer active. Uses method handles, since
+   * reflection would load the types of all methods of the class.
+   */
   private static boolean hasEnded(Object context, Class<?> type) {
     try {
       var lookup = MethodHandles.publicLookup();
       var isActive = lookup.findVirtual(type, "isActive", MethodType.methodType(boolean.class));
       var began = lookup.findVirtual(type, "getStartupDate", MethodType.methodType(long.class));
-      // It is not active before its start either.
+      // Check the startup date too, since a context is also inactive before it starts.
       return (long) began.invoke(context) != 0 && !(boolean) isActive.invoke(context);
     } catch (Throwable failure) {
       throw new ReadingFailed("threw " + failure.getClass().getName());

@@ -6,17 +6,17 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 
 /**
- * Refuses to read a proxy as if it were the object that it stands for. Spring, Quarkus, Hibernate
- * and others generate a subclass whose methods forward to that object. The fields that it inherits
- * are empty or have their initial values, and a method that it does not override reads those.
+ * Refuses to read a proxy as if it were its target object. Spring, Quarkus, Hibernate and others
+ * generate a subclass whose methods forward to the target. The fields that it inherits are empty or
+ * have their initial values, and a method that it does not override reads those fields.
  *
  * <p>No class says whether it forwards, so every generated subclass counts as a proxy, unless its
- * library marks it as the object itself. The agent does not look for the target: getting it may
+ * library marks it as the real object. The agent does not look for the target: getting it may
  * create a bean or query a database.
  */
 final class StandIns {
 
-  /** Types that libraries give to a class that forwards. */
+  /** The marker interfaces that libraries give to a proxy which forwards to another object. */
   private static final List<String> FORWARDING =
       List.of(
           "org.springframework.aop.SpringProxy",
@@ -24,7 +24,10 @@ final class StandIns {
           "io.quarkus.arc.ClientProxy",
           "io.micronaut.aop.InterceptedProxy");
 
-  /** Parts of the names of types by which a generated class is known to be the object itself. */
+  /**
+   * Parts of type names which show that a generated subclass is the real object, and no forwarding
+   * proxy.
+   */
   private static final List<String> ITSELF =
       List.of(
           "ConfigurationClassEnhancer$EnhancedConfiguration",
@@ -33,7 +36,10 @@ final class StandIns {
           "$$EnhancerByGuice$$",
           "$$_WeldSubclass");
 
-  /** Finding out may search a class path. The answers keep no class alive. */
+  /**
+   * Caches whether a class is a proxy, since finding out may search a class path. The cache keeps
+   * no class alive.
+   */
   private static final ClassValue<Boolean> IS_STAND_IN =
       new ClassValue<>() {
         @Override
@@ -45,9 +51,9 @@ final class StandIns {
   private StandIns() {}
 
   /**
-   * Refuses a field that a proxy has inherited.
+   * Refuses a field that a proxy has inherited, since it does not hold the target's value.
    *
-   * @param type of the object
+   * @param type the class of the object
    */
   static void requireOwn(Field field, Class<?> type) {
     if (field.getDeclaringClass() != type) {
@@ -55,7 +61,10 @@ final class StandIns {
     }
   }
 
-  /** Refuses to take a field for missing: the target of a proxy may have it. */
+  /**
+   * Fails if the class is a proxy. A field that a proxy lacks must not count as absent, since its
+   * target may have it.
+   */
   static void requireNoProxy(Class<?> type) {
     if (IS_STAND_IN.get(type)) {
       throw new ReadingFailed("is a field of a proxy: call a getter instead");
@@ -63,9 +72,9 @@ final class StandIns {
   }
 
   /**
-   * Refuses a method that a proxy does not forward, such as a final or a private one.
+   * Refuses a method that a proxy does not forward, such as a final or a private method.
    *
-   * @param type of the object
+   * @param type the class of the object
    */
   static void requireForwarded(Method method, Class<?> type) {
     for (var at = type; at != null && !PureCalls.isJdk(at); at = at.getSuperclass()) {
@@ -100,7 +109,9 @@ final class StandIns {
     return Proxy.isProxyClass(type) || (!isItself && isGenerated(type));
   }
 
-  /** Whether a library has generated a class, as far as that shows without reading a file. */
+  /**
+   * Returns whether a library has generated a class, as far as that shows without reading a file.
+   */
   static boolean looksGenerated(Class<?> type) {
     var parent = type.getSuperclass();
     return parent != null
@@ -108,7 +119,10 @@ final class StandIns {
         && (type.isSynthetic() || isNamedAfter(parent, type));
   }
 
-  /** At run time, or by a build that marks it or names it after its superclass. */
+  /**
+   * Returns whether a subclass was generated: at run time, so that it has no class file, or by a
+   * build that marks it as synthetic or names it after its superclass.
+   */
   private static boolean isGenerated(Class<?> type) {
     var parent = type.getSuperclass();
     return looksGenerated(type)
@@ -118,7 +132,10 @@ final class StandIns {
             && (hasClassFile(parent) || isGenerated(parent)));
   }
 
-  /** Not as a nested class, or as the companion object of Scala, whose name ends with the sign. */
+  /**
+   * Returns whether a class's name is its superclass's name plus a generated suffix. A nested class
+   * does not count, and neither does a Scala companion object, whose name ends with {@code $}.
+   */
   private static boolean isNamedAfter(Class<?> parent, Class<?> type) {
     var name = type.getName();
     try {
@@ -130,7 +147,10 @@ final class StandIns {
     }
   }
 
-  /** A loader that shows no class file at all has not generated each of its classes. */
+  /**
+   * Returns whether a class's loader has a class file for it. Some loaders expose no class files at
+   * all, so a missing file proves generation only if the superclass has one.
+   */
   private static boolean hasClassFile(Class<?> type) {
     return !PureCalls.isJdk(type)
         && type.getResource("/" + type.getName().replace('.', '/') + ".class") != null;

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that have started in this JVM while another one of their product ran, oldest first.
- * Each is next when those before it have stopped. Most JVMs never need this class.
+ * The queue of servers that started in this JVM while another server of their product ran, oldest
+ * first. Each takes over when the servers before it have stopped. Most JVMs never need this class.
  */
 final class Succession {
 
   /**
-   * A server that waits.
+   * A server in the queue.
    *
-   * @param woven the class whose hook said that it has started
+   * @param woven the class whose hook signaled the server's start
    */
   record Waiting(CapturedObject server, WeakReference<Class<?>> woven) {}
 
@@ -35,7 +35,10 @@ final class Succession {
     line.removeIf(each -> each.server.object() == server);
   }
 
-  /** Takes out the oldest that is still there; null if there is none. */
+  /**
+   * Removes and returns the oldest queued server that has not been garbage collected; null if there
+   * is none.
+   */
   @Nullable Waiting next() {
     line.removeIf(each -> each.server.object() == null);
     return line.isEmpty() ? null : line.remove(0);

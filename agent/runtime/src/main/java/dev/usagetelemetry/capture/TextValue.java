@@ -4,18 +4,18 @@ import dev.usagetelemetry.entry.Typed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a number or a flag that a server keeps as a text, as configurations do. No other text
- * becomes a number, since enough numbers could reveal a text. So this class also tells which
- * arguments may contain one, from which a method could compute a number.
+ * Reads a number or a flag that a server keeps as a text, as configurations do. No other text may
+ * become a number, since enough numbers could reveal a text. So this class also detects arguments
+ * that may contain a text, from which a called method could compute a number.
  */
 final class TextValue {
 
   private TextValue() {}
 
   /**
-   * The number that a value is, or that its text says.
+   * Returns a value as a whole number, parsing its text if necessary.
    *
-   * @return null if there is none, or if it is outside the bounds in the profile
+   * @return null if it is no number, or if it is outside the bounds in the profile
    */
   static @Nullable Long number(Object value, int min, int max) {
     var number = Numbers.of(value);
@@ -28,7 +28,10 @@ final class TextValue {
     }
   }
 
-  /** Whether a value is or says true or false, yes or no, on or off; null when it says neither. */
+  /**
+   * Returns a value as a boolean, parsing texts such as true or false, yes or no, on or off; null
+   * for any other text.
+   */
   static @Nullable Boolean flag(Object value) {
     if (value instanceof Boolean flag) {
       return flag;
@@ -38,11 +41,12 @@ final class TextValue {
   }
 
   /**
-   * Whether an argument may contain a text: a text itself, its letters, an address, a list of
+   * Returns whether an argument may contain a text: a string, its characters, an address, a list of
    * names.
    *
-   * @param toUtility whether a static method gets it. A static method computes something from its
-   *     argument, but an object answers from what it knows: {@code cluster.isSuspected(member)}.
+   * @param toUtility whether a static method gets the argument. A static method computes something
+   *     from any argument, but an instance method answers from the object's own state: {@code
+   *     cluster.isSuspected(member)}
    */
   static boolean mayContainText(Object argument, boolean toUtility) {
     return !(argument instanceof Boolean

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the value of a field's expressions the type that the profile has declared for it. */
+/**
+ * Converts the value of a field's expressions to the type that the profile has declared for the
+ * field.
+ */
 final class TypedReadings {
 
   private final Readings readings;
@@ -26,7 +29,7 @@ final class TypedReadings {
     this.elements = elements;
   }
 
-  /** As {@link Readings#read(Field)}. */
+  /** Reads the current value of a field; null if it is absent. See {@link Readings#read(Field)}. */
   @Nullable Reading of(Field field) {
     var kind = field.kind();
     if (kind instanceof FieldKind.Tally tally && field.span() == Field.Span.USES) {
@@ -50,7 +53,7 @@ final class TypedReadings {
     return kind.accept(new Conversion(value));
   }
 
-  /** Converts a value to the kind that it visits. */
+  /** Converts one raw value to a reading of the visited kind of field. */
   private final class Conversion implements FieldKind.Visitor<Reading> {
     private final Object value;
 
@@ -114,8 +117,8 @@ final class TypedReadings {
   }
 
   /**
-   * A number as a long; for a duration, its seconds. A fraction or a number that is too large
-   * fails, since a truncated one would be wrong.
+   * Converts a number to a long, and a duration to its seconds. A fraction or a number that is too
+   * large fails, since a truncated number would be wrong.
    */
   private static Long wholeOf(Object value) {
     var number = Numbers.of(value);
@@ -175,7 +178,10 @@ final class TypedReadings {
     return members;
   }
 
-  /** For a version, a text such as "Development Snapshot" counts only if nothing better follows. */
+  /**
+   * Returns the value of the first alternative that has one. For a version field, a text without a
+   * version, such as "Development Snapshot", counts only if no later alternative has a version.
+   */
   private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
     if (!(kind instanceof FieldKind.Version)) {
       return readings.first(alternatives, null, kind.canRevealText());

@@ -19,7 +19,7 @@ final class Types {
     return false;
   }
 
-  /** The class, its superclasses, then all their interfaces. */
+  /** Returns the class, its superclasses, then all their interfaces. */
   static Set<Class<?>> of(Class<?> start) {
     var types = new LinkedHashSet<Class<?>>();
     for (@Nullable Class<?> type = start; type != null; type = type.getSuperclass()) {

@@ -3,15 +3,15 @@ package dev.usagetelemetry.capture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unwraps a value from nested boxes, such as an Optional in a completed future in an
- * AtomicReference. An empty box is an absent value. A profile never writes {@code get()}.
+ * Unwraps a value from nested wrappers, such as an Optional in a completed future in an
+ * AtomicReference. An empty wrapper is an absent value. A profile never writes {@code get()}.
  */
 final class Unwrapping {
 
-  /** Deeper than anybody nests boxes. It stops at a box that contains itself. */
+  /** Deeper than anybody nests wrappers. The limit stops at a wrapper that contains itself. */
   private static final int DEEPEST = 16;
 
-  /** Stored, since {@code values()} makes a copy each time. */
+  /** Cached, since {@code values()} makes a copy each time. */
   private static final WrapperTypes[] BOXES = WrapperTypes.values();
 
   private Unwrapping() {}
@@ -20,7 +20,10 @@ final class Unwrapping {
     return unwrap(value, members, false);
   }
 
-  /** Unwraps only JDK boxes, also inside others: a server's own future may wait. */
+  /**
+   * Unwraps only the JDK's own wrapper classes, at any depth, since a server's own future may
+   * block.
+   */
   static @Nullable Object unwrapJdk(@Nullable Object value, Members members) {
     return unwrap(value, members, true);
   }

@@ -10,28 +10,29 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often something has happened, in all and by the texts that a profile lists. It keeps no other
- * text.
+ * Counts how often something has happened, in total and by the texts that a profile lists. It keeps
+ * no other text.
  *
- * <p>The sums only grow, and a period is the difference of two sums: resetting an adder would lose
- * what other threads add meanwhile.
+ * <p>The sums only grow, and a period's count is the difference of two sums: resetting an adder
+ * would lose what other threads add meanwhile.
  */
 final class UseCounter {
 
-  /** Up to this many texts, comparing references is faster than hashing. */
+  /** Up to this many listed texts, a linear search by identity is faster than a hash lookup. */
   private static final int FEW = 8;
 
   private final Map<String, LongAdder> listed = new ConcurrentHashMap<>();
   private final LongAdder unlisted = new LongAdder();
 
   /**
-   * The same as {@link #listed} if they are few, with the strings that the JVM has for constants.
+   * The listed texts as interned strings, for a fast lookup by identity; empty if there are too
+   * many.
    */
   private final String[] constants;
 
   private final LongAdder[] ofConstants;
 
-  /** The sums when the last period ended; null in the first period. */
+  /** The sums when the last counting period ended; null in the first period. */
   private @Nullable Counted reported;
 
   UseCounter(List<String> texts) {
@@ -46,19 +47,23 @@ final class UseCounter {
     }
   }
 
-  /** The adder of the places with a label, which is listed from now on. */
+  /** Returns the adder for the hooked methods with this token, and creates it if needed. */
   LongAdder ofPlace(String label) {
     listed.putIfAbsent(label, new LongAdder());
     return requireNonNull(listed.get(label));
   }
 
-  /** The adder of everything that has no listed text. */
+  /** Returns the adder for all calls whose text the profile does not list. */
   LongAdder unlisted() {
     return unlisted;
   }
 
-  /** The adder of a text. Most texts are names of enum constants, which need no hashing. */
-  @SuppressWarnings("ReferenceEquality") // see above
+  /**
+   * Returns the adder for a text. Compares by identity first, since most texts are interned names
+   * of enum constants.
+   */
+  @SuppressWarnings(
+      "ReferenceEquality") // The identity comparison is a fast path for interned strings.
   LongAdder of(String text) {
     for (var i = 0; i < constants.length; i++) {
       if (constants[i] == text) {
@@ -69,7 +74,7 @@ final class UseCounter {
   }
 
   /**
-   * The uses in the current period.
+   * Returns the uses in the current counting period.
    *
    * @param endsPeriod whether the next period begins now
    */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class WeakIdentitySet {
 
   /**
-   * More would cost the host memory and time: each object has a reference here until it is gone.
+   * More objects would cost the host application memory and time: each has a weak reference here
+   * until it is collected.
    */
   static final int MAX_SIZE = 100_000;
 
@@ -25,7 +26,7 @@ final class WeakIdentitySet {
 
   private boolean full;
 
-  /** Whether there have been too many objects. The set stays empty then. */
+  /** Returns whether the set has overflowed. It then stays empty for good. */
   synchronized boolean isFull() {
     return full;
   }

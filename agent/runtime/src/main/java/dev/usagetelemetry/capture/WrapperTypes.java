@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Types that only wrap a value, such as Optional. The agent unwraps them, so that a profile never
- * writes {@code get()}. This package uses the table in the server's JVM; {@code check} has only
- * class files and looks the types up by name.
+ * writes {@code get()}. This package uses the table in the server's JVM; the command {@code check}
+ * has only class files and looks the types up by name.
  */
 public enum WrapperTypes {
   OPTIONAL(Optional.class, Embedded.ITS_ARGUMENT),
@@ -30,7 +30,7 @@ public enum WrapperTypes {
   REFERENCE(Reference.class, Embedded.ITS_ARGUMENT),
   FUTURE(Future.class, Embedded.ITS_ARGUMENT);
 
-  /** The type of the value in a box, according to the declaration. */
+  /** The declared type of the wrapped value: the wrapper's type argument, a number or a boolean. */
   public enum Embedded {
     ITS_ARGUMENT,
     A_NUMBER,
@@ -45,7 +45,7 @@ public enum WrapperTypes {
     this.inside = inside;
   }
 
-  /** The value in a box; null if it is empty. */
+  /** Returns the value in a wrapper of this type; null if the wrapper is empty. */
   @Nullable Object unwrap(Object box) {
     return switch (this) {
       case OPTIONAL -> ((Optional<?>) box).orElse(null);
@@ -67,7 +67,10 @@ public enum WrapperTypes {
     return type.isInstance(value);
   }
 
-  /** The full name of the type. A server may have its own subclass. */
+  /**
+   * Returns the fully qualified name of the wrapper type, of which a server may have its own
+   * subclass.
+   */
   public String typeName() {
     return type.getName();
   }
@@ -76,7 +79,10 @@ public enum WrapperTypes {
     return inside;
   }
 
-  /** Never waits: the result of an unfinished future is absent. */
+  /**
+   * Returns a future's result without waiting; null if the future is unfinished, canceled or
+   * failed.
+   */
   private static @Nullable Object result(Future<?> future) {
     if (!future.isDone() || future.isCancelled()) {
       return null;

@@ -2,10 +2,10 @@ package dev.usagetelemetry.model;
 
 /** Whether lines go to the console (standard error) as well as to the server's own log. */
 public enum ConsoleMode {
-  /** Whatever the server's log does not bring to the console itself. */
+  /** Writes to the console only what the server's own log does not already print there. */
   AUTO,
-  /** Everything. */
+  /** Writes every line to the console too. */
   ALWAYS,
-  /** Only what the server's log does not take. */
+  /** Writes a line to the console only if the server's log does not accept it. */
   NEVER
 }

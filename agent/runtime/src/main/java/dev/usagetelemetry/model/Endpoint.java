@@ -37,7 +37,7 @@ public record Endpoint(URI uri) {
     try {
       return new Endpoint(new URI(text));
     } catch (URISyntaxException notAUri) {
-      // Not the cause: its message repeats the text.
+      // Do not attach the cause: its message repeats the URL, which may hold a secret.
       throw new IllegalArgumentException(
           text.contains("://")
               ? "is not a URL"
@@ -45,7 +45,10 @@ public record Endpoint(URI uri) {
     }
   }
 
-  /** The host, an IPv6 address without its brackets. A URL writes {@code %25} before its zone. */
+  /**
+   * Returns the host. An IPv6 address loses its brackets, and the {@code %25} before its zone is
+   * decoded.
+   */
   public String host() {
     String host = hostInUrl();
     return host.startsWith("[")
@@ -53,17 +56,20 @@ public record Endpoint(URI uri) {
         : host;
   }
 
-  /** Host and port as HTTP names them: the zone of an IPv6 address means nothing to the peer. */
+  /**
+   * Returns host and port for HTTP's {@code Host} header, without the zone of an IPv6 address,
+   * which means nothing to the peer.
+   */
   public String authority() {
     return uri.getRawAuthority().replaceFirst("%[^]]*]", "]");
   }
 
-  /** The host as the URL has it, an IPv6 address in its brackets. */
+  /** Returns the host as the URL has it, an IPv6 address in its brackets. */
   public String hostInUrl() {
     return parts().host();
   }
 
-  /** The port, or the scheme's default (443 or 80) if the URI has none. */
+  /** Returns the port, or the scheme's default (443 or 80) if the URI has none. */
   public int port() {
     if (parts().port() != -1) {
       return parts().port();
@@ -71,20 +77,22 @@ public record Endpoint(URI uri) {
     return isEncrypted() ? 443 : 80;
   }
 
-  /** Whether the connection uses TLS. */
   public boolean isEncrypted() {
     return uri.getScheme().equalsIgnoreCase("https");
   }
 
   /**
-   * Whether the host is literally this machine. Decided from the text, because a DNS lookup would
-   * itself cause traffic, and its answer could change.
+   * Returns whether the host is literally this machine. Decided from the text, because a DNS lookup
+   * would itself cause traffic, and its answer could change.
    */
   public boolean isLoopback() {
     return isLoopback(hostInUrl());
   }
 
-  /** Whether both name the same resource: {@code https://HOST} and {@code https://host:443/} do. */
+  /**
+   * Returns whether both endpoints name the same resource, as {@code https://HOST} and {@code
+   * https://host:443/} do.
+   */
   public boolean leadsTo(Endpoint other) {
     return isEncrypted() == other.isEncrypted()
         && host().equalsIgnoreCase(other.host())
@@ -92,7 +100,7 @@ public record Endpoint(URI uri) {
         && pathAndQuery().equals(other.pathAndQuery());
   }
 
-  /** The path and the query as a request names them. */
+  /** Returns the path and the query as a request names them. */
   public String pathAndQuery() {
     String path = uri.getRawPath() == null || uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
     return uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery();
@@ -131,7 +139,10 @@ public record Endpoint(URI uri) {
     return null;
   }
 
-  /** Also four decimal numbers that begin with 127: {@code 127.evil.example} is a name. */
+  /**
+   * Returns whether a host is {@code localhost}, {@code [::1]} or a dotted quad that begins with
+   * 127. A prefix test would not do: {@code 127.evil.example} is a name.
+   */
   private static boolean isLoopback(String host) {
     return host.equalsIgnoreCase("localhost")
         || host.equals("[::1]")

@@ -20,7 +20,7 @@ public sealed interface Expr {
    */
   interface Visitor<I, R> {
 
-    /** Calls the method for this construct. */
+    /** Calls the visitor's method for the type of this expression. */
     default @Nullable R visit(Expr expr, @Nullable I it) {
       if (expr instanceof Literal literal) {
         return literal(literal, it);
@@ -114,8 +114,8 @@ public sealed interface Expr {
   }
 
   /**
-   * The direct subexpressions, in their written order. Only {@link Choice} puts its condition
-   * first.
+   * Returns the direct subexpressions, in their written order. Only {@link Choice} puts its
+   * condition first.
    */
   default List<Expr> operands() {
     return List.of();
@@ -127,7 +127,7 @@ public sealed interface Expr {
   /** The name of a capture or a {@code let}. */
   record Name(String name) implements Expr {}
 
-  /** The current element, in a filter or for each member. */
+  /** {@code it}: the current element, in a filter or for each member of a cluster. */
   record It() implements Expr {}
 
   /**
@@ -142,13 +142,14 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code class(a.b.C)}: the class itself, as an argument. */
+  /** {@code class(a.b.C)}: the {@code Class} object, to pass as an argument of a call. */
   record ClassOf(String className) implements Expr {}
 
   /** {@code resource('path', 'key')}: an entry of a properties file on the server's class path. */
   record Resource(String path, String key) implements Expr {
     /**
-     * Whether a path stays on the class path: no absolute path, no drive, no {@code ..}, no URL.
+     * Returns whether a path stays on the class path: no absolute path, no drive, no {@code ..}, no
+     * URL.
      */
     public static boolean isWithinClassPath(String path) {
       return !path.isEmpty()
@@ -168,22 +169,25 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code mbean('name', 'attribute')}. */
+  /** {@code mbean('name', 'attribute')}: the value of an attribute of an MBean. */
   record MBean(String objectName, String attribute) implements Expr {}
 
-  /** {@code variable('NAME')} or {@code property('name')}: a text that the process was given. */
+  /**
+   * {@code variable('NAME')} or {@code property('name')}: an environment variable or a system
+   * property of the process.
+   */
   record Setting(Origin origin, String name) implements Expr {
-    /** Where a setting is. */
+    /** Whether a setting is an environment variable or a system property. */
     public enum Origin {
       VARIABLE,
       PROPERTY
     }
   }
 
-  /** An expression that goes on from one other. */
+  /** An expression with exactly one operand. */
   sealed interface Step extends Expr {
 
-    /** Where it goes on from. */
+    /** Returns the operand that this expression is applied to. */
     Expr of();
 
     @Override
@@ -192,10 +196,10 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code .name} */
+  /** {@code .name}: reads a field of an object. */
   record Field(Expr of, String name) implements Step {}
 
-  /** {@code .name(arguments)} */
+  /** {@code .name(arguments)}: calls a method of an object. */
   record Call(Expr of, String method, List<Expr> arguments) implements Expr {
     @Override
     public List<Expr> operands() {
@@ -206,10 +210,10 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code [2]} or {@code ['key']} */
+  /** {@code [2]} or {@code ['key']}: selects an element by its index or key. */
   record At(Expr of, Literal key) implements Step {}
 
-  /** {@code [*]} */
+  /** {@code [*]}: applies the following steps to every element of a collection. */
   record Each(Expr of) implements Step {}
 
   /** {@code count(...)} and the other functions over many values. */
@@ -220,7 +224,10 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code many[where condition]}, {@code any(many, condition)} */
+  /**
+   * {@code many[where condition]} or {@code any(many, condition)}: tests a condition for each
+   * element.
+   */
   record Quantified(Quantifier quantifier, Expr of, Expr condition) implements Expr {
     @Override
     public List<Expr> operands() {
@@ -228,10 +235,13 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code not a}, {@code a exists}, {@code flag(a)} */
+  /** A boolean operator with one operand: {@code not a}, {@code a exists} or {@code flag(a)}. */
   record Unary(Question question, Expr of) implements Step {}
 
-  /** {@code a + b}, {@code a = b}, {@code a and b}, {@code a in ('X', 'Y')}, {@code 'X' in a} */
+  /**
+   * An operator with two operands, such as {@code a + b}, {@code a = b}, {@code a and b}, {@code a
+   * in ('X', 'Y')} or {@code 'X' in a}.
+   */
   record Binary(Expr left, Operator operator, Expr right) implements Expr {
     @Override
     public List<Expr> operands() {
@@ -239,9 +249,15 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code number(a, 1, 100)}: a text of the server that holds a whole number within bounds. */
+  /**
+   * {@code number(a, 1, 100)}: parses a text of the server as a whole number, which must be within
+   * the bounds.
+   */
   record NumberIn(Expr of, int min, int max) implements Step {
-    /** The widest range: with more possible numbers, a value could identify one installation. */
+    /**
+     * The widest allowed distance between the bounds. With more possible numbers, a value could
+     * identify one installation.
+     */
     public static final int MAX_RANGE = 1_000_000;
   }
 
@@ -258,18 +274,18 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code a is x.y.Z}: whether it is an instance of the class with this name. */
+  /** {@code a is x.y.Z}: whether the value is an instance of the class with this name. */
   record Is(Expr of, String className) implements Step {}
 
   /**
-   * A step that a profile cannot take, since it does more than read. It costs the field that needs
-   * it, not the whole profile.
+   * A step that a profile may not take, since it has side effects. Only the field that needs it
+   * fails, and not the whole profile.
    *
-   * @param why follows the text of the step
+   * @param why the reason, in words that follow the text of the step
    */
   record Refused(Expr step, String why) implements Expr {}
 
-  /** Functions of one or several values. */
+  /** The aggregate functions of the expression language. */
   enum Function {
     COUNT,
     SUM,
@@ -281,7 +297,7 @@ public sealed interface Expr {
     SIMPLENAME
   }
 
-  /** What is done with the elements for which a condition holds. */
+  /** Whether a condition filters the elements, or must hold for any, all or none of them. */
   enum Quantifier {
     WHERE,
     ANY,
@@ -289,16 +305,15 @@ public sealed interface Expr {
     NONE
   }
 
-  /** What is asked of one operand; the answer is true or false. */
+  /** An operator with one operand, whose result is true or false. */
   enum Question {
-    /** Whether a condition does not hold. */
     NOT,
     EXISTS,
-    /** What a text of the server says. */
+    /** Parses a text of the server, such as "true", as a boolean. */
     FLAG
   }
 
-  /** What stands between two operands. */
+  /** An operator with two operands. */
   enum Operator {
     OR("or"),
     AND("and"),
@@ -319,7 +334,7 @@ public sealed interface Expr {
       this.sign = sign;
     }
 
-    /** As a profile writes it. */
+    /** Returns the operator as it is written in a profile. */
     public String sign() {
       return sign;
     }

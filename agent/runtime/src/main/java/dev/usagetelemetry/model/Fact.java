@@ -1,6 +1,9 @@
 package dev.usagetelemetry.model;
 
-/** A fact of the JVM or the machine that is under {@code environment} only if a profile asks. */
+/**
+ * An optional fact about the JVM or the machine, which a message has under {@code environment} only
+ * if its profile asks for it.
+ */
 public enum Fact {
   MAX_HEAP("maxHeap"),
   JAVA_VENDOR("javaVendor"),
@@ -19,7 +22,7 @@ public enum Fact {
     this.key = key;
   }
 
-  /** As a profile and a message write it. */
+  /** Returns the fact's key in a profile and in a message. */
   public String key() {
     return key;
   }

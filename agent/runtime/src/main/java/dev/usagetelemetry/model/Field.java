@@ -6,14 +6,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value of the message: what it is and where it is read.
+ * One value of the message, as a profile declares it: its type and where it is read.
  *
  * @param kind decides which values can be sent at all
  * @param source where the value is read
- * @param about one line that tells people what it means
+ * @param about one line that tells people what the field means
  * @param span which time a number describes
- * @param unit of a number, for people
- * @param deprecations of the whole field, or of some tokens; mostly none
+ * @param unit the unit of a number, for the documents
+ * @param deprecations the deprecation marks of the whole field or of single tokens; usually none
  */
 public record Field(
     FieldKind kind,
@@ -24,22 +24,21 @@ public record Field(
     List<Deprecation> deprecations)
     implements Profile.Entry {
 
-  /** A state without a unit. */
+  /** Creates a field that describes the current state and has no unit. */
   public Field(FieldKind kind, Source source, String about) {
     this(kind, source, about, Span.NOW, Unit.NONE, List.of());
   }
 
-  /** Which time a number describes. */
+  /** Whether a number describes the current state or the time since the previous message. */
   public enum Span {
-    /** The moment of the message. */
+    /** The number describes the moment at which the message is made. */
     NOW,
-    /** How often something happened since the message before. */
+    /** How often something happened since the previous message. */
     USES,
-    /** The highest level since the message before. */
+    /** The highest value of a gauge since the previous message. */
     PEAK
   }
 
-  /** What a number measures. */
   public enum Unit {
     NONE,
     BYTES,
@@ -47,7 +46,10 @@ public record Field(
     MILLISECONDS
   }
 
-  /** The names among its expressions that stand alone. */
+  /**
+   * Returns the names of the captures or {@code let}s that are, by themselves, one of this field's
+   * expressions.
+   */
   public List<String> captureNames() {
     return source.expressions().stream()
         .filter(Expr.Name.class::isInstance)
@@ -55,19 +57,24 @@ public record Field(
         .toList();
   }
 
-  /** How the raw value is read. */
+  /**
+   * How a field's raw value is read from the server: by alternative expressions, or by conditions.
+   */
   public sealed interface Source {
 
-    /** The alternatives, or the conditions. */
+    /**
+     * Returns the expressions that are evaluated: the alternatives, or the conditions of the cases.
+     */
     List<Expr> expressions();
   }
 
-  /** The first of several expressions that gives a value. */
+  /** A source whose value is that of the first expression that has a value. */
   public record Alternatives(List<Expr> expressions) implements Source {}
 
   /**
-   * The token of the first condition that holds. This is a list, not a map: expressions are nested
-   * records, and hashing the first one cost Tomcat some sixty classes (FootprintIT).
+   * A source whose value is the token of the first condition that holds. This is a list, not a map:
+   * expressions are nested records, and hashing the first of them cost Tomcat some sixty classes
+   * (FootprintIT).
    */
   public record Cases(List<Case> cases) implements Source {
 
@@ -77,7 +84,7 @@ public record Field(
     }
   }
 
-  /** A condition and its token. */
+  /** A condition, and the token that is sent if it holds. */
   public record Case(Expr condition, String token) {}
 
   /**
@@ -88,7 +95,7 @@ public record Field(
    */
   public record Vocabulary(Map<String, String> tokens, @Nullable String otherwise) {
 
-    /** Every token that this vocabulary can give. */
+    /** Returns every token that this vocabulary can produce, including the fallback. */
     public Set<String> all() {
       var all = new java.util.TreeSet<>(tokens.values());
       if (otherwise != null) {

@@ -15,24 +15,26 @@ import java.util.Map;
  */
 public sealed interface FieldKind {
 
-  /** The key that names it in a profile. */
+  /** Returns the key that declares this kind of field in a profile, such as {@code count}. */
   String key();
 
-  /** The values that such a field has in a message. */
+  /** Returns the type that a field of this kind has in a message. */
   FieldType sentAs(Span span);
 
   /**
-   * Whether there are so many possible values that one could reveal a text. A flag and a token have
-   * only a few, and a pseudonym reveals nothing.
+   * Returns whether this kind has so many possible values that a value could encode a text of the
+   * server. A flag and a token have only a few, and a pseudonym reveals nothing.
    */
   default boolean canRevealText() {
     return true;
   }
 
-  /** Calls the visitor's method for this kind. */
   <R> R accept(Visitor<R> visitor);
 
-  /** Handles every kind. Java 17 cannot check that a chain of {@code instanceof} does. */
+  /**
+   * Has one method for each kind of field, so that the compiler finds a kind that is not handled.
+   * Java 17 cannot check that for a chain of {@code instanceof}.
+   */
   interface Visitor<R> {
     R whole(Whole kind);
 
@@ -55,17 +57,17 @@ public sealed interface FieldKind {
     R members(Members kind);
   }
 
-  /** A kind whose expressions give several values, and whose value is an object. */
+  /** A kind of field that is read from a collection of elements, and is sent as a JSON object. */
   sealed interface OfElements extends FieldKind {
 
-    /** The expressions that are evaluated for each element. */
+    /** Returns the expressions that are evaluated for each element. */
     List<ElementValue> readFromEach();
   }
 
-  /** What is read from each element, with its key in the profile. */
+  /** The expressions that read one value from each element, with their key in the profile. */
   record ElementValue(String key, List<Expr> expressions) {}
 
-  /** A whole number with any meaning, such as an epoch or a configured size. */
+  /** A field with a whole number of any meaning, such as an epoch or a configured size. */
   record Whole() implements FieldKind {
     @Override
     public String key() {
@@ -83,7 +85,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** A quantity: a number as it is, or the size of a container. */
+  /** A field with a quantity: a number that the server has, or the size of a collection. */
   record Count() implements FieldKind {
     @Override
     public String key() {
@@ -101,7 +103,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** True or false. */
+  /** A field that is true or false. */
   record Flag() implements FieldKind {
     @Override
     public String key() {
@@ -127,8 +129,8 @@ public sealed interface FieldKind {
   /**
    * The version with which a text begins.
    *
-   * @param packages the URLs of the packages that have this version; empty unless it is that of a
-   *     {@link Library}
+   * @param packages the package URLs that have this version; empty unless the field is the version
+   *     of a {@link Library}
    */
   record Version(List<String> packages) implements FieldKind {
     @Override
@@ -172,7 +174,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** A word from a closed list. */
+  /** A word from a fixed list in the profile. */
   record Token(Vocabulary vocabulary) implements FieldKind {
     @Override
     public String key() {
@@ -195,7 +197,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** The number of elements for each token. */
+  /** The number of elements for each token (a word from the profile's fixed list). */
   record Tally(Vocabulary vocabulary) implements OfElements {
     @Override
     public String key() {
@@ -218,7 +220,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** The number of elements for each version. */
+  /** A field that counts the elements of a collection by their version. */
   record VersionTally() implements OfElements {
     @Override
     public String key() {
@@ -273,7 +275,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** Each member's id with its state. */
+  /** The members of a cluster: each member's id with its state. */
   record Members(List<Expr> id, Source state, Vocabulary vocabulary) implements OfElements {
     @Override
     public String key() {

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The values that a field of a message can have. The schema, the name of a set of fields and the
- * words in the documents are each made from it, and none of them from another.
+ * The values that a field of a message can have. The JSON schema, the name of a set of fields and
+ * the descriptions in the documents are each derived from this type, and not from each other.
  */
 public sealed interface FieldType {
 
-  /** The types that list no tokens. */
+  /** The field types that have no list of tokens. */
   enum Plain implements FieldType {
     WHOLE,
     COUNT,
-    /** How often something happened since the message before. */
+    /** How often something happened since the previous message. */
     USES,
-    /** The highest level since the message before. */
+    /** The highest value of a gauge since the previous message. */
     PEAK,
-    /** A count for each version. */
+    /** The value has a count for each version. */
     VERSION_TALLY,
     FLAG,
     VERSION,
@@ -37,20 +37,23 @@ public sealed interface FieldType {
     }
   }
 
-  /** The types that list their tokens. */
+  /** The field types that have a fixed list of tokens (the words that they may send). */
   enum Listing {
-    /** One of the tokens. */
+    /** The value is one of the tokens. */
     TOKEN,
-    /** A count for each token. */
+    /** The value has a count for each token (a word from the profile's fixed list). */
     TALLY,
-    /** The uses since the message before, for each token. */
+    /** For each token, how often it was used since the previous message. */
     USE_TALLY,
-    /** A version for each token. */
+    /** The value has a version for each token (a word from the profile's fixed list). */
     VERSIONS,
-    /** One of the tokens for each pseudonym. */
+    /** The members of a cluster: a state, which is one of the tokens, for each pseudonym. */
     MEMBERS;
 
-    /** Whether a token that is missing in a value says that the server has no such thing. */
+    /**
+     * Returns whether the tokens are the keys of the value, so that a missing token means that the
+     * server has no such thing.
+     */
     public boolean hasTokensAsKeys() {
       return switch (this) {
         case TALLY, USE_TALLY, VERSIONS -> true;
@@ -58,13 +61,13 @@ public sealed interface FieldType {
       };
     }
 
-    /** This type with these tokens, in their order. */
+    /** Returns the field type of this kind with the given tokens, in their order. */
     public Listed of(Collection<String> tokens) {
       return new Listed(this, List.copyOf(tokens));
     }
   }
 
-  /** A type with its tokens. */
+  /** A field type together with the tokens that it may send. */
   record Listed(Listing listing, List<String> tokens) implements FieldType {
     @Override
     public <R> R match(
@@ -74,9 +77,9 @@ public sealed interface FieldType {
   }
 
   /**
-   * A type that only another release knows.
+   * A field type that only another release of the agent knows.
    *
-   * @param code as that release has stored it
+   * @param code the type as that release has stored it
    */
   record Foreign(String code) implements FieldType {
     @Override
@@ -86,10 +89,12 @@ public sealed interface FieldType {
     }
   }
 
-  /** Applies the function for this type. With a {@code switch} in each, no type can be missed. */
+  /**
+   * Applies the function that matches this type. If each function uses an exhaustive {@code
+   * switch}, no type can be missed.
+   */
   <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign);
 
-  /** The type of a profile's field. */
   static FieldType of(Field field) {
     return field.kind().sentAs(field.span());
   }

@@ -1,8 +1,7 @@
 package dev.usagetelemetry.model;
 
-/** The format in which a message is posted. */
 public enum Format {
-  /** The message itself. */
+  /** The message as plain JSON, without an envelope. */
   JSON("application/json; charset=utf-8"),
   /** An OpenTelemetry log record, in the JSON of OTLP/HTTP. */
   OTLP("application/json"),
@@ -20,9 +19,9 @@ public enum Format {
   }
 
   /**
-   * Whether the same request may get another answer later. OpenTelemetry allows a retry only after
-   * four statuses. A backend that honors {@code Idempotency-Key} answers 409 while it is still at
-   * work on an earlier attempt, which may yet fail.
+   * Returns whether a retry may succeed after this HTTP status. OpenTelemetry allows a retry only
+   * after four statuses. A backend that honors {@code Idempotency-Key} answers 409 while it is
+   * still processing an earlier attempt, which may yet fail.
    */
   public boolean isRetryable(int status) {
     return this == OTLP

@@ -13,10 +13,13 @@ import java.util.Locale;
  */
 public record HeaderField(String name, String value) {
 
-  /** The field in which each request names its product, by the id of its profile. */
+  /** The HTTP header in which each request names its product, by the id of its profile. */
   public static final String PRODUCT = "Usage-Telemetry-Product";
 
-  /** The field with the label that a policy asks for. No list of {@code headers} can name it. */
+  /**
+   * The header field with the service label that a policy asks for. The setting {@code headers}
+   * cannot set it.
+   */
   public static final String SERVICE = "Usage-Telemetry-Service";
 
   /** Fields that only the agent may set, since they control the request. */
@@ -36,7 +39,7 @@ public record HeaderField(String name, String value) {
           "trailer",
           "upgrade");
 
-  /** Ensures that name and value cannot add a second field. */
+  /** Validates the name and the value, so that they cannot inject a second header field. */
   public HeaderField {
     if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+")) {
       throw new IllegalArgumentException("has a name that no header field can have");
@@ -79,7 +82,7 @@ public record HeaderField(String name, String value) {
     }
   }
 
-  /** Only the name, since the value is a secret. */
+  /** Returns only the name, since the value is a secret. */
   @Override
   public String toString() {
     return name;

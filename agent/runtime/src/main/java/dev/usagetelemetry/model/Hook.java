@@ -6,21 +6,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A place in a method of a server where the agent captures an object, and what that event means.
  *
- * @param profile id of the profile that declares the hook
- * @param className the class that declares the method, with dots
- * @param point where in the method
+ * @param profile the id of the profile that declares the hook
+ * @param className the fully qualified name of the class that declares the method
+ * @param point where in the method the hook is
  * @param method the method's name, {@code <init>} for a constructor
  * @param parameters the parameter part of the descriptor, {@code (Ljava/lang/String;I)}, or empty
  *     if any parameters match
  * @param valueToCapture the value to capture
- * @param condition that must hold for the hook to fire, null when there is none
- * @param requiredSlot slot of another hook of this profile that must have fired before, empty when
- *     there is none
- * @param slot name under which the object is kept
- * @param effect on the slot
+ * @param condition what must hold for the hook to fire; null if there is no condition
+ * @param requiredSlot the slot of another hook of this profile that must have fired before; empty
+ *     if there is none
+ * @param slot the name under which the object is kept, which is the capture's name in the profile
+ * @param effect what the hook does to its slot
  * @param meaning what the event says about the server
- * @param label the token under which a counter counts this place; mostly empty
- * @param texts of the captured value, which a counter counts one by one; mostly empty
+ * @param label the token under which a counter counts this place; usually empty
+ * @param texts the texts of the captured value that a counter counts separately; usually empty
  */
 public record Hook(
     String profile,
@@ -37,29 +37,31 @@ public record Hook(
     String label,
     List<String> texts) {
 
-  /** An exit is a normal return: a start method that throws has not started anything. */
+  /**
+   * Where in its method a hook fires. An exit is a normal return, since a start method that throws
+   * has not started anything.
+   */
   public enum Point {
     ENTRY,
     EXIT
   }
 
-  /** The effect on the slot. */
+  /** What a hook does when it fires: keeps or drops the captured object, or changes a counter. */
   public enum Effect {
     KEEP_FIRST,
     KEEP_LATEST,
     KEEP_ALL,
     DROP,
-    /** Counts one use. */
     COUNT,
-    /** Counts as many uses as the captured number says. */
+    /** Adds the captured number to the counter. */
     ADD,
-    /** Adds one to the level whose peak is reported. */
+    /** Increments the gauge whose peak is reported. */
     RAISE,
-    /** Takes one from that level. */
+    /** Decrements the gauge whose peak is reported. */
     LOWER
   }
 
-  /** What the event says about the server. */
+  /** What the firing of a hook says about the server. */
   public enum Meaning {
     NOTHING,
     STARTED,
@@ -69,16 +71,19 @@ public record Hook(
   }
 
   /**
-   * Lets a hook fire only if a value is the expected one.
+   * Lets a hook fire only if a value is as expected.
    *
-   * @param tested argument or return value
+   * @param tested the argument or return value to test
    * @param kind how the value is tested
    * @param operand the expected text, or the slot that holds the expected object; empty for a
    *     future
    */
   public record Condition(Taken tested, Kind kind, String operand) {
 
-    /** How a value is tested: by its text, by its identity, or for completion. */
+    /**
+     * How a hook's condition tests a value: by its text, by identity with a captured object, or as
+     * a future that must complete.
+     */
     public enum Kind {
       TEXT,
       CAPTURED,
@@ -99,7 +104,7 @@ public record Hook(
 
     private static final String CLASS = ".class";
 
-    /** The value itself. */
+    /** Refers to the argument itself, without a path of fields. */
     public Taken(int argument) {
       this(argument, "");
     }
@@ -108,39 +113,47 @@ public record Hook(
       return argument == RETURN;
     }
 
-    /** Whether the path ends in {@code class}, which no field can be called. */
+    /**
+     * Returns whether the path ends in {@code class}, and so takes a value's class. No real field
+     * can have that name.
+     */
     public boolean isClass() {
       return ("." + fields).endsWith(CLASS);
     }
 
-    /** The value whose class is taken, or this one. */
+    /** Returns this path without a final {@code class}. */
     public Taken withoutClass() {
       var end = Math.max(fields.length() - CLASS.length(), 0);
       return isClass() ? new Taken(argument, fields.substring(0, end)) : this;
     }
   }
 
-  /** Whether it counts, and keeps no object. */
+  /** Returns whether this hook changes a counter instead of keeping an object. */
   public boolean counts() {
     return countsUses() || effect == Effect.RAISE || effect == Effect.LOWER;
   }
 
-  /** Whether it counts how often something happens, and not how much of it there is at once. */
+  /**
+   * Returns whether this hook counts how often something happens, as opposed to tracking a peak.
+   */
   public boolean countsUses() {
     return effect == Effect.COUNT || effect == Effect.ADD;
   }
 
-  /** Whether it adds the configuration of an application, and does not drop one. */
+  /**
+   * Returns whether this hook captures the configuration of an application, as opposed to dropping
+   * it.
+   */
   public boolean capturesConfiguration() {
     return meaning == Meaning.CONFIGURATION && effect == Effect.KEEP_ALL;
   }
 
-  /** Whether it needs {@link #valueToCapture}. */
+  /** Returns whether this hook needs {@link #valueToCapture}. A plain counter does not. */
   public boolean takesValue() {
     return !counts() || effect == Effect.ADD || !texts.isEmpty();
   }
 
-  /** The same counter, for each of these texts. */
+  /** Returns a copy of this counting hook that counts each of these texts separately. */
   public Hook counting(List<String> listed) {
     return new Hook(
         profile,
@@ -158,8 +171,11 @@ public record Hook(
         listed);
   }
 
-  /** Whether this very hook is in a list: the first {@code equals} of a record loads 40 classes. */
-  @SuppressWarnings("ReferenceEquality") // see above
+  /**
+   * Returns whether this very instance is in a list. Compares by identity, since the first {@code
+   * equals} of a record loads 40 classes.
+   */
+  @SuppressWarnings("ReferenceEquality") // A record's equals() would load 40 classes.
   public boolean isIn(List<Hook> hooks) {
     for (var hook : hooks) {
       if (hook == this) {
@@ -169,12 +185,11 @@ public record Hook(
     return false;
   }
 
-  /** Whether this hook applies to a method with this name and descriptor. */
   public boolean matches(String name, String descriptor) {
     return method.equals(name) && descriptor.startsWith(parameters);
   }
 
-  /** A readable name for the log and {@code explain}. */
+  /** Returns a readable name for the log and {@code explain}. */
   public String describe() {
     return point.name().toLowerCase(java.util.Locale.ROOT) + " of " + className + "." + method;
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HostAndPort(String host, int port, @Nullable String userInfo) {
 
-  /** The host and port of a URL, or null if it has no valid host. */
+  /** Returns the host and port of a URL, or null if it has no valid host. */
   public static @Nullable HostAndPort of(URI uri) {
     if (uri.getHost() != null) {
       return new HostAndPort(uri.getHost(), uri.getPort(), uri.getRawUserInfo());
@@ -25,7 +25,7 @@ public record HostAndPort(String host, int port, @Nullable String userInfo) {
     return authority == null ? null : withUnderscore(authority);
   }
 
-  /** Whether a text is the URL of a page that people can open in a browser. */
+  /** Returns whether a text is the URL of a page that people can open in a browser. */
   public static boolean isWebPage(String text) {
     try {
       URI uri = new URI(text);
@@ -37,7 +37,10 @@ public record HostAndPort(String host, int port, @Nullable String userInfo) {
     }
   }
 
-  /** {@link URI} handles names without underscores. */
+  /**
+   * Parses a URL's authority whose host has an underscore. Returns null for any other, which {@link
+   * URI} has already rejected.
+   */
   private static @Nullable HostAndPort withUnderscore(String authority) {
     Matcher parts =
         Pattern.compile("(?:(.*)@)?((?:[\\w-]+\\.)*[\\w-]+\\.?)(?::([0-9]{0,5}))?")

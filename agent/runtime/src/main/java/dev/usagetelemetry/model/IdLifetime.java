@@ -1,16 +1,21 @@
 package dev.usagetelemetry.model;
 
-/** What the value of a cluster's key means for the ids in its messages. */
+/**
+ * Whether a cluster's pseudonym key is usable, which decides how long the ids in its messages last.
+ */
 public enum IdLifetime {
-  /** The key is a name. Whoever guesses the name can test guesses of every id. */
+  /**
+   * The key is so short that it is probably a name. Whoever guesses the name can test guesses of
+   * every id.
+   */
   SHORT_KEY("has fewer than 16 bytes"),
   /** The key looks random, but is a hash of a name, and so as easy to guess as that name. */
   KEY_FROM_A_NAME("is a UUID that was made from a name"),
-  /** Many clusters have copied the key, so everybody knows it. */
+  /** Many clusters have copied the pseudonym key, so everybody knows it. */
   PUBLIC_KEY("is a well-known one"),
-  /** The key has no value now. It may get one, as when a cluster forms. */
+  /** The pseudonym key has no value now. It may get one later, as when a cluster forms. */
   KEY_ABSENT(""),
-  /** The key is used. */
+  /** The key is usable, so the ids last for a period of up to 90 days. */
   PERIOD("");
 
   private final String flaw;
@@ -19,12 +24,15 @@ public enum IdLifetime {
     this.flaw = flaw;
   }
 
-  /** Whether the server has a key that the agent does not use. */
+  /** Returns whether the server has a pseudonym key that the agent refuses as too easy to guess. */
   public boolean refusesKey() {
     return !flaw.isEmpty();
   }
 
-  /** Why the key is refused and what follows, for people; it never shows the key. */
+  /**
+   * Returns, for the log, why the key is refused and what follows from that. It never shows the
+   * key.
+   */
   public String refusal() {
     return flaw
         + ", so it is not used: ids change at each start, and the nodes of a cluster share none";

@@ -6,23 +6,23 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface JvmClasses {
 
-  /** All loaded classes. */
   Class<?>[] loaded();
 
   /**
-   * The classes that a loader has returned to its own classes, whether it or another loader defined
-   * them. They show what a module sees in JBoss Modules and Equinox, without calling either.
+   * Returns the classes that a loader has returned to its own classes, whether it or another loader
+   * defined them. They show what a module sees in JBoss Modules and Equinox, without calling
+   * either.
    */
   default Class<?>[] initiatedBy(@Nullable ClassLoader loader) {
     return new Class<?>[0];
   }
 
   /**
-   * The class of a name that a loader sees: it or an ancestor has defined the class, or another
-   * loader has passed it on, as in JBoss Modules and Equinox. Never loads a class, and never finds
-   * one of ours or of another application.
+   * Finds the loaded class of this name that a loader sees: the loader or an ancestor has defined
+   * it, or another loader has passed it on, as in JBoss Modules and Equinox. Never loads a class,
+   * and never finds a class of the agent or of another application.
    *
-   * @param among loaded classes
+   * @param among the loaded classes
    * @return null if the loader has not seen such a class
    */
   default @Nullable Class<?> find(Class<?>[] among, String name, @Nullable ClassLoader loader) {
@@ -36,7 +36,7 @@ public interface JvmClasses {
     return bootstrap == null ? ofName(name, initiatedBy(loader)) : bootstrap;
   }
 
-  /** The class that this loader has defined under a name; null if it has not. */
+  /** Returns the class that this loader has defined under a name; null if it has not. */
   static @Nullable Class<?> definedBy(@Nullable ClassLoader loader, Class<?>[] among, String name) {
     for (var candidate : among) {
       if (candidate.getClassLoader() == loader && candidate.getName().equals(name)) {
@@ -46,7 +46,6 @@ public interface JvmClasses {
     return null;
   }
 
-  /** The first class with a name; null if no class has it. */
   static @Nullable Class<?> ofName(String name, Class<?>[] among) {
     for (var candidate : among) {
       if (candidate.getName().equals(name)) {

@@ -5,17 +5,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A version in a message for which the profile names packages, so that advisories apply to it as to
- * a component.
+ * A library whose version is in a message. The profile names its packages, so that advisories apply
+ * to it as to a component.
  *
  * @param key where the version is in a message: {@code configuration.springVersion} for a field,
  *     {@code libraries.Log4j} for a name in a list
- * @param name for people, such as {@code Spring} or {@code Log4j}
- * @param packages their URLs
+ * @param name the name for people, such as {@code Spring} or {@code Log4j}
+ * @param packages its package URLs
  */
 public record Library(String key, String name, List<String> packages) {
 
-  /** The libraries among the entries of a message, in their order. */
   public static List<Library> in(Map<String, Profile.Entry> message) {
     var libraries = new ArrayList<Library>();
     message.forEach(
@@ -37,7 +36,10 @@ public record Library(String key, String name, List<String> packages) {
     }
   }
 
-  /** Both {@code configuration.springVersion} and {@code spring.version} are Spring. */
+  /**
+   * Derives a library's name from its key: both {@code configuration.springVersion} and {@code
+   * spring.version} become Spring.
+   */
   private static String nameOf(String key) {
     var path = key.replaceFirst("(\\.v|V)ersion$", "");
     var word = path.substring(path.indexOf('.') + 1);

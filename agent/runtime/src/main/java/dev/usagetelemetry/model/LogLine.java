@@ -97,7 +97,7 @@ public enum LogLine {
       "Usage telemetry is attached to this JVM twice: this second copy stays off. A program has "
           + "loaded one of them at run time, and a JVM can have only one.");
 
-  /** The words around the body of a line. */
+  /** The prefix and suffix around the body of a log line. */
   enum Form {
     PLAIN("", ""),
     NOTE("Usage telemetry: ", ""),
@@ -122,8 +122,8 @@ public enum LogLine {
   }
 
   /**
-   * This line with a value for each placeholder, in their order. A placeholder without a value
-   * stays, and braces in a value mean nothing.
+   * Fills this line's placeholders with the values, in their order. A placeholder without a value
+   * stays, and braces in a value are not expanded.
    */
   public LogText with(String... values) {
     var body = new StringBuilder();
@@ -138,12 +138,18 @@ public enum LogLine {
     return new LogText(form.prefix, body.append(template.substring(from)).toString(), form.suffix);
   }
 
-  /** Names the class of a failure, but not its message, which may hold a path or a name. */
+  /**
+   * Fills this line with the class name of a failure, but not with its message, which may hold a
+   * path or a name.
+   */
   public LogText withKindOf(Throwable failure) {
     return with(failure.getClass().getSimpleName());
   }
 
-  /** Whether a line of a JVM's output has the words of this one, up to its first placeholder. */
+  /**
+   * Returns whether a line of a JVM's output begins like this log line, up to its first
+   * placeholder.
+   */
   public boolean begins(String output) {
     var open = template.indexOf('{');
     return output.startsWith(form.prefix + (open < 0 ? template : template.substring(0, open)));

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.model;
 
-/** A {@link LogLine} with its values. Only that enum creates one, so no line goes undocumented. */
+/**
+ * A {@link LogLine} with its placeholders filled. Only that enum creates instances, so no line goes
+ * undocumented.
+ */
 public final class LogText {
 
   private final String prefix;
@@ -13,22 +16,24 @@ public final class LogText {
     this.suffix = suffix;
   }
 
-  /** Without words such as "Usage telemetry: ", for use in another sentence. */
+  /**
+   * Returns the line without its prefix, such as "Usage telemetry: ", for use in another sentence.
+   */
   public String body() {
     return body;
   }
 
-  /** The same with a message or a hint at its end. */
+  /** Returns a copy of this line with more text, such as a message or a hint, at its end. */
   public LogText followedBy(String more) {
     return new LogText(prefix, body, suffix + more);
   }
 
-  /** Prints it on {@code System.err}, for as long as there is no server log. */
+  /** Prints this line on {@code System.err}. Used while the server's log is not available yet. */
   public void print() {
     System.err.println(this);
   }
 
-  /** The whole text, without a final line end. */
+  /** Returns the whole text, without a final line end. */
   @Override
   public String toString() {
     return prefix + body + suffix;

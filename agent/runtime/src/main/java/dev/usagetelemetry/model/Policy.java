@@ -6,17 +6,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organization's rules for all its machines. They outrank every product and operator.
+ * An organization's rules for all its machines, from its policy file. They outrank every product
+ * and operator.
  *
  * @param mode what the agent may do at all
  * @param endpointOrNull the organization's own collector, with {@link Mode#REDIRECT}
- * @param format in which that collector gets the messages
- * @param products with {@link Mode#ALLOW}, ids of the profiles that may send; empty: all
- * @param endpoints with {@link Mode#ALLOW}, where they may send; empty: anywhere
- * @param sections with {@link Mode#ALLOW}, the sections of a message that may be sent; empty: all
+ * @param format the format in which that collector gets the messages
+ * @param products with {@link Mode#ALLOW}, the ids of the profiles that may send; empty for all
+ * @param endpoints with {@link Mode#ALLOW}, where they may send; empty for anywhere
+ * @param sections with {@link Mode#ALLOW}, the sections of a message that may be sent; empty for
+ *     all
  * @param optsIn whether the organization opts in for its operators if a product asks for consent
  * @param headers the header fields that the organization's own collector asks for
- * @param serviceFrom the variable whose value labels what goes to that collector; empty if none
+ * @param serviceFrom the environment variable that holds the service label for that collector;
+ *     empty if none
  */
 public record Policy(
     Mode mode,
@@ -29,7 +32,10 @@ public record Policy(
     List<HeaderField> headers,
     String serviceFrom) {
 
-  /** Strictest first. */
+  /**
+   * What a policy lets the agent do. The constants are ordered from the strictest to the most
+   * lenient.
+   */
   public enum Mode {
     /** The agent does nothing at all, and says nothing. */
     OFF,
@@ -43,7 +49,6 @@ public record Policy(
     OPT_IN
   }
 
-  /** Copies the collections. */
   public Policy {
     products = Set.copyOf(products);
     endpoints = Set.copyOf(endpoints);
@@ -51,47 +56,51 @@ public record Policy(
     headers = List.copyOf(headers);
   }
 
-  /** Creates a policy without lists. */
+  /** Creates a policy that lists no products, endpoints or sections. */
   public Policy(Mode mode, @Nullable Endpoint endpointOrNull) {
     this(mode, endpointOrNull, Format.JSON, Set.of(), Set.of(), Set.of(), false, List.of(), "");
   }
 
-  /** Creates a policy that redirects. */
+  /** Creates a policy that redirects all messages to the organization's own collector. */
   public static Policy redirect(
       Endpoint endpoint, Format format, List<HeaderField> headers, String serviceFrom) {
     return new Policy(
         Mode.REDIRECT, endpoint, format, Set.of(), Set.of(), Set.of(), false, headers, serviceFrom);
   }
 
-  /** Whether the agent is to do nothing. */
   public boolean isOff() {
     return mode == Mode.OFF;
   }
 
-  /** Whether it does more than restrict: it names an endpoint, or says yes. */
+  /** Returns whether this policy does more than restrict: it redirects messages or opts in. */
   public boolean grants() {
     return mode == Mode.REDIRECT || optsIn;
   }
 
-  /** Only what it forbids. A redirection forbids the vendor's endpoint. */
+  /**
+   * Returns this policy with only what it forbids. A redirection becomes log-only, since it forbids
+   * the vendor's endpoint.
+   */
   public Policy restrictions() {
     return mode == Mode.REDIRECT
         ? new Policy(Mode.LOG_ONLY, null)
         : new Policy(mode, null, format, products, endpoints, sections, false, List.of(), "");
   }
 
-  /** Whether every product needs explicit consent, even if its vendor does not require it. */
+  /**
+   * Returns whether every product needs explicit consent, even if its vendor does not require it.
+   */
   public boolean requiresOptIn() {
     return mode == Mode.OPT_IN;
   }
 
-  /** The organization's own collector, if messages go there instead. */
+  /** Returns the organization's own collector if this policy redirects the messages there. */
   public Optional<Endpoint> endpoint() {
     return mode == Mode.REDIRECT ? Optional.ofNullable(endpointOrNull) : Optional.empty();
   }
 
   /**
-   * Whether a product may send to an endpoint.
+   * Returns whether a product may send to an endpoint.
    *
    * @param endpoint empty if none is set, in which case nothing is sent anyway
    */
@@ -104,7 +113,7 @@ public record Policy(
         && (endpoints.isEmpty() || (endpoint.isPresent() && allows(endpoint.get())));
   }
 
-  /** Whether no list of endpoints excludes this one. */
+  /** Returns whether this policy lists the endpoint, or lists no endpoints at all. */
   public boolean allows(Endpoint endpoint) {
     for (var listed : endpoints) {
       if (listed.leadsTo(endpoint)) {
@@ -114,7 +123,10 @@ public record Policy(
     return endpoints.isEmpty();
   }
 
-  /** Letter case does not count: it tells no two products or sections apart. */
+  /**
+   * Returns whether a list has a name, ignoring case, since no two products or sections differ only
+   * in case.
+   */
   private static boolean lists(Set<String> items, String name) {
     for (var item : items) {
       if (item.equalsIgnoreCase(name)) {
@@ -125,8 +137,8 @@ public record Policy(
   }
 
   /**
-   * This policy where another one is found too. Two that differ allow nothing but to log, since
-   * nobody can know which one is meant.
+   * Combines this policy with a second policy that was also found. Two different policies allow
+   * only logging, or nothing if either is off, since nobody can know which one is meant.
    */
   public Policy and(Policy other) {
     return equals(other)

@@ -13,19 +13,19 @@ import java.util.function.Predicate;
  * Describes one server product. It is also the allow-list: the agent cannot send data of the server
  * that is not in {@link #message}.
  *
- * @param header what a start needs of it
- * @param packages the URLs of the packages whose advisories are the product's
+ * @param header the part of the profile that is needed while the server starts
+ * @param packages the package URLs whose advisories apply to the product
  * @param hooks where objects are captured
  * @param lets named intermediate values, each a list of alternative expressions, and each after
  *     those that it uses
- * @param pseudonymKey the cluster's own random id, empty if it has none
- * @param dataDirectory the directory or directories whose volumes are measured, empty if there is
- *     none
+ * @param pseudonymKey reads the cluster's own random id; empty if it has none
+ * @param dataDirectory reads the directories whose volumes are measured; empty if there is none
  * @param facts what {@code environment} has besides the facts of every message
  * @param leaders how many nodes lead an installation; empty if its nodes are peers
- * @param optOut holds if the product's own switch says no; empty if it has none
- * @param sandbox when the product forbids agents; mostly empty
- * @param slow the keys of the message whose reading may ask a database
+ * @param optOut the condition that holds if the product's own telemetry switch opts out; empty if
+ *     it has none
+ * @param sandbox when the product forbids agents; usually empty
+ * @param slow the keys of the message whose reading may query a database
  * @param purposes why fields are collected, by the key of the field or of its section
  * @param message the values to read, in the order of the profile
  */
@@ -44,42 +44,57 @@ public record Profile(
     Map<String, String> purposes,
     Map<String, Entry> message) {
 
-  /** Highest first: a product is made with frameworks, runs in a container, has components. */
+  /**
+   * The kind of a profile's product, which decides who reports if several run in one JVM. Highest
+   * first: a product is made with frameworks, runs in a container, and has components.
+   */
   public enum Rank {
     PRODUCT,
     FRAMEWORK,
     CONTAINER,
-    /** A JVM that listens, and that no other profile knows. It reports only if a setting asks. */
+    /**
+     * A JVM that listens on a port and that no other profile recognizes. It reports only if a
+     * setting turns that on.
+     */
     UNKNOWN,
     COMPONENT
   }
 
-  /** Tells a receiver how to count installations whose workers do not know their cluster's size. */
+  /**
+   * Whether a cluster has one leader or several. This tells a collector how to count installations
+   * whose workers do not know their cluster's size.
+   */
   public enum Leaders {
     ONE,
     SEVERAL
   }
 
   /**
-   * Versions of a product that deny agents their thread, files and connections. There the agent
-   * does nothing at all, and the command line does not load it to ask.
+   * Identifies versions of a product that deny agents their thread, files and connections. There
+   * the agent does nothing at all, and the command line does not attach to the JVM.
    *
    * @param property a system property that only those versions set
    * @param reason why the agent stays off, for people
    */
   public record Sandbox(String property, String reason) {}
 
-  /** The key of the time that the counts of a message cover. */
+  /** The key of the message field that holds the time span which the message's counters cover. */
   public static final String COUNTED_FOR = "countedFor";
 
-  /** Whether its messages have {@link #COUNTED_FOR}. */
+  /**
+   * Returns whether the profile has a counting hook, so that its messages have {@link
+   * #COUNTED_FOR}.
+   */
   public boolean hasCounters() {
     return hooks.stream().anyMatch(Hook::counts);
   }
 
-  /** An entry under one key of the message. */
+  /**
+   * What a profile declares under one top-level key of the message: a field, or a section of
+   * fields.
+   */
   public sealed interface Entry permits Section, Field {
-    /** The fields of a section, or the one field. */
+    /** Returns the fields of a section, or this entry itself if it is a field. */
     default Collection<Field> all() {
       return this instanceof Section section ? section.fields().values() : List.of((Field) this);
     }
@@ -88,7 +103,7 @@ public record Profile(
   public record Section(Map<String, Field> fields) implements Entry {}
 
   /**
-   * The purpose of a field; empty if the profile does not give one.
+   * Returns the purpose of a field; empty if the profile does not give one.
    *
    * @param field the field with its section, such as {@code cluster.nodeState}
    */
@@ -99,9 +114,9 @@ public record Profile(
   }
 
   /**
-   * The entries that a component adds to the message of the server that it runs in. If both have a
-   * section, the server's wins. The component's version and build are not among them, since they go
-   * under {@code components}.
+   * Returns the entries that a component adds to the message of the server that it runs in. If both
+   * have a section, the server's wins. The component's version and build are not among them, since
+   * they go under {@code components}.
    */
   public Map<String, Entry> additionsTo(Profile server) {
     var additions = new LinkedHashMap<>(message);
@@ -110,7 +125,7 @@ public record Profile(
     return additions;
   }
 
-  /** Whether any field of its message, in a section or not, is of some sort. */
+  /** Returns whether any field of the message, in a section or not, matches the predicate. */
   public boolean hasField(Predicate<Field> sort) {
     return message.values().stream().flatMap(entry -> entry.all().stream()).anyMatch(sort);
   }
@@ -127,7 +142,7 @@ public record Profile(
     return header.rank();
   }
 
-  /** The same readings for another product. */
+  /** Returns a copy of this profile with another header, and so for another product. */
   public Profile with(ProfileHeader other) {
     return with(other, message);
   }
@@ -150,10 +165,11 @@ public record Profile(
   }
 
   /**
-   * The same profile with a version for a server that does not state its own, as of many jars.
-   * Frameworks and containers have one.
+   * Returns a copy of this profile that falls back to the given version if the server states none,
+   * as many application jars do not. Profiles of other ranks than product are unchanged, since
+   * frameworks and containers have their own version.
    *
-   * @param version from the settings
+   * @param version the setting {@code version}
    */
   public Profile withVersion(Optional<String> version) {
     if (version.isEmpty() || rank() != Rank.PRODUCT) {

@@ -5,26 +5,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of a profile that a server's start needs: which product it is, which profile reports,
- * what to log and where. The build writes the headers of all built-in profiles into an index, so
- * that a start parses no expressions. The agent parses those for the first report, an hour later.
+ * The part of a profile that is needed while a server starts: which product it is, which profile
+ * reports, what to log and where. The build writes the headers of all built-in profiles into an
+ * index, so that a start parses no expressions. The agent parses those for the first report, an
+ * hour later.
  *
- * @param id short name, lower case; the opt-out variable is made from it
+ * @param id the short name, in lower case; the opt-out variable is made from it
  * @param product the name that people know
  * @param company who collects the data, if the profile says so
- * @param moreInformation URL of a page for people, if the profile has one
- * @param optOutVariable environment variable that opts out, if the one made from the id would
- *     collide with a variable that an image of the product reads
+ * @param moreInformation the URL of a page for people, if the profile has one
+ * @param optOutVariable the environment variable that opts out, if the variable made from the id
+ *     would collide with one that an image of the product reads
  * @param optOutSetting the product's own setting that opts out, in words, if it has one
- * @param isOptOutForWholeJvm whether that setting stops the messages of any product around it
- * @param hasConfiguration whether it captures the configuration of applications
- * @param ids how long its ids can last: it may have none, or no key that outlasts a process
+ * @param isOptOutForWholeJvm whether that setting also stops the messages of any product that
+ *     embeds this one
+ * @param hasConfiguration whether the profile captures the configuration of applications
+ * @param ids how long the ids in its messages can last: it may have no ids, or no key that outlasts
+ *     a process
  * @param rank decides which profile reports if several recognize one JVM
- * @param parts ids of the profiles of the products inside this one, whatever their rank: they do
- *     not report if this one does
+ * @param parts the profile ids of the products inside this product, whatever their rank: they do
+ *     not report if this product does
  * @param ownCode packages and classes that only the product's own processes start from
  * @param ownProperties system properties that only the product's own start scripts set
- * @param log ways to the server's log, the most likely first; empty to try all
+ * @param log the ways to write to the server's log, the most likely first; empty to try all
  * @param logReachesConsole whether the default configuration already writes the log to the console
  */
 public record ProfileHeader(
@@ -44,12 +47,15 @@ public record ProfileHeader(
     List<LogDeclaration> log,
     boolean logReachesConsole) {
 
-  /** Whether it is only a framework or a container, which any product may be built on. */
+  /**
+   * Returns whether the product is only a framework or a container, which any other product may be
+   * built on.
+   */
   public boolean isPlatform() {
     return rank == Rank.FRAMEWORK || rank == Rank.CONTAINER;
   }
 
-  /** Whether a class, by its binary name, is in the product's {@link #ownCode}. */
+  /** Returns whether a class, by its binary name, is in the product's {@link #ownCode}. */
   public boolean owns(String className) {
     for (var code : ownCode) {
       if (className.startsWith(code)
@@ -61,7 +67,7 @@ public record ProfileHeader(
     return false;
   }
 
-  /** Whether this product reports, and not the other, if both have started in one JVM. */
+  /** Returns whether this product reports, and not the other, if both have started in one JVM. */
   public boolean outranks(ProfileHeader other) {
     return parts.contains(other.id)
         || (!other.parts.contains(id) && rank.compareTo(other.rank) < 0);

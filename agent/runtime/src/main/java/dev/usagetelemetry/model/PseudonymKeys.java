@@ -4,14 +4,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether the id of a cluster is hard enough to guess for a key of pseudonyms. */
+/**
+ * Decides whether the id of a cluster is hard enough to guess to serve as the secret key for
+ * pseudonyms.
+ */
 public final class PseudonymKeys {
   private static final int SHORTEST_KEY_BYTES = 16;
 
-  /** An x is a hexadecimal digit. The version (v) is 3 or 5, and the variant (r) RFC 9562's. */
+  /**
+   * The template of a UUID that is a hash of a name. An x is a hexadecimal digit, the version (v)
+   * is 3 or 5, and the variant (r) is that of RFC 9562.
+   */
   private static final String NAME_BASED_UUID = "xxxxxxxx-xxxx-vxxx-rxxx-xxxxxxxxxxxx";
 
-  /** The nil UUID, and the cluster ids that images and tutorials of Kafka set. */
+  /**
+   * Keys that everybody knows: the nil UUID, and the cluster ids that Kafka's images and tutorials
+   * set.
+   */
   private static final String[] PUBLIC_KEYS = {
     "00000000-0000-0000-0000-000000000000",
     "5L6g3nShT-eMCtK--X86sw",
@@ -23,8 +32,8 @@ public final class PseudonymKeys {
   private PseudonymKeys() {}
 
   /**
-   * How long ids last with this value of a profile's {@code pseudonymKey}, which is null if it is
-   * absent.
+   * Classifies a value of a profile's {@code pseudonymKey} as usable, absent (null) or too easy to
+   * guess.
    */
   public static IdLifetime lifetimeWith(@Nullable String key) {
     if (key == null) {
@@ -46,7 +55,10 @@ public final class PseudonymKeys {
     return key.getBytes(StandardCharsets.UTF_8).length < SHORTEST_KEY_BYTES;
   }
 
-  /** A key may wrap its UUID, as {@code urn:uuid:} does. */
+  /**
+   * Removes all name-based UUIDs from a key, so that the rest can be measured. A key may wrap its
+   * UUID in other text, as {@code urn:uuid:} does.
+   */
   private static String withoutNameBasedUuids(String key) {
     var rest = new StringBuilder();
     var at = 0;

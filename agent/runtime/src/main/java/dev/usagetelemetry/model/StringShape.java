@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
  * format, which keeps names, addresses, paths and free text out of messages.
  */
 public enum StringShape {
-  /** The name of a value in a message. */
+  /** The format of a key in a message. */
   KEY("[a-z][A-Za-z0-9]{0,39}"),
 
   /** A word from a profile's list, such as {@code Leader}. */
   TOKEN("[A-Z][A-Za-z0-9]{0,39}"),
 
-  /** An id that {@code Pseudonyms} has generated, in lower case. */
+  /** The format of an id that {@code Pseudonyms} has generated: a UUID in lower case. */
   UUID("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"),
 
-  /** As {@code TimeSpan} writes it: {@code 00:01:11.0115732}, {@code 1.01:00:10}. */
+  /** The format that {@code TimeSpan} writes: {@code 00:01:11.0115732}, {@code 1.01:00:10}. */
   TIME_SPAN("(?:[1-9][0-9]{0,7}\\.)?(?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](?:\\.[0-9]{7})?"),
 
   /**
@@ -36,11 +36,17 @@ public enum StringShape {
           + StringShape.COMMIT
           + ")");
 
-  /** Two to six numbers, after the edition that some build tags begin with. */
+  /**
+   * The pattern of a version's two to six dotted numbers, which may follow an edition such as
+   * {@code oss-}.
+   */
   public static final String NUMBERS =
       "(?:(?:oss|ce|ee|release)-)?v?[0-9]{1,9}(?:\\.[0-9]{1,9}){1,5}";
 
-  /** The maturity of a release, {@code .Final} or {@code -rc.1}, or a build or a commit. */
+  /**
+   * The pattern of a suffix after a version's numbers: a maturity such as {@code .Final} or {@code
+   * -rc.1}, a build number or a commit.
+   */
   public static final String QUALIFIER =
       "(?:[-.+_](?:"
           + "(?:SNAPSHOT|RELEASE|Release|FINAL|Final|GA|ALPHA|Alpha|alpha|BETA|Beta|beta|RC|rc|CR"
@@ -51,7 +57,10 @@ public enum StringShape {
 
   private static final String RELEASE = "[1-9][0-9]{2,3}";
 
-  /** Needs a letter, since a plain number of this length may be anything. Kafka uses 16 digits. */
+  /**
+   * The pattern of a commit id. It must contain a letter, since a plain number of this length may
+   * be anything. Kafka uses 16 digits.
+   */
   private static final String COMMIT =
       "(?=[0-9]*[a-f])(?:[0-9a-f]{7,12}|[0-9a-f]{16}|[0-9a-f]{40})";
 
@@ -61,23 +70,25 @@ public enum StringShape {
     pattern = Pattern.compile(regex);
   }
 
-  /** The pattern, as JSON Schema accepts it. */
+  /** Returns the regular expression, in a form that JSON Schema accepts. */
   public String regex() {
     return pattern.pattern();
   }
 
-  /** Whether a text has this shape. */
   public boolean fits(String text) {
     return pattern.matcher(text).matches();
   }
 
-  /** Whether a text has the format of a value. Keys have a different one. */
+  /**
+   * Returns whether a text has any of the formats of a message's values. The format of keys is not
+   * among them.
+   */
   public static boolean fitsAnyValue(String text) {
     return TOKEN.fits(text) || UUID.fits(text) || TIME_SPAN.fits(text) || VERSION.fits(text);
   }
 
   /**
-   * The text itself, if it has this shape.
+   * Returns the text if it has this format.
    *
    * @throws IllegalArgumentException if not; its message does not repeat the text, which may be the
    *     very name that must not be sent

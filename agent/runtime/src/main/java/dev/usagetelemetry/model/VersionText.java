@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 public final class VersionText {
 
   /**
-   * Follows the numbers of a version that is not the release with these numbers. It names nobody,
-   * and every collector takes such a version for one without a place.
+   * The suffix for a version that is not the release with its numbers, such as a preview or a
+   * distributor's build. It names nobody, and no collector orders such a version among the
+   * releases.
    */
   public static final String BUILD = "+build";
 
@@ -30,27 +31,31 @@ public final class VersionText {
 
   private static final Pattern ADDRESS = Pattern.compile("v?[0-9]{1,3}(?:\\.[0-9]{1,3}){3}");
 
-  /** Where a remark begins. After a comma, a digit may be the next item of a list. */
+  /**
+   * Matches where a remark after a version begins. A comma before a digit starts no remark, since
+   * the digit may be the next item of a list.
+   */
   private static final Pattern REMARK = Pattern.compile("[\\s\\h(\\[]|[,;](?![0-9])");
 
   private static final Pattern DOTTED = Pattern.compile(StringShape.NUMBERS);
 
   private VersionText() {}
 
-  /** The version, build tag or commit id; empty if the text does not begin with one. */
+  /** Returns the version, build tag or commit id; empty if the text does not begin with one. */
   public static Optional<String> find(String text) {
     var stripped = text.strip();
     var remark = REMARK.matcher(stripped);
     if (!remark.find()) {
       return inWord(stripped);
     }
-    // Sentences begin with plain numbers too, and the lines of a table with addresses.
+    // Before a remark, accept only a dotted version: sentences also begin with plain numbers, and
+    // the lines of a table with IP addresses.
     return inWord(stripped.substring(0, remark.start())).filter(VersionText::isCertain);
   }
 
   /**
-   * The version after a product's name, as in {@code Apache Tomcat/10.1.48}. Nobody has said that
-   * the whole text is a version, so it cannot be a plain number or an address.
+   * Finds the version after a product's name, as in {@code Apache Tomcat/10.1.48}. The profile does
+   * not vouch that the text is a version, so a plain number or a possible IP address is rejected.
    */
   public static Optional<String> after(String name, String text) {
     var stripped = text.strip();
@@ -63,7 +68,7 @@ public final class VersionText {
     return DOTTED.matcher(version).lookingAt() && !beginsWithAddress(version);
   }
 
-  /** As {@link #find}, for a text without a remark. */
+  /** Like {@link #find}, for a single word that no remark follows. */
   public static Optional<String> inWord(String text) {
     if (text.length() > LONGEST) {
       return Optional.empty();
@@ -78,14 +83,14 @@ public final class VersionText {
   }
 
   /**
-   * Whether a version could also be an IPv4 address. If a profile says that four numbers are a
-   * version, they are one. In a manifest that no profile describes, they do not count as one.
+   * Returns whether a version could also be an IPv4 address. Four numbers count as a version if a
+   * profile says so, but not in a manifest that no profile describes.
    */
   public static boolean mayBeAddress(String version) {
     return ADDRESS.matcher(version).matches();
   }
 
-  /** The same for a text that may go on, such as {@code 10.0.0.7-1}. */
+  /** Returns whether a text begins like an IPv4 address, such as {@code 10.0.0.7-1}. */
   public static boolean beginsWithAddress(String text) {
     return ADDRESS.matcher(text.strip()).lookingAt();
   }

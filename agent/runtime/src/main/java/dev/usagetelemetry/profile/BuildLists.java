@@ -1,15 +1,19 @@
 package dev.usagetelemetry.profile;
 
 /**
- * The words with which a profile asks a build for a list. Only a build has the class files, so the
- * agent reads the list that was made, and never a name that nobody has seen.
+ * The phrases with which a profile asks for a list of classes or methods that a command such as
+ * {@code brand} generates from class files. The agent reads only the generated list, so it never
+ * sends a name that nobody has reviewed.
  */
 public final class BuildLists {
 
-  /** Begins the {@code of} of a tally by class. */
+  /** The prefix of a tally's {@code of} that asks for all subtypes of a class. */
   public static final String SUBTYPES = "subtypes of ";
 
-  /** Follows {@code entry of} or {@code exit of} in the {@code on} of a counter. */
+  /**
+   * The words after {@code entry of} or {@code exit of} in a counter's {@code on} that ask for all
+   * methods with an annotation.
+   */
   public static final String METHODS = "methods with ";
 
   private BuildLists() {}

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the {@code capture} part of a profile into hooks. */
 final class CaptureReader {
 
   static final List<String> KEYS =
@@ -24,10 +23,16 @@ final class CaptureReader {
   static final List<String> KEEPS = List.of("first", "latest", "all", "count", "peak");
   static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
-  /** As many as {@code ProfileReader} allows lets, and for the same reason. */
+  /**
+   * Keeps profiles short, since premain reads an operator's profiles before the host application
+   * starts.
+   */
   private static final int MAX_HOOKS = 200;
 
-  /** Places with a token, which a build lists. Each is woven while the server loads its class. */
+  /**
+   * The most hooked methods with their own token, as a generated list has them. Each is woven while
+   * the server loads its class.
+   */
   private static final int MAX_LISTED_PLACES = 5000;
 
   private final String profile;
@@ -51,7 +56,10 @@ final class CaptureReader {
     return hooks;
   }
 
-  /** A counter holds no object, and does not note that it has fired. */
+  /**
+   * Refuses a hook whose {@code after} or {@code if} names a counter. A counter holds no object,
+   * and does not record that it has fired.
+   */
   private static void requireNoCounterIsAsked(List<Hook> hooks, Map<String, Jsonc> captures)
       throws ProfileException {
     var counters = hooks.stream().filter(Hook::counts).map(Hook::slot).toList();
@@ -76,7 +84,10 @@ final class CaptureReader {
     return false;
   }
 
-  /** Versions may differ in more than the place, so a name can have an array of captures. */
+  /**
+   * Reads one named capture, or an array of variants of it. Versions of a server may differ in more
+   * than the hooked method, so one name can have several.
+   */
   private void readVariants(String slot, Jsonc json, Set<String> names, List<Hook> hooks)
       throws ProfileException {
     if (!(json instanceof Jsonc.Arr variants) || variants.items().isEmpty()) {
@@ -122,7 +133,8 @@ final class CaptureReader {
     add(hooks, keys.require("on"), slot, taken, condition, after, effect, meaning);
     var until = keys.get("until");
     if (effect == Effect.RAISE) {
-      // With other conditions on its way down, the level would drift.
+      // The decrementing hook gets the same conditions as the incrementing hook, or the gauge would
+      // drift.
       add(hooks, keys.require("until"), slot, taken, condition, after, Effect.LOWER, meaning);
     } else if (until != null && effect == Effect.KEEP_ALL) {
       var ofTheEnd = meaning == Meaning.CONFIGURATION ? meaning : Meaning.NOTHING;
@@ -185,7 +197,10 @@ final class CaptureReader {
     }
   }
 
-  /** The token of each place, if the places are the keys of an object. */
+  /**
+   * Returns the token of each hooked method if {@code on} is an object from methods to tokens;
+   * otherwise an empty map.
+   */
   private Map<String, String> labels(Jsonc places) throws ProfileException {
     var labels = new HashMap<String, String>();
     if (places instanceof Jsonc.Obj table) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Gives each counter the texts that the tallies of the message list for it. A hook needs them long
- * before the agent reads the message of a built-in profile.
+ * Copies into each counting hook the texts that the message's tallies list for it. A hook needs
+ * them long before the agent parses the message of a built-in profile.
  */
 final class CountedTexts {
 

@@ -11,18 +11,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells from a field's expressions whether its number is a state, a count of uses or a peak. The
- * page adds up uses over the days, so a number must be one of the three and no mixture.
+ * Derives from a field's expressions whether its number is a current state, a count of uses or a
+ * peak. The collector adds up uses over the days, so a number must be one of the three and no
+ * mixture.
  */
 final class CounterFields {
 
-  /** Empty for a let that mixes them. */
+  /**
+   * Whether each counter or {@code let} is a state, a count of uses or a peak; empty for a {@code
+   * let} that mixes these.
+   */
   private final Map<String, Optional<Span>> byName = new HashMap<>();
 
   private final List<Hook> counting;
 
   /**
-   * @param lets in their order: each uses only those before it
+   * Classifies the counters and lets of a profile.
+   *
+   * @param lets in dependency order: each uses only the lets before it
    */
   CounterFields(List<Hook> hooks, Map<String, List<Expr>> lets) {
     counting = hooks.stream().filter(Hook::counts).toList();
@@ -33,9 +39,10 @@ final class CounterFields {
   }
 
   /**
-   * The span of a field. A flag or a token may compare a counter with anything.
+   * Returns whether a field is a state, a count of uses or a peak, and refuses a mixture. A flag or
+   * a token is always a state, and may compare a counter with anything.
    *
-   * @param at where a mistake is
+   * @param at the JSON value that an error points to
    */
   Span spanOf(FieldKind kind, List<Expr> expressions, Jsonc at) throws ProfileException {
     var isNumber = kind instanceof FieldKind.Whole || kind instanceof FieldKind.Count;
@@ -60,13 +67,13 @@ final class CounterFields {
         .anyMatch(hook -> hook.effect() == Hook.Effect.ADD && hook.label().isEmpty())) {
       throw at.error("a counter with \"add\" takes no text: read it as a count");
     } else if (!tally.vocabulary().tokens().keySet().stream().allMatch(ShownText::isPrintable)) {
-      // Its hook becomes one line of the index, with tabs between the texts.
+      // The texts are stored in one line of the hook index, with tabs between them.
       throw at.error("a counted text cannot contain tabs or line breaks");
     }
     return span;
   }
 
-  /** The tokens of the places of the counters that these expressions name. */
+  /** Returns the tokens of the hooked methods of the counters that these expressions name. */
   List<String> labelsOf(List<Expr> expressions) {
     return expressions.stream()
         .flatMap(this::hooksOf)
@@ -80,7 +87,9 @@ final class CounterFields {
         .filter(hook -> expr instanceof Expr.Name name && name.name().equals(hook.slot()));
   }
 
-  /** What all of these expressions are; empty if they differ. */
+  /**
+   * Returns the span (state, uses or peak) that all these expressions share; empty if they differ.
+   */
   private Optional<Span> common(List<Expr> expressions) {
     var spans = expressions.stream().map(this::of).distinct().toList();
     return spans.size() > 1 ? Optional.empty() : spans.stream().findAny().orElse(now());
@@ -96,7 +105,10 @@ final class CounterFields {
     return common(expr.operands()).filter(span -> span == Span.NOW || keeps(expr, span));
   }
 
-  /** Uses can be added, and the highest of several peaks is a peak. */
+  /**
+   * Returns whether an operation preserves the span of its operands: a sum of uses counts uses, and
+   * the highest of several peaks is a peak.
+   */
   private static boolean keeps(Expr expr, Span span) {
     if (expr instanceof Expr.Aggregate aggregate) {
       return aggregate.function() == (span == Span.USES ? Expr.Function.SUM : Expr.Function.MAX);

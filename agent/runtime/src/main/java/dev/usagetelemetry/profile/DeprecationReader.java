@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads the key {@code deprecated} of a field: one mark for all of it, or one for each token. */
+/**
+ * Reads the key {@code deprecated} of a field: one mark for the whole field, or one for each
+ * deprecated token.
+ */
 final class DeprecationReader {
 
   static final List<String> KEYS = List.of("removal", "instead");
@@ -19,7 +22,7 @@ final class DeprecationReader {
     if (!(json instanceof Jsonc.Obj object)) {
       throw json.error("\"deprecated\" is an object, such as {} or { \"removal\": \"5.0\" }");
     }
-    // Tokens begin with a capital, and stand before objects.
+    // If any value is an object, the keys are tokens, each with its own mark.
     var namesTokens = object.members().values().stream().anyMatch(Jsonc.Obj.class::isInstance);
     if (kind instanceof FieldKind.Token token) {
       if (!namesTokens) {

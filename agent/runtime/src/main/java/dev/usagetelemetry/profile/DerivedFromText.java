@@ -24,34 +24,31 @@ public final class DerivedFromText {
 
   private final Map<String, List<Expr>> lets;
 
-  /** Compared by identity, since the first hash of a record loads classes. */
+  /**
+   * The calls that compute something from a text. Compared by identity, since the first {@code
+   * hashCode} of a record loads classes.
+   */
   private final Set<Expr.Call> calls =
       Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
-  /**
-   * Starts without any noted calls.
-   *
-   * @param lets of the profile
-   */
   public DerivedFromText(Map<String, List<Expr>> lets) {
     this.lets = lets;
   }
 
-  /** Notes a call that computes something from a text. */
   public void note(Expr.Call call) {
     calls.add(call);
   }
 
   /**
-   * Whether one of these calls contributes to the value of an expression, or a number or a part
-   * that was taken from a variable. The environment holds secrets that the server itself never
-   * reads, so less may be done with it than with the server's own texts.
+   * Returns whether an expression's value depends on a noted call, or on a number or a substring
+   * that was taken from an environment variable. The environment holds secrets that the server
+   * itself never reads, so a profile may do less with it than with the server's own texts.
    */
   public boolean isDerived(Expr expr) {
     return contributes(this::derives, expr, new HashSet<>());
   }
 
-  /** Whether a variable of the environment contributes to the value of an expression. */
+  /** Returns whether a variable of the environment contributes to the value of an expression. */
   public boolean isFromVariable(Expr expr) {
     return contributes(DerivedFromText::isVariable, expr, new HashSet<>());
   }
@@ -69,7 +66,10 @@ public final class DerivedFromText {
     return step instanceof Expr.Setting setting && setting.origin() == Expr.Setting.Origin.VARIABLE;
   }
 
-  /** Ignores conditions: a condition reveals one bit, and a flag may do that too. */
+  /**
+   * Returns whether a matching subexpression contributes to the value of an expression. Conditions
+   * are ignored: a condition reveals only one bit, which a flag may do too.
+   */
   private boolean contributes(Predicate<Expr> source, Expr expr, Set<String> seen) {
     if (expr instanceof Expr.Name name) {
       return seen.add(name.name())
@@ -87,7 +87,8 @@ public final class DerivedFromText {
       var isSum = binary.operator() == Operator.PLUS || binary.operator() == Operator.MINUS;
       return isSum && contributes(source, expr.operands(), seen);
     }
-    // The operand of the first two only says where to look, and the others reveal one bit.
+    // The operand of static() and manifest() only says where to look, and a unary operator or "is"
+    // reveals only one bit.
     return !(expr instanceof Expr.Static
             || expr instanceof Expr.Manifest
             || expr instanceof Expr.Unary

@@ -28,10 +28,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExprParser {
 
-  /** Deeper than any profile, and safe for the host's stack. */
+  /**
+   * Deeper than any real profile nests, and safe for the stack of the host application's thread.
+   */
   private static final int DEEPEST = 64;
 
-  /** In characters, since a path is evaluated step by step. The longest built-in one has 404. */
+  /**
+   * The length limit in characters, which bounds the recursion when a path is evaluated. The
+   * longest built-in expression has 404.
+   */
   private static final int LONGEST = 2_000;
 
   private static final Set<Operator> COMPARISONS = EnumSet.range(Operator.EQUAL, Operator.CONTAINS);
@@ -48,6 +53,8 @@ final class ExprParser {
   }
 
   /**
+   * Parses the text of one expression.
+   *
    * @param names the captures and lets that an expression may start with
    */
   static Expr parse(String text, Set<String> names) throws ProfileException {
@@ -85,7 +92,7 @@ final class ExprParser {
     return chain(Set.of(Operator.PLUS, Operator.MINUS), this::path);
   }
 
-  /** Operands with operators between them, which are applied from the left. */
+  /** Parses operands that these left-associative operators join. */
   private Expr chain(Set<Operator> operators, FunctionReader.Operand operand)
       throws ProfileException {
     var left = operand.read();
@@ -162,7 +169,10 @@ final class ExprParser {
     }
   }
 
-  /** A method call. Whether the method only reads is seen where it is found. */
+  /**
+   * Parses a method call. Whether the method has side effects is checked later, once its class is
+   * known.
+   */
   private Expr call(Expr of, String method) throws ProfileException {
     var arguments = arguments();
     var call = new Expr.Call(of, method, arguments);
@@ -177,7 +187,10 @@ final class ExprParser {
     return call;
   }
 
-  /** A server's method could open it. */
+  /**
+   * Returns whether an argument looks like a URL or a file path, which a server's method could
+   * open.
+   */
   private static boolean isAddress(Object argument) {
     return argument instanceof String text
         && (text.contains("//")
@@ -233,7 +246,10 @@ final class ExprParser {
     return new Expr.Name(tokens.take(Kind.NAME));
   }
 
-  /** Reserved words. As names, they would confuse the reader of a profile. */
+  /**
+   * The reserved words of the expression language, which cannot be the name of a capture or a
+   * {@code let}.
+   */
   static final Set<String> WORDS =
       Set.of(
           "it",

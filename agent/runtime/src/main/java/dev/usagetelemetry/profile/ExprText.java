@@ -30,7 +30,7 @@ public final class ExprText implements Expr.Visitor<ExprText.Level, String> {
 
   private ExprText() {}
 
-  /** The text, which {@link ExprParser} parses into the same expression. */
+  /** Returns the expression as text that {@link ExprParser} parses into the same expression. */
   public static String of(Expr expr) {
     return at(Level.CHOICE, expr);
   }
@@ -90,7 +90,10 @@ public final class ExprText implements Expr.Visitor<ExprText.Level, String> {
     return "manifest(" + ofManifest(expr.of()) + "'" + expr.key() + "')";
   }
 
-  /** Adds parentheses to an expression that begins with a text, which would look like the key. */
+  /**
+   * Writes the first argument of {@code manifest(...)}. An argument that begins with a string gets
+   * parentheses, since it would otherwise be parsed as the key.
+   */
   private static String ofManifest(@Nullable Expr of) {
     if (of == null) {
       return "";

@@ -4,12 +4,14 @@ import dev.usagetelemetry.model.Fact;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the key {@code facts} of a profile. */
 final class FactReader {
 
   private FactReader() {}
 
-  /** Each fact once, in the order of {@link Fact}, which is that of the message. */
+  /**
+   * Returns the facts that a profile asks for, each once and in the order of {@link Fact}, which is
+   * their order in the message.
+   */
   static List<Fact> read(Jsonc json) throws ProfileException {
     var valid = new ArrayList<String>();
     for (var fact : Fact.values()) {

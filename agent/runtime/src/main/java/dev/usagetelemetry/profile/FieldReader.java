@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FieldReader {
 
-  /** Keys that name a type. The first two contain some of the others. */
+  /**
+   * The keys that declare a field's type. The first two come first because their fields also use
+   * some of the other keys.
+   */
   static final List<String> KINDS =
       List.of(
           "members",
@@ -38,16 +41,19 @@ final class FieldReader {
           "id",
           "tally");
 
-  /** What these types read from each element. */
+  /**
+   * For the types {@code members} and {@code versions}, the keys that say what to read from each
+   * element.
+   */
   private static final Map<String, List<String>> OF_EACH =
       Map.of("members", List.of("state", "id"), "versions", List.of("token", "version"));
 
   static final List<String> UNITS = List.of("bytes", "seconds", "milliseconds");
 
-  /** Types whose value can depend on conditions. */
+  /** The field types whose value can be chosen by a list of conditions. */
   private static final List<String> CASES = List.of("token", "state");
 
-  /** Keys of the message that the agent fills, not a profile. */
+  /** The top-level keys of a message that the agent fills itself, and that a profile cannot use. */
   static final List<String> OURS = List.of("uptime", "environment", "components", "receipt");
 
   static final List<String> KEYS =
@@ -72,7 +78,9 @@ final class FieldReader {
   private final Set<String> names;
 
   /**
-   * @param names of the captures and lets
+   * Creates the reader.
+   *
+   * @param names the captures and lets that expressions may use
    */
   FieldReader(Set<String> names) {
     this.names = names;
@@ -81,7 +89,8 @@ final class FieldReader {
   Map<String, Profile.Entry> message(Jsonc json, List<Hook> hooks, Map<String, List<Expr>> lets)
       throws ProfileException {
     var counters = new CounterFields(hooks, lets);
-    // Only here: a profile without counters may have used that key before there were any.
+    // The key countedFor is reserved only in a profile with counters, since an older profile may
+    // have used it before counters existed.
     var hasCounters = hooks.stream().anyMatch(Hook::counts);
     var message = new LinkedHashMap<String, Profile.Entry>();
     for (var entry : Keys.object(json).entrySet()) {
@@ -102,7 +111,10 @@ final class FieldReader {
     return message;
   }
 
-  /** A section contains only objects, which are its fields. Anything else belongs to a field. */
+  /**
+   * Returns whether a JSON object is a field and not a section. A section contains only objects,
+   * which are its fields.
+   */
   private static boolean isField(Jsonc json) throws ProfileException {
     for (var member : Keys.object(json).entrySet()) {
       if (member.getValue() instanceof Jsonc.Str text && !KEYS.contains(member.getKey())) {
@@ -116,14 +128,20 @@ final class FieldReader {
     return false;
   }
 
-  /** Refuses an expression without a type. A text that is not an expression has a mistyped key. */
+  /**
+   * Refuses an expression that lacks a type. A text that does not look like an expression is left
+   * to be reported as a mistyped key.
+   */
   private static void requireNoBareExpression(String key, Jsonc.Str text) throws ProfileException {
     if (text.text().indexOf('.') > 0 && NearestKey.find(key, KINDS) == null) {
       throw text.error("\"" + key + "\" needs a type, as in { \"flag\": \"" + text.text() + "\" }");
     }
   }
 
-  /** Whether this holds conditions with their tokens, not a field with the name of a type. */
+  /**
+   * Returns whether an object maps conditions to tokens, as opposed to being a field that happens
+   * to be named {@code token} or {@code state}.
+   */
   private static boolean isCases(Jsonc.Obj object) {
     for (var member : object.members().entrySet()) {
       if (KINDS.contains(member.getKey()) || !(member.getValue() instanceof Jsonc.Str)) {
@@ -179,7 +197,10 @@ final class FieldReader {
     return new Field(kind, source, about == null ? "" : about, span, unit, deprecations);
   }
 
-  /** The key that names the type. A list can also have the keys of what each element has. */
+  /**
+   * Returns the key that declares the field's type. A field has one such key, but {@code members}
+   * and {@code versions} also have keys for their elements.
+   */
   private static String kindKey(Keys keys, Jsonc field) throws ProfileException {
     var kindKey = "";
     for (var candidate : KINDS) {
@@ -276,7 +297,7 @@ final class FieldReader {
     return new Cases(all);
   }
 
-  /** One expression, or an array in which the first that gives a value counts. */
+  /** Parses one expression, or an array of alternatives of which the first with a value counts. */
   List<Expr> expressions(@Nullable Jsonc json) throws ProfileException {
     var expressions = new ArrayList<Expr>();
     for (var text : Keys.strings(json)) {

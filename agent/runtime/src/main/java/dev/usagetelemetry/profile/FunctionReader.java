@@ -42,7 +42,6 @@ final class FunctionReader {
     this.operand = operand;
   }
 
-  /** Parses an argument that is an expression. */
   interface Operand {
     Expr read() throws ProfileException;
   }
@@ -90,7 +89,10 @@ final class FunctionReader {
     return new Expr.Manifest(of, string());
   }
 
-  /** A text of the server can become a number only within a narrow range. */
+  /**
+   * Parses the arguments of {@code number(text, min, max)}. A text of the server may become a
+   * number only within a narrow range, so that it cannot identify the server.
+   */
   private Expr numberIn() throws ProfileException {
     var text = operand.read();
     tokens.expect(",");
@@ -106,7 +108,10 @@ final class FunctionReader {
     return new Expr.NumberIn(text, min, max);
   }
 
-  /** With a name such as {@code '10.'}, the rest of an address would pass for a version. */
+  /**
+   * Parses the arguments of {@code versionAfter(text, name)}. The name is restricted, since after a
+   * name such as {@code '10.'} the rest of an IP address would pass for a version.
+   */
   private Expr versionAfter() throws ProfileException {
     var text = operand.read();
     var name = second();
@@ -149,7 +154,8 @@ final class FunctionReader {
   }
 
   /**
-   * Refuses JDK classes: their static members run programs, open connections and change the host.
+   * Parses the arguments of {@code static(...)}. Refuses JDK classes: their static members run
+   * programs, open connections and change the host application.
    */
   private Expr staticMembers() throws ProfileException {
     var name = tokens.className();
@@ -159,7 +165,7 @@ final class FunctionReader {
         : members;
   }
 
-  /** Refuses a path that leaves the class path. */
+  /** Parses the arguments of {@code resource(...)}. Refuses a path that leaves the class path. */
   private Expr resource() throws ProfileException {
     var resource = new Expr.Resource(string(), second());
     return Expr.Resource.isWithinClassPath(resource.path())

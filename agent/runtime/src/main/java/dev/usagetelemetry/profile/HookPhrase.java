@@ -21,7 +21,8 @@ public final class HookPhrase {
   private static final String COMPLETES = "return completes";
 
   /**
-   * JDK classes that reveal a server without a profile: few programs listen on a port, and seldom.
+   * The only JDK classes that a profile may hook, to detect a server without a profile. Hooking
+   * them is cheap: few programs listen on a port, and seldom.
    */
   private static final Set<String> LISTENERS =
       Set.of(
@@ -38,7 +39,10 @@ public final class HookPhrase {
    */
   record Place(Point point, String className, String method, String parameters) {}
 
-  /** Whether a profile can have this phrase: some compilers make names that Java does not allow. */
+  /**
+   * Returns whether a phrase is a valid place for a hook. Some compilers generate names that Java,
+   * and so a profile, does not allow.
+   */
   public static boolean isPlace(String phrase) {
     try {
       place(new Jsonc.Str(1, phrase));
@@ -103,7 +107,7 @@ public final class HookPhrase {
       throw noCondition(phrase);
     }
     if (ShownText.unprintable(text) != null) {
-      // A hook becomes one line of the index, with tabs between its fields.
+      // A hook is stored as one line of the hook index, with tabs between its fields.
       throw phrase.error("a condition cannot contain tabs or line breaks");
     }
     var tested = taken(phrase, text.substring(0, equals));
@@ -155,7 +159,7 @@ public final class HookPhrase {
           return argument;
         }
       } catch (NumberFormatException notOne) {
-        // falls through to the message
+        // Fall through to the error below.
       }
     }
     throw phrase.error("expected \"this\", \"return\" or \"argument 1\"");
@@ -203,7 +207,10 @@ public final class HookPhrase {
     };
   }
 
-  /** Refuses JDK classes: every program runs their methods, and a hook in some kills the JVM. */
+  /**
+   * Validates the name of a hooked class. Refuses JDK classes, since every program runs their
+   * methods and a hook in some of them kills the JVM.
+   */
   private static String serversClass(Jsonc.Str phrase, String name) throws ProfileException {
     if (JdkReaders.isJdk(name) && !LISTENERS.contains(name)) {
       throw phrase.error(name + " is a JDK class: hook a class of your server");

@@ -19,10 +19,10 @@ public final class JdkReaders {
   private static final String ITERABLE = "java.lang.Iterable";
 
   /**
-   * Types, with the names of their methods and the number of arguments of each. Of an address, only
-   * the scheme, which shows whether there is TLS. Of the last five types, only a server's
-   * implementation can be called, never the JDK's: iterating over a {@code DirectoryStream} uses it
-   * up, and over a {@code ServiceLoader} creates services.
+   * The allowed JDK methods: each line has a type, then its methods as name/number of arguments. Of
+   * a URL, only the scheme is allowed, which shows whether there is TLS. Of the last five types,
+   * only a server's implementation can be called, never the JDK's: iterating over a {@code
+   * DirectoryStream} uses it up, and over a {@code ServiceLoader} creates services.
    */
   private static final Map<String, String> READERS =
       """
@@ -109,35 +109,42 @@ public final class JdkReaders {
   private JdkReaders() {}
 
   /**
-   * Whether a profile can call a method that a JDK type declares.
+   * Returns whether a profile may call a method that a JDK type declares.
    *
-   * @param type with dots and {@code $}
+   * @param type the binary name, with dots and {@code $}
    */
   public static boolean isReader(String type, String method, int arguments) {
     var readers = READERS.get(type);
     return readers != null && readers.contains(" " + method + "/" + arguments + " ");
   }
 
-  /** The same for an object of an unknown type. */
+  /**
+   * Returns whether any JDK type has an allowed method with this name and number of arguments. Used
+   * if the object's type is unknown.
+   */
   public static boolean isReaderOfAnyType(String method, int arguments) {
     return READERS.keySet().stream().anyMatch(type -> isReader(type, method, arguments));
   }
 
-  /** Whether only a server's implementation of a type can be called, since the JDK's may act. */
+  /**
+   * Returns whether only a server's implementation of a type may be called, since the JDK's
+   * implementations may have side effects.
+   */
   public static boolean isOnlyForServers(String type) {
     return type.startsWith(SUPPLIERS) || type.equals(ITERABLE);
   }
 
   /**
-   * Whether the return type shows that a method acts: void, or something that it has just opened.
+   * Returns whether a return type shows that a method has side effects: void, or a resource that
+   * the method has just opened.
    */
   public static boolean isForbiddenResult(String resultType) {
     return OPENED.contains(" " + resultType + " ");
   }
 
   /**
-   * Whether a class belongs to the JDK, judging by its name. Servers have packages such as {@code
-   * javax.servlet} and {@code com.sun.enterprise}, too.
+   * Returns whether a class belongs to the JDK, judging by its name. Servers have packages such as
+   * {@code javax.servlet} and {@code com.sun.enterprise}, too.
    */
   public static boolean isJdk(String className) {
     return className.startsWith("java.")
@@ -145,7 +152,10 @@ public final class JdkReaders {
             className.substring(0, Math.max(0, className.lastIndexOf('.'))));
   }
 
-  /** Is loaded only for a class whose name does not tell. */
+  /**
+   * A lazy holder for the JDK's packages. It is loaded only for a class whose name does not begin
+   * with {@code java.}.
+   */
   private static final class Packages {
     static final Set<String> OF_THE_JDK =
         ModuleLayer.boot().modules().stream()
@@ -154,7 +164,10 @@ public final class JdkReaders {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether a text can be split at this separator. Only commas are allowed, to count a list. */
+  /**
+   * Returns whether a profile may split a text at this separator. Only commas are allowed, to count
+   * the items of a list.
+   */
   public static boolean isListSeparator(@Nullable Object separator) {
     return ",".equals(separator) || ", ".equals(separator);
   }

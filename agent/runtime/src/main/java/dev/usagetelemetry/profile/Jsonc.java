@@ -12,18 +12,19 @@ import java.util.Map;
  */
 public sealed interface Jsonc {
 
-  /** Line of the value's first character, from 1. */
+  /** Returns the line of the value's first character, from 1. */
   int line();
 
-  /** Says what is wrong with this value. */
+  /** Returns an exception that reports a problem at this value's line. */
   default ProfileException error(String problem) {
     return new ProfileException(line(), problem);
   }
 
   /**
-   * The line of a part, or of the innermost enclosing part if there is no such part.
+   * Returns the line of the value at a path, or of the innermost enclosing value if the path does
+   * not exist.
    *
-   * @param path its keys, such as {@code message.cluster.nodeId}
+   * @param path the keys, such as {@code message.cluster.nodeId}
    */
   default int lineOf(String path) {
     var found = this;

@@ -17,7 +17,10 @@ import java.util.LinkedHashMap;
  */
 public final class JsoncReader {
 
-  /** Deeper than any profile; keeps a hostile file from exhausting the host's stack. */
+  /**
+   * Deeper than any real profile nests, and keeps a hostile file from exhausting the host
+   * application's stack.
+   */
   private static final int DEEPEST = 64;
 
   private final String text;
@@ -29,7 +32,6 @@ public final class JsoncReader {
     this.text = text;
   }
 
-  /** Parses a whole text. */
   public static Jsonc read(String text) throws ProfileException {
     // Editors on Windows put a byte order mark in front.
     var reader = new JsoncReader(text.startsWith("\uFEFF") ? text.substring(1) : text);
@@ -94,7 +96,10 @@ public final class JsoncReader {
     return new Arr(start, items);
   }
 
-  /** After a member: a comma and another member, or the end. */
+  /**
+   * Consumes the comma after a member or an item, unless the closing bracket follows. A trailing
+   * comma is an error.
+   */
   private void separator(char end) throws ProfileException {
     skipBlank();
     if (peek() != end) {
@@ -140,7 +145,8 @@ public final class JsoncReader {
   }
 
   /**
-   * Without a regular expression, whose classes premain would load in every JVM (decision 0005).
+   * Parses a JSON number without a regular expression, whose classes premain would load in every
+   * JVM (contributing/decisions/0005).
    */
   private String number() throws ProfileException {
     var begin = at;

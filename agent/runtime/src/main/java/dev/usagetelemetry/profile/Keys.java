@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one JSON object of a profile and refuses unknown keys. Errors name the line and, for an
- * unknown key, the most similar valid one.
+ * unknown key, the most similar valid key.
  */
 final class Keys {
 
@@ -32,7 +32,7 @@ final class Keys {
     }
   }
 
-  /** The members of an object; none without a value. */
+  /** Returns the members of a JSON object, or an empty map for null. */
   static Map<String, Jsonc> object(@Nullable Jsonc json) throws ProfileException {
     if (json == null) {
       return Map.of();
@@ -44,8 +44,9 @@ final class Keys {
   }
 
   /**
-   * Joins an array of objects into one object, and leaves any other value as it is. Where the order
-   * of keys matters, such an array keeps it from a formatter that sorts them.
+   * Merges an array of objects into one object, and leaves any other value as it is. Where the
+   * order of keys matters, a profile uses such an array to protect it from a formatter that sorts
+   * keys.
    */
   static Jsonc joined(Jsonc json) throws ProfileException {
     if (!(json instanceof Jsonc.Arr array)
@@ -71,7 +72,7 @@ final class Keys {
     throw json.error("expected a string");
   }
 
-  /** A string, or several in an array; none without a value. */
+  /** Returns a single string or an array of strings as a list, or an empty list for null. */
   static List<Jsonc.Str> strings(@Nullable Jsonc json) throws ProfileException {
     if (json == null) {
       return List.of();
@@ -101,18 +102,24 @@ final class Keys {
     return value;
   }
 
-  /** A text that is shown to people, null if it is missing. */
+  /**
+   * Returns the value of a key as a text that is safe to show to people, or null if the key is
+   * missing.
+   */
   @Nullable String displayText(String key) throws ProfileException {
     var value = members.get(key);
     return value == null ? null : displayText(key, string(value));
   }
 
-  /** A text that is shown to people; a long one is shortened. */
+  /**
+   * Returns a string as a text that is safe to show to people. Refuses control characters, and
+   * shortens a long text.
+   */
   static String displayText(String key, Jsonc.Str value) throws ProfileException {
     return ShownText.shortened(printableText(key, value));
   }
 
-  /** The whole text, which has no control characters. */
+  /** Returns the whole string, and refuses it if it has control characters. */
   static String printableText(String key, Jsonc.Str value) throws ProfileException {
     var fault = ShownText.unprintable(value.text());
     if (fault != null) {
@@ -122,9 +129,10 @@ final class Keys {
   }
 
   /**
-   * One of these words, as the constant of an enum has it.
+   * Returns the value of a key, which must be one of the valid words, in upper case like an enum
+   * constant.
    *
-   * @param otherwise what a missing key means
+   * @param otherwise the result if the key is missing
    */
   String constant(String key, List<String> valid, String otherwise) throws ProfileException {
     var word = members.get(key);

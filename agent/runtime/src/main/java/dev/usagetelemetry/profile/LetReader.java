@@ -11,19 +11,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@code let} part of a profile. The keys of a JSON object have no order, and formatters
- * sort them, so a let may use any other one.
+ * Reads the {@code let} part of a profile, which gives names to expressions. The keys of a JSON
+ * object have no order, and formatters sort them, so a let may use any other let.
  */
 final class LetReader {
 
-  /** Premain reads an operator's profiles before the host starts, so they have to be short. */
+  /**
+   * Keeps profiles short, since premain reads an operator's profiles before the host application
+   * starts.
+   */
   private static final int MAX_LETS = 200;
 
   private final Map<String, Jsonc> written;
   private final FieldReader parser;
   private final Map<String, List<Expr>> ordered = new LinkedHashMap<>();
 
-  /** The lets that wait for the one that is being read. */
+  /** The chain of lets whose dependencies are being read, to detect cycles. */
   private final List<String> waiting = new ArrayList<>();
 
   private LetReader(Map<String, Jsonc> written, FieldReader parser) {
@@ -32,9 +35,9 @@ final class LetReader {
   }
 
   /**
-   * The lets, each after those that it uses.
+   * Parses the lets, and orders each after the lets that it uses.
    *
-   * @param names of the captures; those of the lets are added
+   * @param names the names of the captures; the names of the lets are added
    */
   static Map<String, List<Expr>> read(@Nullable Jsonc json, Set<String> names)
       throws ProfileException {

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tells from its name whether a method acts, such as {@code stop}, {@code extensionStart} or {@code
- * getAndIncrement}: a verb counts wherever the name has it, unless it is used as a noun. The name
- * decides only where nothing better does: {@code capture} reads the accessor of a field whatever
- * its name, and never calls a method that returns nothing.
+ * Guesses from its name whether a method has side effects, as {@code stop}, {@code extensionStart}
+ * and {@code getAndIncrement} have: a verb counts wherever the name has it, unless it is used as a
+ * noun. The name decides only where nothing better does: {@code capture} reads the accessor of a
+ * field whatever its name, and never calls a method that returns nothing.
  */
 public final class MethodNames {
 
-  /** Verbs that act on whatever follows. */
+  /** Verbs that indicate a side effect, whatever follows them in a method's name. */
   private static final Set<String> ACTING =
       words(
           "abort acquire add advance amend append await bounce cancel check checkout clear compare"
@@ -24,7 +24,10 @@ public final class MethodNames {
               + " rename renew replace reset resolve restart send set sleep spawn submit take terminate"
               + " throw truncate unlock update validate verify withdraw");
 
-  /** Verbs that can be nouns: {@code startTime} and {@code commitId} are values. */
+  /**
+   * Verbs that can also be nouns: {@code start} has a side effect, but {@code startTime} and {@code
+   * commitId} are values.
+   */
   private static final Set<String> ALSO_NOUNS =
       words(
           "activate apply backup cleanup close commit compact complete connect copy deactivate"
@@ -36,27 +39,37 @@ public final class MethodNames {
               + " suspend trigger undeploy uninstall unload unregister unsubscribe use vote wait warm"
               + " wipe write");
 
-  /** Verbs that act only upon something. */
+  /** Verbs that indicate a side effect only if they have an object or an argument. */
   private static final Set<String> UPON = words("parse query with");
 
-  /** What verbs act upon, or when: {@code processAll}, {@code stopNow}. */
+  /**
+   * Words that show the preceding word to be a verb, as in {@code processAll} and {@code stopNow}.
+   */
   private static final Set<String> OBJECTS =
       words(
           "all any async class dead down everything gc idle it join later next now one stream up value");
 
-  /** Verbs that act at the end of a name, whatever comes before: {@code autoFlush}. */
+  /**
+   * Verbs that indicate a side effect at the end of a method's name, whatever comes before: {@code
+   * autoFlush}.
+   */
   private static final Set<String> AT_THE_END =
       words("acquire close drop evict finish flush reset stop");
 
   private static final Set<String> DESCRIBING = words("are can did get had has have is last was");
 
-  /** First words that make a noun of what follows: {@code currentRun}, {@code shouldRestart}. */
+  /**
+   * First words of a method's name that turn a following verb into a noun: {@code currentRun},
+   * {@code shouldRestart}.
+   */
   private static final Set<String> QUALIFYING =
       words(
           "active allow allows auto average current default dry expected find first latest max min"
               + " needs newest num oldest pending requires should supports total");
 
-  /** Last words that make a noun of what comes before: {@code topicDeleteCount}. */
+  /**
+   * Last words of a method's name that turn a preceding verb into a noun: {@code topicDeleteCount}.
+   */
   private static final Set<String> MEASURES =
       words(
           "allowed bytes config count counter date delay disable disabled duration enable enabled"
@@ -65,28 +78,40 @@ public final class MethodNames {
               + " seconds service size state stats status strategy threads threshold time timeout"
               + " timestamp total type version");
 
-  /** Verbs that name a thing after another word: {@code keySet()}, {@code topologySnapshot()}. */
+  /** Verbs that are nouns after another word: {@code keySet()}, {@code topologySnapshot()}. */
   private static final Set<String> THINGS =
       words(
           "backup check commit complete copy handle heartbeat join lease load lock log lookup main"
               + " mark new open probe process read release schedule set setup signal snapshot step"
               + " store trigger use vote wait write");
 
-  /** Things that an argument picks: {@code partitionLog(name)}. */
+  /**
+   * Verbs that are nouns even if the method has an argument, which selects the thing: {@code
+   * partitionLog(name)}.
+   */
   private static final Set<String> PICKED = words("log lookup main resolve snapshot step store");
 
-  /** Words that announce a verb, even one that could name a thing: {@code doCommit}. */
+  /** First words that make the next word a verb, even if it could be a noun: {@code doCommit}. */
   private static final Set<String> BEFORE_A_VERB = words("do force maybe try");
 
-  /** A verb after one of them names an event: {@code timeToRestart}. */
+  /**
+   * A verb after one of these words names an event, and indicates no side effect: {@code
+   * timeToRestart}.
+   */
   private static final Set<String> PREPOSITIONS =
       words("after at before for in of on per since to until");
 
-  /** {@code nextToken} uses a token up, {@code nextFireTime} and {@code nextOffset} do not. */
+  /**
+   * Last words that make a {@code next...} method a plain getter: {@code nextToken} uses a token
+   * up, but {@code nextFireTime} and {@code nextOffset} do not.
+   */
   private static final Set<String> POSITIONS =
       words("date delay epoch index millis offset time timestamp");
 
-  /** What a caller has to give back. */
+  /**
+   * Nouns for resources that a caller has to close or give back, so that getting one is a side
+   * effect.
+   */
   private static final Set<String> OPENED =
       words("connection cursor lease permit reader session stream writer");
 
@@ -94,10 +119,10 @@ public final class MethodNames {
 
   private MethodNames() {}
 
-  /** Whether a method acts that has this name and takes so many arguments. */
+  /** Returns whether a method with this name and number of arguments probably has side effects. */
   public static boolean acts(String method, int arguments) {
     if (method.contains("$")) {
-      return true; // Scala compiles name_= and += to names with a dollar sign.
+      return true; // Scala compiles setters and += to names with a dollar sign.
     }
     var words =
         WORD.matcher(method).results().map(word -> word.group().toLowerCase(Locale.ROOT)).toList();
@@ -112,7 +137,7 @@ public final class MethodNames {
           || (first.equals("get") && !rest.isEmpty() && gets(rest, arguments));
     }
     var hasObject = arguments > 0 || !Collections.disjoint(OBJECTS, rest);
-    // For example, log(name) finds a logger.
+    // With an argument, these verbs only look something up: log(name) finds a logger.
     var looksUp = arguments > 0 && List.of("log", "lookup", "resolve").contains(first);
     return actsBehind("and", words)
         || actsBehind("or", words)
@@ -125,7 +150,10 @@ public final class MethodNames {
         || (UPON.contains(first) && hasObject);
   }
 
-  /** {@code getAndSet}, {@code getOrCreate}, {@code getNextId} and {@code getSession} act. */
+  /**
+   * Returns whether the words after {@code get} indicate a side effect, as in {@code getAndSet},
+   * {@code getOrCreate}, {@code getNextId} and {@code getSession}.
+   */
   private static boolean gets(List<String> what, int arguments) {
     var first = what.get(0);
     var last = what.get(what.size() - 1);
@@ -137,7 +165,8 @@ public final class MethodNames {
   }
 
   /**
-   * {@code isClosedAndClose} and {@code findOrCreate} act, {@code isReadAndWriteEnabled} does not.
+   * Returns whether a verb follows the conjunction, as in {@code isClosedAndClose} and {@code
+   * findOrCreate}, but not in {@code isReadAndWriteEnabled}.
    */
   private static boolean actsBehind(String conjunction, List<String> words) {
     for (var i = 2; i < words.size(); i++) {
@@ -151,7 +180,10 @@ public final class MethodNames {
     return false;
   }
 
-  /** Whether a word after the first is a verb: {@code extensionStart}, {@code cacheClearAll}. */
+  /**
+   * Returns whether a word after the first is a verb: {@code extensionStart}, {@code
+   * cacheClearAll}.
+   */
   private static boolean hasLaterVerb(List<String> words, int arguments) {
     var first = words.get(0);
     for (var i = 1; i < words.size() && !QUALIFYING.contains(first); i++) {
@@ -170,7 +202,10 @@ public final class MethodNames {
     return false;
   }
 
-  /** {@code poolSetSize(3)} acts, {@code nodeStartTime(id)} does not. */
+  /**
+   * Returns whether a later verb in the name of a method with arguments indicates a side effect: it
+   * does in {@code poolSetSize(3)}, but not in {@code nodeStartTime(id)}.
+   */
   private static boolean actsUponArgument(List<String> words, int verb) {
     var word = words.get(verb);
     return !PICKED.contains(word)
@@ -178,7 +213,9 @@ public final class MethodNames {
   }
 
   /**
-   * {@code brokerStart()} and {@code queuePurgeMessages()} act, {@code commitLogDirs()} does not.
+   * Returns whether a later verb in the name of a method without arguments indicates a side effect:
+   * it does in {@code brokerStart()} and {@code queuePurgeMessages()}, but not in {@code
+   * commitLogDirs()}.
    */
   private static boolean actsByItself(List<String> words, int verb) {
     var word = words.get(verb);
@@ -191,7 +228,10 @@ public final class MethodNames {
     return MEASURES.contains(words.get(words.size() - 1)) || words.contains("per");
   }
 
-  /** Asking for the next one uses it up, unless the question is when or where. */
+  /**
+   * Returns whether a name that begins with next or previous consumes an element. It does unless it
+   * asks for a time or a position.
+   */
   private static boolean isNext(List<String> words) {
     var first = words.get(0);
     return (first.equals("next") || first.equals("previous"))

@@ -11,7 +11,10 @@ public final class NearestKey {
 
   private NearestKey() {}
 
-  /** ", did you mean ...?" or, if nothing is similar, the list of valid keys. */
+  /**
+   * Returns the end of an error message: ", did you mean ...?" or, if no key is similar, the list
+   * of valid keys.
+   */
   public static String hint(String unknown, Collection<String> valid) {
     var nearest = find(unknown, valid);
     return nearest == null
@@ -19,13 +22,13 @@ public final class NearestKey {
         : ", did you mean \"" + nearest + "\"?";
   }
 
-  /** The same at the end of a sentence. */
+  /** Returns the {@link #hint} with final punctuation, to end a sentence. */
   static String sentence(String unknown, Collection<String> valid) {
     var hint = hint(unknown, valid);
     return hint.endsWith("?") ? hint : hint + ".";
   }
 
-  /** The most similar key; null if nothing is similar. */
+  /** Returns the most similar key; null if nothing is similar. */
   public static @Nullable String find(String unknown, Collection<String> valid) {
     @Nullable String nearest = null;
     // At least one letter has to match, or "n" would be similar to "id".
@@ -40,7 +43,7 @@ public final class NearestKey {
     return nearest;
   }
 
-  /** The Levenshtein distance. */
+  /** Returns the Levenshtein edit distance between two strings. */
   private static int changes(String from, String to) {
     var previous = new int[to.length() + 1];
     for (var j = 0; j <= to.length(); j++) {

@@ -5,14 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the {@code optOut} of a profile: the product's own switch. */
+/**
+ * Reads the {@code optOut} part of a profile, which describes the product's own telemetry switch.
+ */
 final class OptOutReader {
 
   static final List<String> KEYS = List.of("if", "setting", "wholeJvm");
 
   private OptOutReader() {}
 
-  /** The setting, in the words of the disclosure; empty without a switch. */
+  /**
+   * Returns the name of the product's own telemetry switch, as the disclosure shows it; empty if
+   * the profile has none.
+   */
   static Optional<String> setting(@Nullable Jsonc json) throws ProfileException {
     if (json == null) {
       return Optional.empty();
@@ -28,7 +33,10 @@ final class OptOutReader {
     return json != null && new Keys(json, KEYS).isTrue("wholeJvm");
   }
 
-  /** Empty without a switch. */
+  /**
+   * Returns the expressions that test whether the product's own telemetry switch opts out; empty if
+   * the profile has none.
+   */
   static List<Expr> condition(@Nullable Jsonc json, FieldReader fields) throws ProfileException {
     return json == null ? List.of() : fields.expressions(new Keys(json, KEYS).require("if"));
   }

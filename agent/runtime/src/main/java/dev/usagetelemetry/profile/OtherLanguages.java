@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 /** Hints for people who write Java operators in a profile. */
 final class OtherLanguages {
 
-  /** A sign or word, and what to write instead. Longer ones first. */
+  /**
+   * Pairs of a Java operator or word and the hint on what to write instead. Longer operators come
+   * first, so that they match first.
+   */
   private static final String[][] SIGNS = {
     {"==", "use a single = to compare"},
     {">=", "there is no >=: write \"not a < b\""},
@@ -25,9 +28,9 @@ final class OtherLanguages {
   private OtherLanguages() {}
 
   /**
-   * The hint for the sign at which an expression goes wrong.
+   * Returns the hint for the operator at which an expression has failed to parse.
    *
-   * @param at where the parser has stopped, which may be after the first character of the sign
+   * @param at where the parser has stopped, which may be after the first character of the operator
    * @return null if there is no hint for it
    */
   static @Nullable String hintAt(String expression, int at) {

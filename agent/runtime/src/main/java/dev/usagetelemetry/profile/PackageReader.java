@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads the key {@code packages} of a profile or of a field. */
 final class PackageReader {
 
   private static final Pattern URL =
@@ -16,7 +15,7 @@ final class PackageReader {
 
   private PackageReader() {}
 
-  /** The packages of a product or of one version. */
+  /** Parses the package URLs of a product or of a version field. */
   static List<String> urls(Jsonc json) throws ProfileException {
     var urls = new ArrayList<String>();
     for (var url : Keys.strings(json)) {
@@ -29,7 +28,7 @@ final class PackageReader {
     return urls;
   }
 
-  /** The packages of some tokens in a list of versions. */
+  /** Parses the package URLs of each token in a list of versions. */
   static Map<String, List<String>> byToken(Jsonc json, Vocabulary listed) throws ProfileException {
     if (!(json instanceof Jsonc.Obj object)) {
       throw json.error(

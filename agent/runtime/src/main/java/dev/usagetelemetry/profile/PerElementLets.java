@@ -15,9 +15,10 @@ public final class PerElementLets {
   private PerElementLets() {}
 
   /**
-   * The names of these {@code let}s.
+   * Returns the names of the {@code let}s that use the current element {@code it}, directly or
+   * through another {@code let}.
    *
-   * @param lets of a profile, in their order
+   * @param lets the lets of a profile, in dependency order
    */
   public static Set<String> in(Map<String, List<Expr>> lets) {
     var names = new HashSet<String>();
@@ -32,7 +33,8 @@ public final class PerElementLets {
   }
 
   /**
-   * Whether an expression uses {@code it} from outside: a filter inside the expression has its own.
+   * Returns whether an expression uses the enclosing element {@code it}. The condition of a filter
+   * inside the expression has its own {@code it}, and does not count.
    */
   private static boolean usesIt(Expr expr, Set<String> names) {
     if (expr instanceof Expr.It) {

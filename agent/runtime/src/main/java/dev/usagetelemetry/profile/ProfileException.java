@@ -8,14 +8,16 @@ public final class ProfileException extends Exception {
   private final int line;
 
   /**
-   * @param line from 1; 0 if there is none
+   * Creates the exception.
+   *
+   * @param line the line in the profile, from 1; 0 if there is none
    */
   public ProfileException(int line, String problem) {
     super(ShownText.printable(problem));
     this.line = line;
   }
 
-  /** The message, with the file and the line number in front of it. */
+  /** Returns the message, with the file and the line number in front of it. */
   public String messageIn(String file) {
     return ShownText.printable(file) + (line == 0 ? ": " : ":" + line + ": ") + getMessage();
   }

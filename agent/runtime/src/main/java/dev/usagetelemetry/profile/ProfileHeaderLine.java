@@ -11,21 +11,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link ProfileHeader} of a profile as one line of an index, with tabs between its fields and
- * the id first. No field contains a tab, since shown texts have no control characters ({@link
- * ShownText}).
+ * Parses the {@link ProfileHeader} of a profile from one line of an index, with tabs between its
+ * fields and the id first. No field contains a tab, since shown texts have no control characters
+ * ({@link ShownText}).
  */
 public final class ProfileHeaderLine {
 
   static final String TAB = "\t";
   private static final int FIELDS = 15;
 
-  /** Stands for a way to the log that is an expression, which only the profile has. */
+  /**
+   * The placeholder in the index for a {@code log} declaration that is an expression, which must be
+   * read from the full profile.
+   */
   static final String IN_PROFILE = "?";
 
   private ProfileHeaderLine() {}
 
-  /** The header of a profile in an index, null if it has no line, or needs the profile. */
+  /**
+   * Finds a profile's header in the index. Returns null if the index has no line for it, or if its
+   * {@code log} declaration needs the full profile.
+   */
   public static @Nullable ProfileHeader find(String id, String index) {
     var begin = index.startsWith(id + TAB) ? 0 : index.indexOf("\n" + id + TAB) + 1;
     if (begin == 0 && !index.startsWith(id + TAB)) {
@@ -36,7 +42,10 @@ public final class ProfileHeaderLine {
     return fields[7].contains(IN_PROFILE) ? null : parse(fields, ways(fields[7]));
   }
 
-  /** All headers of an index, without their ways to the log: some of those need the profile. */
+  /**
+   * Returns all headers of the index, without their {@code log} declarations, some of which need
+   * the full profile.
+   */
   public static List<ProfileHeader> allWithoutLog(String index) {
     var headers = new ArrayList<ProfileHeader>();
     for (var line : index.split("\n", -1)) {
@@ -47,7 +56,7 @@ public final class ProfileHeaderLine {
     return headers;
   }
 
-  /** The ids of the components in an index. */
+  /** Returns the ids of the profiles in the index whose rank is component. */
   public static List<String> components(String index) {
     var ids = new ArrayList<String>();
     for (var line : index.lines().toList()) {

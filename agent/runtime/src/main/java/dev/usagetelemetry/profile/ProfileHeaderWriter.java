@@ -8,7 +8,10 @@ import java.util.ArrayList;
 public final class ProfileHeaderWriter {
   private ProfileHeaderWriter() {}
 
-  /** Writes the line. Every profile has one, so the index also tells which profiles there are. */
+  /**
+   * Formats a header as a line of the index. Every profile has a line, so the index also lists
+   * which profiles exist.
+   */
   public static String write(ProfileHeader header) {
     var ways = new ArrayList<String>();
     for (var way : header.log()) {

@@ -71,8 +71,9 @@ public final class ProfileReader {
   }
 
   /**
-   * The same without its message, for a start that only needs the switch or the key. A profile with
-   * counters stays whole, since its message says by which texts they count.
+   * Reads a built-in profile without its message, for a server's start that only needs the
+   * telemetry switch or the pseudonym key. A profile with counters is read whole, since its message
+   * says by which texts they count.
    */
   public static Profile readBuiltInForItsSwitch(String text) throws IOException {
     try {
@@ -90,12 +91,10 @@ public final class ProfileReader {
     return new IOException("a built-in profile passed the build and not the reader", cause);
   }
 
-  /** Reads a profile from its text. */
   public static Profile read(String text) throws ProfileException {
     return read(JsoncReader.read(text));
   }
 
-  /** Reads a profile from its JSON. */
   public static Profile read(Jsonc json) throws ProfileException {
     var keys = new Keys(json, KEYS);
     var id = id(Keys.string(keys.require("id")));
@@ -157,7 +156,10 @@ public final class ProfileReader {
     return Ids.NONE;
   }
 
-  /** With a key that everybody knows, anybody could compute the pseudonym of a name. */
+  /**
+   * Parses {@code pseudonymKey}, and refuses a constant or a value from a jar: with a key that
+   * everybody knows, anybody could compute the pseudonym of a name.
+   */
   private static List<Expr> pseudonymKey(Keys keys, FieldReader fields) throws ProfileException {
     var expressions = fields.expressions(keys.get("pseudonymKey"));
     for (var expression : expressions) {
@@ -213,7 +215,10 @@ public final class ProfileReader {
     return slow;
   }
 
-  /** The purposes of fields; a key that is not in the message is a typo. */
+  /**
+   * Parses {@code why}, the purposes of the fields. A key that is not in the message is refused as
+   * a typo.
+   */
   private static Map<String, String> purposes(Keys keys, Map<String, Profile.Entry> message)
       throws ProfileException {
     var purposes = new LinkedHashMap<String, String>();
@@ -249,7 +254,7 @@ public final class ProfileReader {
     return Keys.displayText("product", name);
   }
 
-  /** A blank name counts as missing. */
+  /** Returns the profile's company, or null if it is missing or blank. */
   private static @Nullable String company(Keys keys) throws ProfileException {
     var name = keys.displayText("company");
     return name == null || name.isBlank() ? null : name;
@@ -267,7 +272,10 @@ public final class ProfileReader {
     return page;
   }
 
-  /** A name that an expression can start with. It is also a field in the index of hooks. */
+  /**
+   * Validates the name of a capture or a {@code let}. Expressions start with such a name, and it is
+   * also a field in the index of hooks.
+   */
   static String name(String name, Jsonc at) throws ProfileException {
     requireShort(name, at.line());
     if (!NAME.matcher(name).matches() || ExprParser.WORDS.contains(name)) {
@@ -312,7 +320,7 @@ public final class ProfileReader {
     return names;
   }
 
-  /** Names in a profile have a limit, and a message that names it. */
+  /** Refuses a name that is too long, with an error that states the limit. */
   static void requireShort(String name, int line) throws ProfileException {
     if (name.length() > LONGEST_NAME) {
       throw new ProfileException(

@@ -9,19 +9,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShownText {
 
-  /** The most characters that people can read at a glance. */
+  /** The most characters of a text that is shown, so that people can read it at a glance. */
   public static final int LONGEST = 200;
 
   private ShownText() {}
 
-  /** The problem with a text, to be put after its name; null if it can be shown. */
+  /** Returns why a text cannot be shown, in words that follow its name; null if it can be shown. */
   public static @Nullable String fault(String text) {
     return text.length() > LONGEST
         ? "is longer than " + LONGEST + " characters"
         : unprintable(text);
   }
 
-  /** A text of at most {@link #LONGEST} characters, with an ellipsis if it was longer. */
+  /**
+   * Shortens a text to at most {@link #MAX_LENGTH} characters, with an ellipsis if it was longer.
+   */
   static String shortened(String text) {
     if (text.length() <= LONGEST) {
       return text;
@@ -30,7 +32,10 @@ public final class ShownText {
     return text.substring(0, end) + "…";
   }
 
-  /** The same without a limit to the length. */
+  /**
+   * Returns an error text if the text contains a control character, and otherwise null. The length
+   * is not checked.
+   */
   static @Nullable String unprintable(String text) {
     for (var i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       if (!isPrintable(text.codePointAt(i))) {
@@ -40,7 +45,7 @@ public final class ShownText {
     return null;
   }
 
-  /** Whether all of a text can be shown, however long it is. */
+  /** Returns whether a text is free of control characters, however long it is. */
   public static boolean isPrintable(String text) {
     return unprintable(text) == null;
   }
@@ -60,7 +65,8 @@ public final class ShownText {
 
   private static boolean isPrintable(int character) {
     return switch (Character.getType(character)) {
-      // Names in Sinhala, Persian and Hindi need joiners, and so do many emoji.
+      // Allow the zero-width joiner and non-joiner: names in Sinhala, Persian and Hindi need them,
+      // and so do many emoji.
       case Character.FORMAT -> character == 0x200c || character == 0x200d;
       case Character.CONTROL,
           Character.SURROGATE,

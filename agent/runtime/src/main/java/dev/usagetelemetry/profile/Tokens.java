@@ -2,7 +2,7 @@ package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr.Literal;
 
-/** Splits an expression into names, constants and signs. */
+/** The lexer for expressions: splits a text into names, constants and operators. */
 final class Tokens {
 
   static final String OF_THE_AGENT = "a profile cannot read the agent itself";
@@ -32,7 +32,7 @@ final class Tokens {
     return kind;
   }
 
-  /** The current token as it stands, a string without its quotes. */
+  /** Returns the text of the current token, for a string without its quotes. */
   String text() {
     return kind == Kind.STRING ? text.substring(from + 1, at - 1) : text.substring(from, at);
   }
@@ -41,7 +41,7 @@ final class Tokens {
     return kind != Kind.STRING && at - from == sign.length() && text.startsWith(sign, from);
   }
 
-  /** Takes the token if it is this sign or word. */
+  /** Consumes the current token if it is this operator or word, and returns whether it was. */
   boolean take(String sign) throws ProfileException {
     if (!is(sign)) {
       return false;
@@ -65,7 +65,9 @@ final class Tokens {
     return taken;
   }
 
-  /** Whether a parenthesis follows directly, which makes the name a function or a method. */
+  /**
+   * Returns whether a parenthesis follows directly, which makes the name a function or a method.
+   */
   boolean isCall() {
     return at < text.length() && text.charAt(at) == '(';
   }
@@ -79,7 +81,7 @@ final class Tokens {
     return new ProfileException(0, problem + " " + here + " \"" + text + "\"");
   }
 
-  /** An error for an expression with valid syntax that is not allowed. */
+  /** Returns the error for an expression that has valid syntax but is not allowed. */
   ProfileException refused(String why) {
     return new ProfileException(0, why + ". Look at \"" + text + "\"");
   }
@@ -119,7 +121,7 @@ final class Tokens {
     }
   }
 
-  /** Takes a constant: a text, a number, true or false. */
+  /** Consumes a constant: a string, a number, true or false. */
   Literal literal() throws ProfileException {
     if (kind == Kind.STRING) {
       return new Literal(take(Kind.STRING));
@@ -138,7 +140,7 @@ final class Tokens {
     }
   }
 
-  /** Takes the full name of a class: {@code a.b.C$D}. */
+  /** Consumes the full name of a class: {@code a.b.C$D}. */
   String className() throws ProfileException {
     var name = new StringBuilder(take(Kind.NAME));
     while (take(".")) {
@@ -150,7 +152,10 @@ final class Tokens {
     return name.toString();
   }
 
-  /** Whether a class is one of the agent's that the host can see. They know all settings. */
+  /**
+   * Returns whether a class is in the agent's entry package, which the host application can see.
+   * Profiles may not read these classes, since they hold all settings.
+   */
   static boolean isOfTheAgent(String className) {
     return className.startsWith("dev.usagetelemetry.entry.");
   }

@@ -15,10 +15,10 @@ final class VocabularyReader {
   /**
    * Reads the tokens of one field.
    *
-   * @param keys of the field: {@code of} and {@code else}
+   * @param keys the field's keys, of which {@code of} and {@code else} are used
    * @param source the value of the key that names the type: expressions, or conditions with their
    *     tokens
-   * @param states whether to accept only the states that all profiles share
+   * @param states whether to accept only the node states that all profiles share
    */
   static Vocabulary read(Keys keys, Jsonc source, boolean states) throws ProfileException {
     var tokens = new LinkedHashMap<String, String>();
@@ -34,7 +34,10 @@ final class VocabularyReader {
     return new Vocabulary(tokens, otherwise == null ? null : token(Keys.string(otherwise), states));
   }
 
-  /** The tokens of a counter's places, for a tally that lists none itself. */
+  /**
+   * Returns the tokens of a counter's hooked methods as the vocabulary of a tally that lists no
+   * tokens itself.
+   */
   static Vocabulary ofPlaces(Keys keys, List<String> labels) throws ProfileException {
     var tokens = new LinkedHashMap<String, String>();
     labels.forEach(label -> tokens.put(label, label));
@@ -42,7 +45,10 @@ final class VocabularyReader {
     return new Vocabulary(tokens, otherwise == null ? null : token(Keys.string(otherwise), false));
   }
 
-  /** {@code "of"}: a table from texts to tokens, or a list of texts that are tokens themselves. */
+  /**
+   * Parses {@code "of"}: a table from texts to tokens, or a list of texts that are tokens
+   * themselves.
+   */
   private static void listed(Jsonc of, boolean states, Map<String, String> tokens)
       throws ProfileException {
     if (of instanceof Jsonc.Obj table) {
