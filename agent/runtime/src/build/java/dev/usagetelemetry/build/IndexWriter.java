@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Takes the folders of the servers into the runtime. It reads every profile, so that a bad one
- * fails the build, and writes an index of their hooks, so that premain reads no profile.
+ * A build step that copies the built-in profiles from the folder {@code servers} into the runtime.
+ * It reads every profile, so that a bad profile fails the build, and writes an index of their
+ * hooks, so that premain reads no profile.
  */
 public final class IndexWriter {
 
@@ -52,11 +53,12 @@ public final class IndexWriter {
   private IndexWriter() {}
 
   /**
-   * Writes the folder {@code profiles}, its indexes, the lists that the servers add to, and the
-   * source of a class in {@code entry} with the names of all hooked classes and of all settings.
+   * Writes the folder {@code profiles}, its indexes, the lists that are joined from the servers'
+   * folders, and the source of a class in {@code entry} with the names of all hooked classes and of
+   * all settings.
    *
-   * @param arguments the folder of the servers, that of compiled classes and resources, and that
-   *     for generated sources
+   * @param arguments the folder of the servers, the folder of compiled classes and resources, and
+   *     the folder for generated sources
    */
   public static void main(String[] arguments) throws IOException {
     var classes = Path.of(arguments[1]);
@@ -67,7 +69,7 @@ public final class IndexWriter {
     var ownCode = new ArrayList<String>();
     var listeners = new TreeSet<String>();
     var sandboxes = new ArrayList<Profile.Sandbox>();
-    // A server may have been removed since the last build.
+    // Delete the old profiles, since a server may have been removed since the last build.
     for (var old : children(Files.createDirectories(classes.resolve("profiles")))) {
       Files.delete(old);
     }
@@ -118,14 +120,14 @@ public final class IndexWriter {
     }
   }
 
-  /** By name, so that every system builds the same bytes. */
+  /** Lists a folder sorted by name, so that every system builds the same bytes. */
   private static List<Path> children(Path folder) throws IOException {
     try (var children = Files.list(folder)) {
       return children.sorted(comparing(child -> child.getFileName().toString())).toList();
     }
   }
 
-  /** The lines of a list without its comments; none if there is no such file. */
+  /** Returns the lines of a list without its comments; none if there is no such file. */
   private static List<String> lines(Path file) throws IOException {
     return Files.exists(file)
         ? Files.readAllLines(file).stream()
@@ -138,7 +140,9 @@ public final class IndexWriter {
     write(file, String.join("\n", lines) + "\n");
   }
 
-  /** Keeps a file that already has this text, since a new one triggers a recompilation. */
+  /**
+   * Writes a file unless it already has this text, since a rewritten file triggers a recompilation.
+   */
   private static void write(Path file, String text) throws IOException {
     if (!Files.exists(file) || !Files.readString(file).equals(text)) {
       Files.createDirectories(file.getParent());

@@ -12,16 +12,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Packs the agent's classes: those of a server's start into one {@link Pack}, and the rest of each
- * folder below {@code agent/} into another. It leaves the files in {@code agent/} itself as they
- * are, since a vendor's jar replaces them.
+ * A build step that packs the agent's classes: those that load while a server starts into one
+ * {@link Pack}, and the rest of each folder below {@code agent/} into another. It leaves the files
+ * in {@code agent/} itself as they are, since a vendor's jar replaces them.
  */
 public final class PackWriter {
 
-  /** A start on an old JVM needs many of them, and they are small. */
+  /**
+   * The folder of the Java 8 backports. They all go into the startup pack for old JVMs, since a
+   * start needs many of them and they are small.
+   */
   private static final String BACKPORTS = "dev/usagetelemetry/java8/";
 
-  /** About three percent of the pack for a start. */
+  /**
+   * A pack up to this size is merged into the startup pack, of which that is about three percent.
+   */
   private static final int MAX_SMALL_PACK_BYTES = 16 * 1024;
 
   private PackWriter() {}
@@ -30,7 +35,7 @@ public final class PackWriter {
    * Replaces the files with packs.
    *
    * @param arguments the folder with the future content of the jar, and the file that lists the
-   *     classes of a start
+   *     classes which load while a server starts
    */
   public static void main(String[] arguments) throws IOException {
     File layout = new File(arguments[0]);
@@ -59,9 +64,9 @@ public final class PackWriter {
   }
 
   /**
-   * Moves the few classes that are left of a package into the pack for a start, since every JVM of
-   * an image pays for each entry of the jar. Older JVMs find their copies among the lowered
-   * classes.
+   * Moves the few classes that are left of a package into the startup pack, since every JVM that
+   * has the agent attached pays for each entry of the jar. Older JVMs find their copies among the
+   * classes for Java 8.
    */
   private static void moveSmallPacks(
       Map<String, Map<String, byte[]>> packs, Map<String, byte[]> ofAStart) {
@@ -98,7 +103,10 @@ public final class PackWriter {
     return bytes;
   }
 
-  /** Callers sort the files by name, so that two builds give the same bytes. */
+  /**
+   * Serializes files into a pack, in the order of the map. Callers sort the files by name, so that
+   * two builds give the same bytes.
+   */
   public static byte[] packed(Map<String, byte[]> files) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);

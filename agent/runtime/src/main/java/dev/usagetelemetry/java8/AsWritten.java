@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The build neither redirects nor checks these calls, so the code must know which JVM it is in. */
+/**
+ * Marks code whose JDK calls the build neither replaces with backports nor checks for Java 8. The
+ * code itself must make sure that the running JVM has what it calls.
+ */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR})
 public @interface AsWritten {}

@@ -6,17 +6,17 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a class whose public static methods replace those of a JDK type. One that replaces an
- * instance method takes the receiver first. One that takes an array of objects also replaces the
- * overloads that take single objects.
+ * Marks a class whose public static methods replace those of a JDK type in the copy for Java 8. A
+ * method that replaces an instance method takes the receiver first. A method that takes an array of
+ * objects also replaces the overloads that take single objects.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 @interface Backport {
 
-  /** The JDK's type. */
+  /** Returns the JDK type whose methods are replaced. */
   Class<?> of();
 
-  /** If Java 8 lacks that type altogether: the type that takes its place. */
+  /** Returns the type that replaces the JDK type, if Java 8 lacks that type altogether. */
   Class<?> as() default void.class;
 }

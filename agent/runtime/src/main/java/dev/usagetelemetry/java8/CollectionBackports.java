@@ -17,12 +17,14 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Collections that cannot be changed and refuse null, and their small helpers. */
+/**
+ * Java 8 backports of the factories for unmodifiable collections, which refuse null, and of small
+ * helpers.
+ */
 public final class CollectionBackports {
 
   private CollectionBackports() {}
 
-  /** For {@link List}. */
   @Backport(of = List.class)
   public static final class OfList {
     private OfList() {}
@@ -40,7 +42,6 @@ public final class CollectionBackports {
     }
   }
 
-  /** For {@link Set}. */
   @Backport(of = Set.class)
   public static final class OfSet {
     private OfSet() {}
@@ -58,7 +59,6 @@ public final class CollectionBackports {
     }
   }
 
-  /** For {@link Map}. */
   @Backport(of = Map.class)
   public static final class OfMap {
     private OfMap() {}
@@ -95,7 +95,6 @@ public final class CollectionBackports {
     }
   }
 
-  /** For {@link Collection}. */
   @Backport(of = Collection.class)
   public static final class OfCollection {
     private OfCollection() {}
@@ -105,7 +104,6 @@ public final class CollectionBackports {
     }
   }
 
-  /** For {@link Enumeration}. */
   @Backport(of = Enumeration.class)
   public static final class OfEnumeration {
     private OfEnumeration() {}
@@ -125,7 +123,6 @@ public final class CollectionBackports {
     }
   }
 
-  /** For {@link Objects}. */
   @Backport(of = Objects.class)
   public static final class OfObjects {
     private OfObjects() {}

@@ -15,8 +15,8 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Java 8 as if it had modules: the two that the agent asks for by name, {@code java.base} for the
- * rest of the JDK, and one unnamed module for everything else.
+ * Simulates modules on Java 8: the two modules that the agent looks up by name, {@code java.base}
+ * for the rest of the JDK, and one unnamed module for everything else.
  */
 final class ImitatedModules implements ModuleSystem {
 
@@ -28,7 +28,7 @@ final class ImitatedModules implements ModuleSystem {
 
     private final @Nullable String moduleName;
 
-    /** Those that the agent looks into, separated by spaces. */
+    /** The module's packages that the agent looks into, separated by spaces. */
     private final String packages;
 
     Part(@Nullable String moduleName, String packages) {
@@ -37,7 +37,10 @@ final class ImitatedModules implements ModuleSystem {
     }
   }
 
-  /** An operator may have added other jars to the JDK's extensions. */
+  /**
+   * The package prefixes that identify the JDK's own classes in the extension class loader, to
+   * which an operator may have added other jars.
+   */
   private static final List<String> OF_THE_JDK = List.of("javax.", "jdk.", "sun.", "com.sun.");
 
   private static final List<String> EXPORTED =
@@ -85,7 +88,10 @@ final class ImitatedModules implements ModuleSystem {
         : Set.of(((Part) module).packages.split(" ", -1));
   }
 
-  /** Only the reader of profiles asks, and only once. */
+  /**
+   * Lists the packages in the JDK's jars. The result is not cached, since only the profile reader
+   * needs it, and only once.
+   */
   private static Set<String> packagesOfTheJdk() {
     var packages = new HashSet<String>();
     for (var name : List.of("rt.jar", "jsse.jar", "jce.jar", "charsets.jar", "jfr.jar")) {
@@ -97,7 +103,8 @@ final class ImitatedModules implements ModuleSystem {
           }
         }
       } catch (IOException notInThisJdk) {
-        // The weaver and the reader refuse the JDK's classes by themselves.
+        // Skip a jar that this JDK lacks. The weaver and the code that reads values also refuse the
+        // JDK's classes themselves.
       }
     }
     return packages;
@@ -131,7 +138,10 @@ final class ImitatedModules implements ModuleSystem {
     return caller.in(type);
   }
 
-  /** The only other way on Java 8 is a jar on the boot path, which would have to be a file. */
+  /**
+   * Defines a class through {@code Unsafe}. The only other way on Java 8 is a jar on the boot path,
+   * which would have to be a file.
+   */
   @Override
   @AsWritten
   public Class<?> define(MethodHandles.Lookup lookup, byte[] classFile)

@@ -4,8 +4,8 @@ import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On Java 8, every new thread inherits the thread locals of its creator, which also runs the host's
- * {@code childValue}. So the creator has none until this is closed.
+ * Hides the current thread's inheritable thread locals until it is closed. On Java 8, every new
+ * thread inherits them from its creator, which also runs the host application's {@code childValue}.
  */
 public final class InheritedLocals implements AutoCloseable {
 
@@ -20,7 +20,7 @@ public final class InheritedLocals implements AutoCloseable {
     field.set(Thread.currentThread(), null);
   }
 
-  /** Hides those of the current thread. */
+  /** Hides the inheritable thread locals of the current thread until the result is closed. */
   public static InheritedLocals hide() throws ReflectiveOperationException {
     return new InheritedLocals();
   }

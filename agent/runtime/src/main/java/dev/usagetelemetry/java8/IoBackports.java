@@ -12,14 +12,13 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 
-/** Streams of bytes, files and buffers. */
+/** Java 8 backports of newer methods of byte streams, files and buffers. */
 public final class IoBackports {
 
   private static final int BUFFER = 8192;
 
   private IoBackports() {}
 
-  /** For {@link InputStream}. */
   @Backport(of = InputStream.class)
   public static final class OfInputStream {
     private OfInputStream() {}
@@ -42,7 +41,6 @@ public final class IoBackports {
     }
   }
 
-  /** For {@link ByteArrayOutputStream}. */
   @Backport(of = ByteArrayOutputStream.class)
   public static final class OfByteArrayOutputStream {
     private OfByteArrayOutputStream() {}
@@ -56,7 +54,6 @@ public final class IoBackports {
     }
   }
 
-  /** For {@link Path}. */
   @Backport(of = Path.class)
   public static final class OfPath {
     private OfPath() {}
@@ -66,12 +63,11 @@ public final class IoBackports {
     }
   }
 
-  /** For {@link Files}. */
   @Backport(of = Files.class)
   public static final class OfFiles {
     private OfFiles() {}
 
-    /** Like the JDK's, it refuses bytes that are not UTF-8. */
+    /** Reads a file as UTF-8. Like the JDK's method, it refuses bytes that are not UTF-8. */
     public static String readString(Path file) throws IOException {
       return StandardCharsets.UTF_8
           .newDecoder()
@@ -85,12 +81,14 @@ public final class IoBackports {
     }
   }
 
-  /** For {@link ByteBuffer}. */
   @Backport(of = ByteBuffer.class)
   public static final class OfByteBuffer {
     private OfByteBuffer() {}
 
-    /** On Java 8, it returns a {@code Buffer}. */
+    /**
+     * Flips the buffer through the type {@code Buffer}, since Java 8 has no {@code flip} that
+     * returns a {@code ByteBuffer}.
+     */
     public static ByteBuffer flip(ByteBuffer bytes) {
       Buffer buffer = bytes;
       buffer.flip();

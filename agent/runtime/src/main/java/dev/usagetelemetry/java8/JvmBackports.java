@@ -9,12 +9,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the JVM tells about itself, time, and atomic access. */
+/**
+ * Java 8 backports of newer methods for JVM information, stack walking, durations and atomic
+ * access.
+ */
 public final class JvmBackports {
 
   private JvmBackports() {}
 
-  /** For {@link Runtime}. */
   @Backport(of = Runtime.class)
   public static final class OfRuntime {
     private OfRuntime() {}
@@ -25,7 +27,6 @@ public final class JvmBackports {
     }
   }
 
-  /** For {@link Runtime.Version}. */
   @Backport(of = Runtime.Version.class, as = Integer.class)
   public static final class OfVersion {
     private OfVersion() {}
@@ -35,18 +36,16 @@ public final class JvmBackports {
     }
   }
 
-  /** For {@link OperatingSystemMXBean}. */
   @Backport(of = OperatingSystemMXBean.class)
   public static final class OfOperatingSystemMXBean {
     private OfOperatingSystemMXBean() {}
 
-    @SuppressWarnings("deprecation") // since Java 14, for its name
+    @SuppressWarnings("deprecation") // Java 14 only renamed the method.
     public static long getTotalMemorySize(OperatingSystemMXBean system) {
       return system.getTotalPhysicalMemorySize();
     }
   }
 
-  /** For {@link StackWalker}. */
   @Backport(of = StackWalker.class, as = Object.class)
   public static final class OfStackWalker {
     private OfStackWalker() {}
@@ -60,7 +59,6 @@ public final class JvmBackports {
     }
   }
 
-  /** For {@link StackWalker.StackFrame}. */
   @Backport(of = StackWalker.StackFrame.class, as = StackTraceElement.class)
   public static final class OfStackFrame {
     private OfStackFrame() {}
@@ -70,7 +68,6 @@ public final class JvmBackports {
     }
   }
 
-  /** For {@link MethodType}. */
   @Backport(of = MethodType.class)
   public static final class OfMethodType {
     private OfMethodType() {}
@@ -80,23 +77,24 @@ public final class JvmBackports {
     }
   }
 
-  /** For {@link Duration}. */
   @Backport(of = Duration.class)
   public static final class OfDuration {
     private OfDuration() {}
 
-    @SuppressWarnings("JavaDurationGetSecondsToToSeconds") // This is toSeconds.
+    @SuppressWarnings(
+        "JavaDurationGetSecondsToToSeconds") // This method is the backport of toSeconds.
     public static long toSeconds(Duration duration) {
       return duration.getSeconds();
     }
   }
 
-  /** For {@link VarHandle}. */
+  /**
+   * Backports {@link VarHandle} only for the elements of an array, as Jackson's buffers need it.
+   */
   @Backport(of = VarHandle.class, as = Object.class)
   public static final class OfVarHandle {
     private OfVarHandle() {}
 
-    /** Only for the elements of an array, as Jackson's buffers need it. */
     public static @Nullable Object getVolatile(Object handle, Object[] array, int index) {
       synchronized (array) {
         return array[index];
@@ -112,7 +110,7 @@ public final class JvmBackports {
       }
     }
 
-    @SuppressWarnings("ReferenceEquality") // as a handle compares
+    @SuppressWarnings("ReferenceEquality") // A VarHandle compares by identity.
     public static boolean compareAndSet(
         Object handle, Object[] array, int index, Object expected, Object value) {
       synchronized (array) {

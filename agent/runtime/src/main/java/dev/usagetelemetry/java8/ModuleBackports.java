@@ -15,8 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Modules, with the rules of Java 17: the agent reaches into the JDK only where it has opened a
- * package. Java 8 would allow everything, and Java 9 to 15 would allow it and print a warning.
+ * Backports the module API with the rules of Java 17: the agent reaches into the JDK only where it
+ * has opened a package. Java 8 would allow everything, and Java 9 to 15 would allow it and print a
+ * warning.
  */
 public final class ModuleBackports {
 
@@ -26,7 +27,7 @@ public final class ModuleBackports {
   /** The packages that the agent has opened to itself. */
   private static final Set<String> OPENED = Collections.synchronizedSet(new HashSet<>());
 
-  /** For {@link InaccessibleObjectException}. */
+  /** Replaces {@link InaccessibleObjectException}, which Java 8 lacks. */
   @Backport(of = InaccessibleObjectException.class, as = Closed.class)
   public static final class Closed extends RuntimeException {}
 
@@ -37,7 +38,6 @@ public final class ModuleBackports {
     return name != null && (name.startsWith("java.") || name.startsWith("jdk."));
   }
 
-  /** For {@link Class}. */
   @Backport(of = Class.class)
   public static final class OfClass {
     private OfClass() {}
@@ -57,7 +57,6 @@ public final class ModuleBackports {
     }
   }
 
-  /** For {@link Module}. */
   @Backport(of = Module.class, as = Object.class)
   public static final class OfModule {
     private OfModule() {}
@@ -87,7 +86,6 @@ public final class ModuleBackports {
     }
   }
 
-  /** For {@link ModuleLayer}. */
   @Backport(of = ModuleLayer.class, as = Object.class)
   public static final class OfModuleLayer {
     private OfModuleLayer() {}
@@ -110,12 +108,14 @@ public final class ModuleBackports {
     }
   }
 
-  /** For {@link Instrumentation}. */
   @Backport(of = Instrumentation.class)
   public static final class OfInstrumentation {
     private OfInstrumentation() {}
 
-    /** Only opens packages. */
+    /**
+     * Opens the packages in {@code opens} to the agent, and ignores the other changes to the
+     * module.
+     */
     public static void redefineModule(
         Instrumentation instrumentation,
         Object module,
@@ -129,7 +129,6 @@ public final class ModuleBackports {
     }
   }
 
-  /** For {@link AccessibleObject}. */
   @Backport(of = AccessibleObject.class)
   public static final class OfAccessibleObject {
     private OfAccessibleObject() {}
@@ -168,7 +167,6 @@ public final class ModuleBackports {
     }
   }
 
-  /** For {@link MethodHandles}. */
   @Backport(of = MethodHandles.class)
   public static final class OfMethodHandles {
     private OfMethodHandles() {}
@@ -178,13 +176,12 @@ public final class ModuleBackports {
       return SYSTEM.lookupIn(type, caller);
     }
 
-    /** See {@link JvmBackports.OfVarHandle}. */
+    /** Returns a dummy handle, which {@link JvmBackports.OfVarHandle} ignores. */
     public static Object arrayElementVarHandle(Class<?> arrayType) {
       return arrayType;
     }
   }
 
-  /** For {@link MethodHandles.Lookup}. */
   @Backport(of = MethodHandles.Lookup.class)
   public static final class OfLookup {
     private OfLookup() {}

@@ -6,17 +6,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the agent asks about modules. Modules and layers are objects, since Java 8 has no types for
- * them.
+ * The module operations that the agent needs, on any Java version. Modules and layers are plain
+ * objects, since Java 8 has no types for them.
  */
 interface ModuleSystem {
 
   Object moduleOf(Class<?> type);
 
-  /** Null for an unnamed module. */
+  /** Returns the module's name, or null for an unnamed module. */
   @Nullable String name(Object module);
 
-  /** Null for an unnamed module. */
+  /** Returns the module's layer, or null for an unnamed module. */
   @Nullable Object layerOf(Object module);
 
   Set<?> modules(Object layer);
@@ -27,10 +27,9 @@ interface ModuleSystem {
 
   boolean isOpen(Object module, String packageName, Object to);
 
-  /** Opens packages to the agent. */
   void open(Instrumentation instrumentation, Object module, Set<String> packages);
 
-  /** A lookup with which to {@link #define} a class next to this one. */
+  /** Returns a lookup with which to {@link #define} a class in the package of the given type. */
   MethodHandles.Lookup lookupIn(Class<?> type, MethodHandles.Lookup caller)
       throws IllegalAccessException;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The modules of Java 9 to 16. Java 8 never loads this class. */
+/** Delegates to the real module API, on Java 9 to 16. Java 8 never loads this class. */
 @AsWritten
 final class RealModules implements ModuleSystem {
 

@@ -4,13 +4,16 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The superclass of what was a record. Its results are those of the JDK. */
+/**
+ * The superclass of each record in the copy for Java 8. Its {@code equals}, {@code hashCode} and
+ * {@code toString} have the same results as the JDK's.
+ */
 @Backport(of = Record.class, as = RecordBase.class)
 public abstract class RecordBase {
 
   protected RecordBase() {}
 
-  /** The build writes it. */
+  /** Returns the values of the record's components. The build generates this method. */
   protected abstract Object[] recordComponents();
 
   public static boolean equalsOf(RecordBase one, @Nullable Object other) {
@@ -28,9 +31,9 @@ public abstract class RecordBase {
   }
 
   /**
-   * Such as {@code Point[x=1, y=2]}.
+   * Formats a record as the JDK does, such as {@code Point[x=1, y=2]}.
    *
-   * @param names of the components, with semicolons between them
+   * @param names the names of the components, with semicolons between them
    */
   public static String toStringOf(RecordBase record, String simpleName, String names) {
     var text = new StringBuilder(simpleName).append('[');

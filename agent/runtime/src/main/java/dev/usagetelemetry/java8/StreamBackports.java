@@ -18,12 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Streams and optional values. */
+/** Java 8 backports of newer methods of streams and optional values. */
 public final class StreamBackports {
 
   private StreamBackports() {}
 
-  /** For {@link Stream}. */
   @Backport(of = Stream.class)
   public static final class OfStream {
     private OfStream() {}
@@ -37,7 +36,6 @@ public final class StreamBackports {
     }
   }
 
-  /** For {@link Collectors}. */
   @Backport(of = Collectors.class)
   public static final class OfCollectors {
     private OfCollectors() {}
@@ -56,7 +54,6 @@ public final class StreamBackports {
     }
   }
 
-  /** For {@link Predicate}. */
   @Backport(of = Predicate.class)
   public static final class OfPredicate {
     private OfPredicate() {}
@@ -66,7 +63,6 @@ public final class StreamBackports {
     }
   }
 
-  /** For {@link Optional}. */
   @Backport(of = Optional.class)
   public static final class OfOptional {
     private OfOptional() {}
@@ -97,7 +93,6 @@ public final class StreamBackports {
     }
   }
 
-  /** For {@link OptionalLong}. */
   @Backport(of = OptionalLong.class)
   public static final class OfOptionalLong {
     private OfOptionalLong() {}
@@ -111,7 +106,6 @@ public final class StreamBackports {
     }
   }
 
-  /** For {@link OptionalInt}. */
   @Backport(of = OptionalInt.class)
   public static final class OfOptionalInt {
     private OfOptionalInt() {}

@@ -15,17 +15,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Strings, patterns and encodings. */
+/** Java 8 backports of newer methods for strings, patterns and encodings. */
 public final class TextBackports {
 
   private TextBackports() {}
 
-  /** For {@link String}. */
   @Backport(of = String.class)
   public static final class OfString {
     private OfString() {}
 
-    @SuppressWarnings("AnnotateFormatMethod") // Only the build writes calls of it.
+    @SuppressWarnings("AnnotateFormatMethod") // Only the build generates calls of this method.
     public static String formatted(String format, Object[] arguments) {
       return String.format(format, arguments);
     }
@@ -63,7 +62,6 @@ public final class TextBackports {
     }
   }
 
-  /** For {@link CharSequence}. */
   @Backport(of = CharSequence.class)
   public static final class OfCharSequence {
     private OfCharSequence() {}
@@ -73,7 +71,6 @@ public final class TextBackports {
     }
   }
 
-  /** For {@link Matcher}. */
   @Backport(of = Matcher.class)
   public static final class OfMatcher {
     private OfMatcher() {}
@@ -86,7 +83,7 @@ public final class TextBackports {
       return results.stream();
     }
 
-    @SuppressWarnings("JdkObsolete") // Java 8 takes no StringBuilder here.
+    @SuppressWarnings("JdkObsolete") // Java 8's Matcher takes no StringBuilder.
     public static String replaceAll(Matcher matcher, Function<MatchResult, String> replacement) {
       var text = new StringBuffer();
       matcher.reset();
@@ -97,7 +94,6 @@ public final class TextBackports {
     }
   }
 
-  /** For {@link URLDecoder}. */
   @Backport(of = URLDecoder.class)
   public static final class OfURLDecoder {
     private OfURLDecoder() {}
@@ -107,12 +103,11 @@ public final class TextBackports {
     }
   }
 
-  /** For {@link HexFormat}. */
   @Backport(of = HexFormat.class, as = Object.class)
   public static final class OfHexFormat {
     private OfHexFormat() {}
 
-    /** There is only the default format, so it needs no state. */
+    /** Returns a dummy instance: only the default hex format is supported, which needs no state. */
     public static Object of() {
       return OfHexFormat.class;
     }
@@ -131,7 +126,6 @@ public final class TextBackports {
     }
   }
 
-  /** For {@link Pattern}. */
   @Backport(of = Pattern.class)
   public static final class OfPattern {
     private OfPattern() {}
@@ -141,7 +135,6 @@ public final class TextBackports {
     }
   }
 
-  /** For {@link Integer}. */
   @Backport(of = Integer.class)
   public static final class OfInteger {
     private OfInteger() {}

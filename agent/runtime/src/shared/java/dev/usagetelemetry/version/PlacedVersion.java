@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version whose place among a product's releases is certain, in Maven's order. A commit has no
- * such place, and a distributor's build may have fixes that its number does not show
- * (contributing/decisions/0032).
+ * A version that can be ordered with certainty among a product's releases, in Maven's order. A
+ * commit id cannot be, and neither can a distributor's build, which may have fixes that its number
+ * does not show (contributing/decisions/0032).
  */
 public final class PlacedVersion implements Comparable<PlacedVersion> {
 
@@ -25,7 +25,7 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
               + "(?:[-.]?(alpha|beta|milestone|m|rc|cr|snapshot|sp)(?:[-.]?(\\d{1,9}))?"
               + "|[-.](?:final|release|ga|v20\\d{6}))?(?:\\+\\d{1,9})?");
 
-  /** In their order; the empty one is the release itself. */
+  /** The version qualifiers in ascending order. The empty qualifier is the release itself. */
   private static final List<String> QUALIFIERS =
       List.of("alpha", "beta", "m", "rc", "snapshot", "", "sp");
 
@@ -33,7 +33,10 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
   private final int length;
   private final boolean endsWithItsNumbers;
 
-  /** The numbers, filled up with zeros, then the qualifier and its number. */
+  /**
+   * The sort key: the version's numbers, padded with zeros, then the index of its qualifier and the
+   * qualifier's number.
+   */
   private final int[] parts = new int[MOST_NUMBERS + 2];
 
   private PlacedVersion(Matcher shape) {
@@ -61,13 +64,16 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
     this.text = numbers.toString();
   }
 
-  /** Empty if it cannot be placed. */
+  /** Parses a version; empty if the text is no version that can be ordered among releases. */
   public static Optional<PlacedVersion> of(String text) {
     var shape = SHAPE.matcher(text);
     return shape.matches() ? Optional.of(new PlacedVersion(shape)) : Optional.empty();
   }
 
-  /** The same for what a server says of itself. Only zeros are a mask, or a build's default. */
+  /**
+   * Parses the version that a server reports for itself. A version of only zeros yields empty too,
+   * since it is the placeholder for an unknown version or a build's default.
+   */
   public static Optional<PlacedVersion> ofServer(String text) {
     return of(text).filter(version -> Arrays.stream(version.parts, 0, MOST_NUMBERS).sum() != 0);
   }
@@ -82,37 +88,48 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
     return compareTo(other) < 0;
   }
 
-  /** Whether it comes before its release, as a snapshot or a release candidate does. */
+  /**
+   * Returns whether this version comes before its release, as a snapshot or a release candidate
+   * does.
+   */
   public boolean isPreview() {
     return parts[MOST_NUMBERS] < QUALIFIERS.indexOf("");
   }
 
-  /** Whether it begins with the numbers of a line, such as {@code 10.1}. */
+  /**
+   * Returns whether this version begins with the numbers of a release line, such as {@code 10.1}.
+   */
   public boolean isIn(PlacedVersion line) {
     return firstDifference(line) >= line.length;
   }
 
-  /** The line with its first numbers: two of 10.1.30 are 10.1. */
+  /**
+   * Returns the release line that consists of this version's first numbers: 10.1 for two numbers of
+   * 10.1.30.
+   */
   public PlacedVersion line(int numbers) {
     return new PlacedVersion(this, numbers);
   }
 
-  /** How many numbers it was written with. */
+  /** Returns how many numbers this version was written with: 3 for 10.1.30. */
   public int length() {
     return length;
   }
 
-  /** Whether it may be a longer version that was cut short, as {@code 10.1} may be 10.1.30. */
+  /**
+   * Returns whether this version may be the longer version cut short, as {@code 10.1} may be
+   * 10.1.30.
+   */
   public boolean mayStandFor(PlacedVersion longer) {
     return length < USUAL_NUMBERS && isBeginningOf(longer);
   }
 
   /**
-   * Whether a range has only some of the releases that it may stand for. Three numbers are a whole
-   * version, unless the range begins with more of them.
+   * Returns whether a range covers only some of the releases that this version may mean if it was
+   * cut short. Three numbers are a whole version, unless the range begins with more numbers.
    *
    * @param first null if the range has all earlier versions
-   * @param end null if it has all later ones
+   * @param end null if the range has all later versions
    */
   public boolean isSplitBy(
       @Nullable PlacedVersion first, @Nullable PlacedVersion end, boolean includesEnd) {
@@ -137,7 +154,10 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
     return at;
   }
 
-  /** {@code 10.1.30.0} and {@code 10.1.30} are one version. */
+  /**
+   * Compares by position in the order of releases, so that {@code 10.1.30.0} equals {@code
+   * 10.1.30}.
+   */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof PlacedVersion version && compareTo(version) == 0;
@@ -148,7 +168,7 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
     return Arrays.hashCode(parts);
   }
 
-  /** As it was written. */
+  /** Returns the version as it was written. */
   @Override
   public String toString() {
     return text;
