@@ -242,7 +242,7 @@ class HouseTest {
         .that(
             not(
                 nameMatching(
-                    ".*\\.AgentThread(\\$Making)?|.*\\.wiring\\.Telemetry|.*\\.entry\\.WorkerTimer")))
+                    ".*\\.AgentThread(\\$CreateThread)?|.*\\.wiring\\.Telemetry|.*\\.entry\\.WorkerTimer")))
         .should()
         .callConstructorWhere(target(owner(assignableTo(Thread.class))))
         .check(CLASSES);

@@ -30,7 +30,7 @@ public final class JavaCommand {
   private final List<String> prefix = new ArrayList<>();
   private boolean keepsLedger;
   private boolean quick = true;
-  private Duration patience = Wait.PATIENCE;
+  private Duration timeout = Wait.TIMEOUT;
   private Path executable = Built.jdk().resolve("bin/java");
 
   /**
@@ -87,7 +87,7 @@ public final class JavaCommand {
 
   /** For a command whose time depends on more than this machine, such as a download. */
   public JavaCommand waitingUpTo(Duration atMost) {
-    patience = atMost;
+    timeout = atMost;
     return this;
   }
 
@@ -193,7 +193,7 @@ public final class JavaCommand {
   /** Runs the command to its end. */
   public Result run() throws IOException {
     try (var process = start()) {
-      return new Result(process.awaitExit(patience), process.out(), process.err());
+      return new Result(process.awaitExit(timeout), process.out(), process.err());
     }
   }
 

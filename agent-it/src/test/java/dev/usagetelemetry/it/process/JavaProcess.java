@@ -134,7 +134,7 @@ public final class JavaProcess implements AutoCloseable {
 
   /** Returns the exit status. */
   public int awaitExit() {
-    return awaitExit(Wait.PATIENCE);
+    return awaitExit(Wait.TIMEOUT);
   }
 
   int awaitExit(Duration atMost) {

@@ -12,7 +12,7 @@ public final class Wait {
    * Ends a test that hangs. It proves nothing about speed: for that, compare with a run without the
    * agent. If a test checks that a program was stopped, the program must outlast this limit.
    */
-  public static final Duration PATIENCE = Duration.ofMinutes(4);
+  public static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private Wait() {}
 
@@ -36,10 +36,10 @@ public final class Wait {
    * @param what is awaited, for the failure's message
    */
   public static ConditionFactory patiently(String what) {
-    return Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(50));
+    return Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(50));
   }
 
-  /** Lets time pass, less than {@link #PATIENCE}. */
+  /** Lets time pass, less than {@link #TIMEOUT}. */
   public static void pause(Duration duration) {
     patiently("a pause").pollDelay(duration).until(() -> true);
   }

@@ -60,7 +60,7 @@ final class HttpUser {
 
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create(base + path))
-        .timeout(Wait.PATIENCE)
+        .timeout(Wait.TIMEOUT)
         .header("Content-Type", "application/json");
   }
 

@@ -179,7 +179,7 @@ public final class Answers {
     var others = new TreeMap<String, String>();
     for (var server : context.servers().values()) {
       var header = context.profiles().header(server.profile());
-      var isThere = server.isAtWork() || server.hasEverStarted();
+      var isThere = server.hasLoadedCode() || server.hasEverStarted();
       if (server != chosen && isThere && header.rank() != Profile.Rank.UNKNOWN) {
         var rank = lower(header.rank());
         others.put(

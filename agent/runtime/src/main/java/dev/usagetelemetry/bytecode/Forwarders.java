@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 final class Forwarders {
 
   /** The suffix of the method that Kotlin generates to fill in default arguments. */
-  private static final String WITH_DEFAULTS = "$default";
+  private static final String DEFAULTS_SUFFIX = "$default";
 
   /**
    * No compiler generates a longer chain of forwarding methods, but a class file may have a cycle.
    */
-  private static final int LONGEST_CHAIN = 8;
+  private static final int MAX_CHAIN_LENGTH = 8;
 
   private final ClassCode code;
 
@@ -29,7 +29,7 @@ final class Forwarders {
    */
   @Nullable MethodName targetOf(MethodCode method) {
     var target = next(method);
-    for (var step = 0; target != null && step < LONGEST_CHAIN; step++) {
+    for (var step = 0; target != null && step < MAX_CHAIN_LENGTH; step++) {
       var own = code.find(target);
       var further = own == null ? null : next(own);
       if (further == null) {
@@ -67,8 +67,8 @@ final class Forwarders {
       return isAdded && method.delegates() ? lastCall(method, name) : null;
     } else if (method.is(Opcodes.ACC_BRIDGE)) {
       return first(lastCall(method, name), lastCall(method, ""));
-    } else if (method.is(Opcodes.ACC_SYNTHETIC) && name.endsWith(WITH_DEFAULTS)) {
-      return lastCall(method, name.substring(0, name.length() - WITH_DEFAULTS.length()));
+    } else if (method.is(Opcodes.ACC_SYNTHETIC) && name.endsWith(DEFAULTS_SUFFIX)) {
+      return lastCall(method, name.substring(0, name.length() - DEFAULTS_SUFFIX.length()));
     } else if (method.is(Opcodes.ACC_SYNTHETIC) && name.startsWith("access$")) {
       return lastCall(method, "");
     } else if (code.isKotlin()) {
@@ -91,7 +91,7 @@ final class Forwarders {
   /** Returns whether the method that Kotlin generates for default arguments calls this method. */
   private boolean hasDefaults(MethodCode method) {
     var own = method.name();
-    var name = own.isConstructor() ? own.name() : own.name() + WITH_DEFAULTS;
+    var name = own.isConstructor() ? own.name() : own.name() + DEFAULTS_SUFFIX;
     for (var each : code.methods()) {
       var isForDefaults = each.is(Opcodes.ACC_SYNTHETIC) && each.name().name().equals(name);
       var call = isForDefaults ? lastCall(each, own.name()) : null;
@@ -109,7 +109,7 @@ final class Forwarders {
       var afterThis = own.descriptor().substring(own.descriptor().indexOf(';') + 1);
       return new MethodName(toInterface.owner(), own.name(), "(" + afterThis);
     }
-    return isMarkedAsAdded(method) ? lastCall(method, own.name() + WITH_DEFAULTS) : null;
+    return isMarkedAsAdded(method) ? lastCall(method, own.name() + DEFAULTS_SUFFIX) : null;
   }
 
   private static @Nullable MethodName ofScala(MethodCode method) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class CapturedObject {
 
   /** A longer string is held only weakly, since it may take half of the server's memory. */
-  private static final int MAX_LETTERS = 1_000;
+  private static final int MAX_STRONG_TEXT_LENGTH = 1_000;
 
   private final WeakReference<Object> object;
   private final @Nullable Object value;
@@ -44,7 +44,7 @@ final class CapturedObject {
    */
   private static boolean isValue(Object object) {
     return object instanceof String text
-        ? text.length() <= MAX_LETTERS
+        ? text.length() <= MAX_STRONG_TEXT_LENGTH
         : object instanceof Boolean
             || object instanceof Character
             || (object instanceof Number

@@ -47,7 +47,7 @@ public final class CapturedObjects {
    */
   private @Nullable String runningSlot;
 
-  private volatile @Nullable Succession succession;
+  private volatile @Nullable ServerQueue queuedServers;
 
   public CapturedObjects() {
     singles = new ConcurrentHashMap<>();
@@ -139,9 +139,9 @@ public final class CapturedObjects {
       started = woven;
       singles.put(slot, new CapturedObject(server));
     } else if (running != server) {
-      var line = succession == null ? new Succession() : succession;
-      line.add(server, woven);
-      succession = line;
+      var queue = queuedServers == null ? new ServerQueue() : queuedServers;
+      queue.add(server, woven);
+      queuedServers = queue;
     }
   }
 
@@ -158,15 +158,15 @@ public final class CapturedObjects {
       return false;
     }
     var running = single(slot);
-    var line = succession;
+    var queue = queuedServers;
     if (stopping != null && running != null) {
       if (stopping != running && (waits(stopping) || stopping.getClass() == running.getClass())) {
-        if (line != null) {
-          line.remove(stopping);
+        if (queue != null) {
+          queue.remove(stopping);
         }
         return true;
       }
-      var next = stopping == running && line != null ? line.next() : null;
+      var next = stopping == running && queue != null ? queue.next() : null;
       if (next != null) {
         singles.put(slot, next.server());
         started = next.woven();
@@ -174,13 +174,13 @@ public final class CapturedObjects {
       }
     }
     runningSlot = null;
-    succession = null;
+    queuedServers = null;
     return false;
   }
 
   private synchronized boolean waits(Object server) {
-    var line = succession;
-    return line != null && line.contains(server);
+    var queue = queuedServers;
+    return queue != null && queue.contains(server);
   }
 
   private synchronized boolean waitsFor(String slot, Object server) {
@@ -234,7 +234,7 @@ public final class CapturedObjects {
     }
     var set = sets.get(slot);
     return set == null
-        ? single(slot) == object || (succession != null && waitsFor(slot, object))
+        ? single(slot) == object || (queuedServers != null && waitsFor(slot, object))
         : set.contains(object);
   }
 

@@ -28,6 +28,6 @@ final class ClassAdders extends ClassValue<LongAdder> {
   }
 
   private static boolean looksGenerated(Class<?> type) {
-    return Privileged.run((PrivilegedAction<Boolean>) () -> StandIns.looksGenerated(type));
+    return Privileged.run((PrivilegedAction<Boolean>) () -> Proxies.looksGenerated(type));
   }
 }

@@ -26,7 +26,7 @@ final class ClassPathFacts {
   /**
    * A larger file is no manifest or properties file, and might fill the host application's heap.
    */
-  private static final int LONGEST = 1 << 20;
+  private static final int MAX_FILE_BYTES = 1 << 20;
 
   /**
    * Matches the URL of an application's own classes inside its jar, war or folder, which have no
@@ -51,8 +51,8 @@ final class ClassPathFacts {
       if (in == null) {
         return null;
       }
-      var content = in.readNBytes(LONGEST + 1);
-      if (content.length > LONGEST) {
+      var content = in.readNBytes(MAX_FILE_BYTES + 1);
+      if (content.length > MAX_FILE_BYTES) {
         return null;
       }
       var properties = new Properties();
@@ -156,7 +156,7 @@ final class ClassPathFacts {
       return ofJar(root);
     }
     try {
-      var content = NamedFile.bytes(new File(root, JarFile.MANIFEST_NAME), LONGEST);
+      var content = NamedFile.bytes(new File(root, JarFile.MANIFEST_NAME), MAX_FILE_BYTES);
       return new Manifest(new ByteArrayInputStream(content));
     } catch (UnusableFile missing) {
       return null;

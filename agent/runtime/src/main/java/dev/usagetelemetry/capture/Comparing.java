@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares a value of the server with one in the profile, or two values of the server. */
 final class Comparing {
 
-  private static final int MAX_IN_A_TEXT = 100;
+  private static final int MAX_ELEMENTS_IN_TEXT = 100;
 
   private Comparing() {}
 
@@ -59,7 +59,7 @@ final class Comparing {
       return constant.name();
     }
     var elements = elements(value);
-    if (elements.size() > MAX_IN_A_TEXT) {
+    if (elements.size() > MAX_ELEMENTS_IN_TEXT) {
       throw new ReadingFailed("has too many elements to be read as one text");
     }
     for (var element : elements) {

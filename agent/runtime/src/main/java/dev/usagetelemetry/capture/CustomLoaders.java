@@ -51,7 +51,7 @@ final class CustomLoaders {
    * Returns whether no custom class loader exists, apart from the loader that has defined the given
    * class.
    */
-  boolean areOnlyThatOf(Class<?> type) {
+  boolean hasNoneBesidesLoaderOf(Class<?> type) {
     if (!hasSeenEarlierClasses && !areSeveral) {
       for (var loaded : jvm.loaded()) {
         add(loaded.getClassLoader());

@@ -153,13 +153,13 @@ final class Members {
       }
       if (isStatic == Modifier.isStatic(field.getModifiers()) && makeAccessible(field, type)) {
         if (!isStatic) {
-          StandIns.requireOwn(field, start);
+          Proxies.requireOwn(field, start);
         }
         return field;
       }
     }
     if (!isStatic) {
-      StandIns.requireNoProxy(start);
+      Proxies.requireNoProxy(start);
     }
     return null;
   }
@@ -216,7 +216,7 @@ final class Members {
   private static Method pure(Method method, Class<?> start, @Nullable Object[] arguments) {
     PureCalls.require(method, start, arguments);
     if (!Modifier.isStatic(method.getModifiers())) {
-      StandIns.requireForwarded(method, start);
+      Proxies.requireForwarded(method, start);
     }
     return method;
   }

@@ -58,9 +58,9 @@ final class PureCalls {
         return false;
       }
     }
-    var acts = MethodNames.acts(method.getName(), method.getParameterCount());
+    var hasSideEffects = MethodNames.hasSideEffects(method.getName(), method.getParameterCount());
     if (Modifier.isStatic(method.getModifiers())) {
-      return !acts && !isJdk(method.getDeclaringClass());
+      return !hasSideEffects && !isJdk(method.getDeclaringClass());
     }
     var ofTheJdk = false;
     for (var type : Types.of(receiver)) {
@@ -75,7 +75,7 @@ final class PureCalls {
     }
     // A JDK method that is not allowed is refused. Any other method is allowed if its name shows no
     // side effect, or if it is a field's accessor.
-    return !ofTheJdk && (!acts || isAccessor(method, receiver));
+    return !ofTheJdk && (!hasSideEffects || isAccessor(method, receiver));
   }
 
   /**

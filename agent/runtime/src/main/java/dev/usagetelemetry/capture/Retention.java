@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * garbage collection.
  *
  * <p>No class loader may leak through this. So an object whose class is not on the JVM's class path
- * is kept by {@link ObjectsOfClasses}, only as long as its loader lives anyway. A captured object
+ * is kept by {@link ClassScopedObjects}, only as long as its loader lives anyway. A captured object
  * other than the server itself may refer to one of the server's applications, and nothing tells the
  * agent when that application is undeployed. Such objects are therefore kept only while the JVM has
  * no class loader that could be an application's (contributing/decisions/0043).
@@ -38,7 +38,7 @@ public final class Retention {
   private final Map<String, WeakReference<Class<?>>> wovenClasses = new HashMap<>();
 
   private final Map<String, Object> onClassPath = new HashMap<>();
-  private @Nullable ObjectsOfClasses inOtherLoaders;
+  private @Nullable ClassScopedObjects inOtherLoaders;
   private @Nullable WeakIdentitySet startedByApplications;
   private volatile @Nullable CustomLoaders loaders;
 
@@ -161,7 +161,7 @@ public final class Retention {
       onClassPath.put(key, object);
     } else {
       if (inOtherLoaders == null) {
-        inOtherLoaders = new ObjectsOfClasses();
+        inOtherLoaders = new ClassScopedObjects();
       }
       inOtherLoaders.keep(key, object, owner);
     }
@@ -171,7 +171,7 @@ public final class Retention {
     var known = loaders;
     return hook.meaning() == Hook.Meaning.STARTED
         ? startedByApplications == null || !startedByApplications.contains(object)
-        : known != null && known.areOnlyThatOf(owner);
+        : known != null && known.hasNoneBesidesLoaderOf(owner);
   }
 
   /**

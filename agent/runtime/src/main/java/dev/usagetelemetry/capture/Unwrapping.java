@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 final class Unwrapping {
 
   /** Deeper than anybody nests wrappers. The limit stops at a wrapper that contains itself. */
-  private static final int DEEPEST = 16;
+  private static final int MAX_DEPTH = 16;
 
   /** Cached, since {@code values()} makes a copy each time. */
-  private static final WrapperTypes[] BOXES = WrapperTypes.values();
+  private static final WrapperTypes[] WRAPPERS = WrapperTypes.values();
 
   private Unwrapping() {}
 
@@ -30,7 +30,7 @@ final class Unwrapping {
 
   private static @Nullable Object unwrap(@Nullable Object value, Members members, boolean onlyJdk) {
     var inside = value;
-    for (var depth = 0; depth < DEEPEST; depth++) {
+    for (var depth = 0; depth < MAX_DEPTH; depth++) {
       if (onlyJdk && inside != null && !PureCalls.isJdk(inside.getClass())) {
         return inside;
       }
@@ -47,7 +47,7 @@ final class Unwrapping {
     if (value == null) {
       return null;
     }
-    for (var box : BOXES) {
+    for (var box : WRAPPERS) {
       if (box.matches(value)) {
         return box.unwrap(value);
       }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class UseCounter {
 
   /** Up to this many listed texts, a linear search by identity is faster than a hash lookup. */
-  private static final int FEW = 8;
+  private static final int MAX_TEXTS_FOR_LINEAR_SEARCH = 8;
 
   private final Map<String, LongAdder> listed = new ConcurrentHashMap<>();
   private final LongAdder unlisted = new LongAdder();
@@ -39,7 +39,7 @@ final class UseCounter {
     for (var text : texts) {
       listed.put(text, new LongAdder());
     }
-    constants = new String[texts.size() <= FEW ? texts.size() : 0];
+    constants = new String[texts.size() <= MAX_TEXTS_FOR_LINEAR_SEARCH ? texts.size() : 0];
     ofConstants = new LongAdder[constants.length];
     for (var i = 0; i < constants.length; i++) {
       constants[i] = texts.get(i).intern();

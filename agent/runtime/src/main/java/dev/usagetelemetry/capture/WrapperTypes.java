@@ -19,28 +19,28 @@ import org.jspecify.annotations.Nullable;
  * has only class files and looks the types up by name.
  */
 public enum WrapperTypes {
-  OPTIONAL(Optional.class, Embedded.ITS_ARGUMENT),
-  OPTIONAL_INT(OptionalInt.class, Embedded.A_NUMBER),
-  OPTIONAL_LONG(OptionalLong.class, Embedded.A_NUMBER),
-  OPTIONAL_DOUBLE(OptionalDouble.class, Embedded.A_NUMBER),
-  ATOMIC_BOOLEAN(AtomicBoolean.class, Embedded.A_FLAG),
-  ATOMIC_INTEGER(AtomicInteger.class, Embedded.A_NUMBER),
-  ATOMIC_LONG(AtomicLong.class, Embedded.A_NUMBER),
-  ATOMIC_REFERENCE(AtomicReference.class, Embedded.ITS_ARGUMENT),
-  REFERENCE(Reference.class, Embedded.ITS_ARGUMENT),
-  FUTURE(Future.class, Embedded.ITS_ARGUMENT);
+  OPTIONAL(Optional.class, Content.ITS_ARGUMENT),
+  OPTIONAL_INT(OptionalInt.class, Content.A_NUMBER),
+  OPTIONAL_LONG(OptionalLong.class, Content.A_NUMBER),
+  OPTIONAL_DOUBLE(OptionalDouble.class, Content.A_NUMBER),
+  ATOMIC_BOOLEAN(AtomicBoolean.class, Content.A_FLAG),
+  ATOMIC_INTEGER(AtomicInteger.class, Content.A_NUMBER),
+  ATOMIC_LONG(AtomicLong.class, Content.A_NUMBER),
+  ATOMIC_REFERENCE(AtomicReference.class, Content.ITS_ARGUMENT),
+  REFERENCE(Reference.class, Content.ITS_ARGUMENT),
+  FUTURE(Future.class, Content.ITS_ARGUMENT);
 
   /** The declared type of the wrapped value: the wrapper's type argument, a number or a boolean. */
-  public enum Embedded {
+  public enum Content {
     ITS_ARGUMENT,
     A_NUMBER,
     A_FLAG
   }
 
   private final Class<?> type;
-  private final Embedded inside;
+  private final Content inside;
 
-  WrapperTypes(Class<?> type, Embedded inside) {
+  WrapperTypes(Class<?> type, Content inside) {
     this.type = type;
     this.inside = inside;
   }
@@ -75,7 +75,7 @@ public enum WrapperTypes {
     return type.getName();
   }
 
-  public Embedded inside() {
+  public Content inside() {
     return inside;
   }
 

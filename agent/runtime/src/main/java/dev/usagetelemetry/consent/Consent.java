@@ -269,16 +269,16 @@ public sealed interface Consent {
    * Returns whether an opt-in is required. Any source of settings can require it, and no other
    * source can undo that.
    */
-  static boolean isAsked(Collection<Statement> statements, Settings settings) {
+  static boolean isOptInRequired(Collection<Statement> statements, Settings settings) {
     return (settings.policy().isPresent() && settings.policy().get().requiresOptIn())
-        || asks(statements, null);
+        || requiresOptIn(statements, null);
   }
 
   /**
    * Returns whether a source with the given authority requires an opt-in. A null authority matches
    * any source.
    */
-  private static boolean asks(Collection<Statement> statements, @Nullable Authority by) {
+  private static boolean requiresOptIn(Collection<Statement> statements, @Nullable Authority by) {
     for (var each : statements) {
       if (each.key().equals(Key.CONSENT)
           && Brand.requiresOptIn(each.value())
@@ -308,14 +308,14 @@ public sealed interface Consent {
       @Nullable OptIn question,
       long now) {
     var policy = settings.policy().orElse(null);
-    var isAsked = isAsked(statements, settings);
+    var isOptInRequired = isOptInRequired(statements, settings);
     // Declining the opt-in counts as an opt-out if no opt-in is required, or if another copy of the
     // agent or a late setting requires it. The operator need not know which case applies.
-    var isNoOptOut = !isAsked || asks(statements, Authority.OPT_OUT_ONLY);
+    var decliningOptsOut = !isOptInRequired || requiresOptIn(statements, Authority.OPT_OUT_ONLY);
     var out = new ArrayList<Statement>(0);
     var notUnderstood = new ArrayList<String>(0);
     for (var each : statements) {
-      if (each.optsOut() || (isNoOptOut && each.declines())) {
+      if (each.optsOut() || (decliningOptsOut && each.declines())) {
         out.add(each);
         if (each.optsOut() && !Typed.saysYes(each.value())) {
           notUnderstood.add(each.exactSource());
@@ -323,7 +323,7 @@ public sealed interface Consent {
       }
     }
     if (!out.isEmpty()) {
-      return new OptedOut(out.get(0), notUnderstood, isAsked && out.get(0).isByVariable());
+      return new OptedOut(out.get(0), notUnderstood, isOptInRequired && out.get(0).isByVariable());
     }
     var own = policy == null ? Optional.<Endpoint>empty() : policy.endpoint();
     if (policy != null && own.isEmpty() && !policy.allowsSending(profile, settings.endpoint())) {
@@ -333,7 +333,7 @@ public sealed interface Consent {
     if (until.isPresent() && TimeUnit.MILLISECONDS.toDays(now) >= until.get().toEpochDay()) {
       return new Over(until.get());
     }
-    var answer = isAsked ? requireNonNull(question).answer(statements, policy) : null;
+    var answer = isOptInRequired ? requireNonNull(question).answer(statements, policy) : null;
     // An organization's own collector needs no opt-in, but an explicit refusal still counts.
     if (answer instanceof OptIn.No no && !(own.isPresent() && no.declinedBy() == null)) {
       return new NotOptedIn(no);

@@ -75,7 +75,7 @@ public final class ConsentState {
 
   public synchronized boolean requiresOptIn() {
     refresh();
-    return Consent.isAsked(statements, settings);
+    return Consent.isOptInRequired(statements, settings);
   }
 
   /**
@@ -114,7 +114,7 @@ public final class ConsentState {
    *     fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
-    return decide(with(listen(reporting)), reporting, fields);
+    return decide(with(readStatements(reporting)), reporting, fields);
   }
 
   /**
@@ -131,7 +131,7 @@ public final class ConsentState {
    * Reads the current opt-outs and opt-ins for a product's messages. Stores the lasting statements,
    * and returns those that apply to this decision only.
    */
-  private List<Statement> listen(ProfileHeader reporting) {
+  private List<Statement> readStatements(ProfileHeader reporting) {
     var variables =
         ProductVariables.ofMessage(
             ownVariables(reporting), scope.variablesOfPossibleOwners(reporting), optIn(reporting));
@@ -143,18 +143,18 @@ public final class ConsentState {
     var forNow = new ArrayList<Statement>(0);
     keepLasting(variables.in(process), forNow);
     if (late != null) {
-      add(late.objections(products.needsUnknownServers(reporting)));
+      add(late.optOuts(products.needsUnknownServers(reporting)));
     }
     // After an opt-out, do not read the applications' configurations: a configuration source might
     // open a socket.
     if (!hasOptOut()) {
-      keepLasting(scope.objections(reporting, variables), forNow);
+      keepLasting(scope.optOuts(reporting, variables), forNow);
     }
     return forNow;
   }
 
-  private void keepLasting(List<Statement> heard, List<Statement> others) {
-    for (var each : heard) {
+  private void keepLasting(List<Statement> read, List<Statement> others) {
+    for (var each : read) {
       if (each.isLasting()) {
         add(List.of(each));
       } else {
@@ -246,7 +246,7 @@ public final class ConsentState {
 
   private Consent decide(
       List<Statement> all, String profile, String optIn, OptIn.@Nullable Fields fields) {
-    var question = Consent.isAsked(all, settings) ? OptIn.about(optIn, fields) : null;
+    var question = Consent.isOptInRequired(all, settings) ? OptIn.about(optIn, fields) : null;
     return Consent.decide(all, settings, profile, question, System.currentTimeMillis());
   }
 
@@ -278,8 +278,8 @@ public final class ConsentState {
     }
   }
 
-  private void addSettings(List<Statement> heard, boolean isOfAnotherCopy) {
-    for (var each : heard) {
+  private void addSettings(List<Statement> read, boolean isOfAnotherCopy) {
+    for (var each : read) {
       if (late == null) {
         late = new LateSettings(settings);
       }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OptIn {
 
-  private static final int LENGTH_OF_A_NAME = 16;
+  private static final int FIELD_SET_NAME_LENGTH = 16;
 
   private final String variable;
   private final Fields fields;
@@ -75,7 +75,7 @@ public final class OptIn {
   }
 
   /** The outcome of the request for an opt-in: clearly given, or not. */
-  sealed interface Answer {}
+  sealed interface Result {}
 
   /**
    * A clear opt-in.
@@ -84,7 +84,7 @@ public final class OptIn {
    * @param earlier the earlier set of fields that the opt-in is limited to; null if it covers all
    *     of today's fields
    */
-  public record Yes(@Nullable Statement by, @Nullable EarlierSet earlier) implements Answer {
+  public record Yes(@Nullable Statement by, @Nullable EarlierSet earlier) implements Result {
 
     /** Returns the source of the opt-in, in words that can follow "... by setting". */
     String source() {
@@ -125,14 +125,14 @@ public final class OptIn {
    */
   public record No(
       LogText notSent, @Nullable Statement declinedBy, List<String> notUnderstood, OptIn question)
-      implements Answer {}
+      implements Result {}
 
   /**
    * Evaluates all statements about the opt-in.
    *
    * @param policy the organization's policy, which may opt in for all its servers
    */
-  Answer answer(Collection<Statement> statements, @Nullable Policy policy) {
+  Result answer(Collection<Statement> statements, @Nullable Policy policy) {
     var yes = new ArrayList<Statement>();
     var notUnderstood = new ArrayList<String>();
     @Nullable EarlierSet earlier = null;
@@ -147,13 +147,14 @@ public final class OptIn {
       if (Typed.saysNo(word)) {
         return new No(LogLine.DECLINED.with(each.source()), each, List.of(), this);
       } else if (!mayConsent) {
-        if (!Typed.saysYes(word) && word.length() != LENGTH_OF_A_NAME) {
+        if (!Typed.saysYes(word) && word.length() != FIELD_SET_NAME_LENGTH) {
           notUnderstood.add(each.source());
         }
       } else if (Typed.saysYes(word) || isForTheseFields(word)) {
         yes.add(each);
       } else {
-        var covered = word.length() == LENGTH_OF_A_NAME ? fields.coveredBy(word) : Coverage.NONE;
+        var covered =
+            word.length() == FIELD_SET_NAME_LENGTH ? fields.coveredBy(word) : Coverage.NONE;
         if (covered.fields().isEmpty()) {
           notUnderstood.add(each.source());
         } else {
@@ -178,6 +179,6 @@ public final class OptIn {
   }
 
   private boolean isForTheseFields(String word) {
-    return word.length() == LENGTH_OF_A_NAME && word.equals(fields.name());
+    return word.length() == FIELD_SET_NAME_LENGTH && word.equals(fields.name());
   }
 }

@@ -112,7 +112,7 @@ final class OptOutScope {
    * @param variables the variables that count for these messages, however an application spells
    *     them
    */
-  List<Statement> objections(ProfileHeader reporting, ProductVariables variables) {
+  List<Statement> optOuts(ProfileHeader reporting, ProductVariables variables) {
     var statements = new ArrayList<Statement>(0);
     for (var product : productsAround(reporting)) {
       if (product.optOutSetting().isPresent() && !isOnlyEmbedded(product, reporting)) {
@@ -184,7 +184,7 @@ final class OptOutScope {
   }
 
   private void addSwitch(ProfileHeader product, ProfileHeader reporting, List<Statement> to) {
-    to.addAll(new Objections(products, product, reporting).ofItsSwitch());
+    to.addAll(new ProductOptOuts(products, product, reporting).fromSwitch());
   }
 
   /**
@@ -197,7 +197,7 @@ final class OptOutScope {
       ProductVariables variables,
       List<Statement> to) {
     if (products.hasConfiguration(product)) {
-      to.addAll(new Objections(products, product, reporting).ofItsConfiguration(variables));
+      to.addAll(new ProductOptOuts(products, product, reporting).fromConfiguration(variables));
     }
   }
 }

@@ -38,14 +38,14 @@ public final class ProductVariables {
 
   private static final String OPT_OUT = "TELEMETRY_OPTOUT";
   private static final String OPT_IN = "TELEMETRY_OPTIN";
-  private static final String OPT_IN_FOR_ALL = "USAGE_TELEMETRY_OPTIN";
+  private static final String GLOBAL_OPT_IN = "USAGE_TELEMETRY_OPTIN";
 
   /**
    * The variables that opt out of every product: the agent's own, that of
    * https://consoledonottrack.com, the agent's off switch (which gets here only with an unclear
    * value), and the variable that stops the reports of Red Hat's builds of many servers.
    */
-  private static final List<String> FOR_ALL =
+  private static final List<String> GLOBAL_OPT_OUTS =
       List.of(
           "USAGE_TELEMETRY_OPTOUT",
           "DO_NOT_TRACK",
@@ -82,9 +82,9 @@ public final class ProductVariables {
    */
   static ProductVariables ofMessage(Set<String> own, Set<String> others, String optIn) {
     var variables = new ProductVariables("", own, optIn);
-    variables.models.add(FOR_ALL.get(0));
+    variables.models.add(GLOBAL_OPT_OUTS.get(0));
     variables.addKeys(others);
-    variables.addKeys(FOR_ALL);
+    variables.addKeys(GLOBAL_OPT_OUTS);
     if (!optIn.isEmpty()) {
       variables.keys.put(Key.spelling(optIn), Key.OPTIN);
     }
@@ -190,8 +190,7 @@ public final class ProductVariables {
     // Only an environment variable with the exact name may opt in, since a server can set system
     // properties at any time.
     var mayConsent =
-        origin.kind() == Origin.Kind.VARIABLE
-            && (name.equals(optIn) || name.equals(OPT_IN_FOR_ALL));
+        origin.kind() == Origin.Kind.VARIABLE && (name.equals(optIn) || name.equals(GLOBAL_OPT_IN));
     return new Statement(key, text, origin, mayConsent ? Authority.FULL : Authority.OPT_OUT_ONLY);
   }
 

@@ -24,7 +24,7 @@ public interface Products {
      * The product's code is loaded, but its start was not seen: it is still starting, or its
      * profile cannot detect the start.
      */
-    AT_WORK,
+    LOADED,
     RUNNING,
     STOPPED
   }
@@ -79,7 +79,7 @@ public interface Products {
    * Returns whether reading the product's telemetry switch was tried while the product ran, and has
    * never succeeded.
    */
-  default boolean owesAnswer(ProfileHeader product) {
+  default boolean wasSwitchNeverRead(ProfileHeader product) {
     return false;
   }
 

@@ -25,7 +25,7 @@ enum SwitchName {
   static final String TELEMETRY = "telemetry";
 
   /** Longer names are ignored, which limits the recursion that splits a name into words. */
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
 
   private static final List<String> OFF =
       words(
@@ -48,7 +48,7 @@ enum SwitchName {
    *     "telemetry" and "optout" are removed
    */
   static SwitchName of(String spelling, Collection<String> variables) {
-    if (!spelling.contains(TELEMETRY) || spelling.length() > LONGEST) {
+    if (!spelling.contains(TELEMETRY) || spelling.length() > MAX_LENGTH) {
       return NONE;
     }
     var name = spelling.replace(TELEMETRY, "");

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DebugFile {
 
-  private static final int LONGEST = 1024 * 1024;
+  private static final int MAX_FILE_BYTES = 1024 * 1024;
 
   private static final int MAX_CAUSES = 8;
 
@@ -80,7 +80,7 @@ public final class DebugFile {
     // may have started a log there.
     if (!file.exists()
         || file.length() == lengthAfterWriting
-        || (file.length() < LONGEST && !OpenFiles.isInUse(file) && isEmptyOrOurs(file))) {
+        || (file.length() < MAX_FILE_BYTES && !OpenFiles.isInUse(file) && isEmptyOrOurs(file))) {
       var isEmpty = file.length() == 0;
       try (var out = new FileOutputStream(file, true)) {
         if (isEmpty) {
@@ -88,7 +88,7 @@ public final class DebugFile {
         }
         out.write(entry.getBytes(StandardCharsets.UTF_8));
       }
-      lengthAfterWriting = file.length() < LONGEST ? file.length() : UNKNOWN;
+      lengthAfterWriting = file.length() < MAX_FILE_BYTES ? file.length() : UNKNOWN;
     }
   }
 

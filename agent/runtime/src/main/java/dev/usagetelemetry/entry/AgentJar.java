@@ -60,7 +60,7 @@ final class AgentJar {
    * jar for, or null if the jar is for every server. Components (libraries such as a connection
    * pool) are left out, since they also run in other products.
    */
-  Set<String> classesOfItsProducts() throws IOException {
+  Set<String> productClasses() throws IOException {
     Set<String> ids = new HashSet<>();
     for (String line : brand) {
       if (line.startsWith(PRODUCTS)) {

@@ -76,9 +76,12 @@ final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
     BiFunction<Instrumentation, Object[], Optional<AwakeAgent>> start =
         (BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>)
             loader.loadClass(START).getConstructor().newInstance();
-    Object[] given = {dormant, arguments, allArguments, properties, Premain.LOADED_AT_RUN_TIME};
-    AwakeAgent agent = start.apply(instrumentation, given).orElse(null);
-    String refusal = ((Supplier<String>) start).get();
+    Object[] fromPremain = {
+      dormant, arguments, allArguments, properties, Premain.LOADED_AT_RUN_TIME
+    };
+    AwakeAgent agent = start.apply(instrumentation, fromPremain).orElse(null);
+    Supplier<String> whyItStaysOff = (Supplier<String>) start;
+    String refusal = whyItStaysOff.get();
     if (!refusal.isEmpty()) {
       RefusalReasons.add(refusal);
     }

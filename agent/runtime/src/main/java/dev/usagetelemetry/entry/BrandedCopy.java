@@ -20,7 +20,7 @@ final class BrandedCopy {
   private final Instrumentation instrumentation;
 
   /** The hooked classes of the vendor's products; null if the jar is branded for every server. */
-  private final Set<String> classesOfItsProducts;
+  private final Set<String> productClasses;
 
   /** Loads the branded jar's {@code Premain} without calling it. */
   BrandedCopy(AgentJar jar, Instrumentation instrumentation)
@@ -29,7 +29,7 @@ final class BrandedCopy {
         new URLClassLoader(new URL[] {jar.location()}, IsolatedLoader.platformLoader());
     this.premain = loader.loadClass(Premain.class.getName());
     this.instrumentation = instrumentation;
-    this.classesOfItsProducts = jar.classesOfItsProducts();
+    this.productClasses = jar.productClasses();
   }
 
   /**
@@ -56,7 +56,7 @@ final class BrandedCopy {
    * the branded jar reports instead of the plain jar.
    */
   boolean claims(String internalName) {
-    return classesOfItsProducts == null || classesOfItsProducts.contains(internalName);
+    return productClasses == null || productClasses.contains(internalName);
   }
 
   boolean claimsThisJvm() {

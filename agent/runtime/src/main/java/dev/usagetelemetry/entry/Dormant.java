@@ -50,20 +50,20 @@ final class Dormant implements ClassFileTransformer {
 
   static final Set<String> SETTINGS = namesIn(HookedClasses.SETTINGS);
 
-  private static final String PROPERTY = "usage.telemetry.";
+  private static final String PROPERTY_PREFIX = "usage.telemetry.";
 
   /** The file with a Linux distribution's default settings. {@code Settings} has the same path. */
-  private static final String DEFAULTS = "/usr/share/usage-telemetry/defaults.properties";
+  private static final String DEFAULTS_FILE = "/usr/share/usage-telemetry/defaults.properties";
 
   /** Nearly every server loads this class when it begins to listen, and hardly any tool does. */
   private static final String SERVER_CHANNEL = "sun/nio/ch/ServerSocketChannelImpl";
 
   private static final String UNKNOWN_SERVERS = "unknown-servers";
-  private static final String WORKERS = "dev.usagetelemetry.start.Workers";
+  private static final String WORKERS_CLASS = "dev.usagetelemetry.start.Workers";
 
-  private static final int LONGEST_DEFAULTS = 65_536;
+  private static final int MAX_DEFAULTS_BYTES = 65_536;
 
-  private final long begin = System.nanoTime();
+  private final long startNanos = System.nanoTime();
 
   /**
    * The internal names of the classes that wake the agent; null if the agent must see every class.
@@ -99,7 +99,7 @@ final class Dormant implements ClassFileTransformer {
         allArguments.size() > 1 || hasServerSetting() ? null : namesIn(HookedClasses.NAMES);
     String variable = System.getenv("USAGE_TELEMETRY_UNKNOWN_SERVERS");
     String property = properties.get("usage.telemetry.unknown-servers");
-    boolean hasDefaults = new File(DEFAULTS).exists();
+    boolean hasDefaults = new File(DEFAULTS_FILE).exists();
     boolean isInArguments = arguments != null && arguments.contains(UNKNOWN_SERVERS);
     boolean isGiven = isSet(variable) || isSet(property) || isInArguments;
     this.watchesListeners = isGiven || hasDefaults;
@@ -137,7 +137,7 @@ final class Dormant implements ClassFileTransformer {
       awaitsWorker = agent != null && agent.countsWorkers();
     }
     if (awaitsWorker) {
-      WorkerTimer.start(dormant, dormant.begin);
+      WorkerTimer.start(dormant, dormant.startNanos);
     }
     return dormant;
   }
@@ -188,10 +188,11 @@ final class Dormant implements ClassFileTransformer {
     if (woken) {
       return wakeUp();
     }
-    Object workers = loader.loadClass(WORKERS).getConstructor().newInstance();
-    return ((BiPredicate<String, Map<String, String>>) workers).test(arguments, properties)
-        ? wakeUp()
-        : null;
+    // Workers is in the isolated class loader, so it can be called only through a JDK interface.
+    BiPredicate<String, Map<String, String>> isThisProcessAWorker =
+        (BiPredicate<String, Map<String, String>>)
+            loader.loadClass(WORKERS_CLASS).getConstructor().newInstance();
+    return isThisProcessAWorker.test(arguments, properties) ? wakeUp() : null;
   }
 
   /**
@@ -229,9 +230,9 @@ final class Dormant implements ClassFileTransformer {
    */
   private static String defaults() {
     StringBuilder text = new StringBuilder();
-    if (new File(DEFAULTS).isFile()) {
-      try (InputStream in = new FileInputStream(DEFAULTS)) {
-        byte[] bytes = new byte[LONGEST_DEFAULTS];
+    if (new File(DEFAULTS_FILE).isFile()) {
+      try (InputStream in = new FileInputStream(DEFAULTS_FILE)) {
+        byte[] bytes = new byte[MAX_DEFAULTS_BYTES];
         for (int i = 0, length = in.read(bytes); i < length; i++) {
           if (bytes[i] > 0) {
             text.append((char) bytes[i]);
@@ -247,7 +248,7 @@ final class Dormant implements ClassFileTransformer {
   private static Map<String, String> currentProperties() {
     Map<String, String> properties = new HashMap<>(4);
     for (String setting : SETTINGS) {
-      String name = PROPERTY.concat(setting);
+      String name = PROPERTY_PREFIX.concat(setting);
       String value = System.getProperty(name);
       if (value != null) {
         properties.put(name, value);
@@ -318,20 +319,20 @@ final class Dormant implements ClassFileTransformer {
     if (loader == this.loader) {
       return null;
     }
-    AwakeAgent asked = agent;
-    if (asked != null && loader != null) {
-      asked.noteClassLoader(loader);
+    AwakeAgent awake = agent;
+    if (awake != null && loader != null) {
+      awake.noteClassLoader(loader);
     }
     if (internalName == null
         || (names != null && !names.contains(internalName) && !productListens(internalName))) {
       return null;
     }
-    if (asked == null) {
-      asked = wakeUp();
+    if (awake == null) {
+      awake = wakeUp();
     }
-    return asked == null
+    return awake == null
         ? null
-        : asked.transform(loader, internalName, redefined, domain, classFile);
+        : awake.transform(loader, internalName, redefined, domain, classFile);
   }
 
   /**

@@ -43,7 +43,7 @@ final class IsolatedLoader extends ClassLoader {
   }
 
   /** Prefixes of the JDK's packages. No other class is looked up in a parent loader. */
-  private static final String[] OF_THE_JDK = {
+  private static final String[] JDK_PREFIXES = {
     "java.", "javax.", "jdk.", "sun.", "com.sun.", "org.w3c.", "org.xml.", "org.ietf.", "netscape."
   };
 
@@ -56,7 +56,7 @@ final class IsolatedLoader extends ClassLoader {
    * SecurityManager that the server installs later may forbid reading the property.
    */
   private final boolean isOldJvm =
-      Premain.release(System.getProperty("java.specification.version")) < Premain.OF_THE_SOURCE;
+      Premain.release(System.getProperty("java.specification.version")) < Premain.SOURCE_RELEASE;
 
   private PackedJar jar;
 
@@ -90,11 +90,11 @@ final class IsolatedLoader extends ClassLoader {
       return AwakeAgent.class;
     }
     try {
-      if (isOfTheJdk(name)) {
+      if (isInJdkPackage(name)) {
         return super.loadClass(name, resolve);
       }
     } catch (ClassNotFoundException notInTheBootstrapLoader) {
-      return ofThePlatform(name);
+      return loadFromPlatform(name);
     }
     synchronized (getClassLoadingLock(name)) {
       Class<?> known = findLoadedClass(name);
@@ -102,8 +102,8 @@ final class IsolatedLoader extends ClassLoader {
     }
   }
 
-  private static boolean isOfTheJdk(String name) {
-    for (String prefix : OF_THE_JDK) {
+  private static boolean isInJdkPackage(String name) {
+    for (String prefix : JDK_PREFIXES) {
       if (name.startsWith(prefix)) {
         return true;
       }
@@ -111,7 +111,7 @@ final class IsolatedLoader extends ClassLoader {
     return false;
   }
 
-  private Class<?> ofThePlatform(String name) throws ClassNotFoundException {
+  private Class<?> loadFromPlatform(String name) throws ClassNotFoundException {
     Class<?> found = platform.loadClass(name);
     ClassLoader owner = found.getClassLoader();
     // Refuse a class that an application's loader has defined. The exception is the JDK's attach
@@ -127,7 +127,9 @@ final class IsolatedLoader extends ClassLoader {
     byte[] bytes = null;
     try {
       bytes =
-          isOfTheJdk(name) ? null : jar().readPacked(name.replace('.', '/').concat(CLASS_SUFFIX));
+          isInJdkPackage(name)
+              ? null
+              : jar().readPacked(name.replace('.', '/').concat(CLASS_SUFFIX));
     } catch (IOException unreadable) {
       throw new ClassNotFoundException(name, unreadable);
     }

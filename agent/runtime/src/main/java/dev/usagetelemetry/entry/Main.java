@@ -11,7 +11,7 @@ public final class Main {
 
   public static void main(String[] arguments) throws Exception {
     String specification = System.getProperty("java.specification.version");
-    if (Premain.release(specification) < Premain.OF_THE_SOURCE) {
+    if (Premain.release(specification) < Premain.SOURCE_RELEASE) {
       System.err.println(SteppingAside.tooOldForCommands(specification));
       Runtime.getRuntime().halt(2);
     }

@@ -33,14 +33,14 @@ public final class Pack {
    * Folders that each form a single pack, because their classes are needed all at once, or only by
    * commands or old JVMs.
    */
-  private static final String[] WHOLE = {
+  private static final String[] SINGLE_PACK_FOLDERS = {
     "com/", "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
   };
 
   private final byte[] content;
 
   /** The start and end offset in {@link #content} of each file, by the file's name. */
-  private final Map<String, int[]> places;
+  private final Map<String, int[]> offsets;
 
   /**
    * Parses the pack's table of contents by hand: this runs interpreted while a server starts, and
@@ -51,7 +51,7 @@ public final class Pack {
   Pack(byte[] content) throws UnsupportedEncodingException {
     this.content = content;
     int files = number(0);
-    this.places = new HashMap<>(2 * files);
+    this.offsets = new HashMap<>(2 * files);
     int at = 4;
     int begin = 0;
     for (int i = 0; i < files; i++) {
@@ -60,10 +60,10 @@ public final class Pack {
       at += 2 + length;
       int end = begin + number(at);
       at += 4;
-      places.put(name, new int[] {begin, end});
+      offsets.put(name, new int[] {begin, end});
       begin = end;
     }
-    for (int[] place : places.values()) {
+    for (int[] place : offsets.values()) {
       place[0] += at;
       place[1] += at;
     }
@@ -77,7 +77,7 @@ public final class Pack {
   }
 
   byte[] file(String name) {
-    int[] place = places.get(name);
+    int[] place = offsets.get(name);
     return place == null ? null : Arrays.copyOfRange(content, place[0], place[1]);
   }
 
@@ -86,7 +86,7 @@ public final class Pack {
    * name in that pack; negative if the file is in no folder.
    */
   public static int endOfFolder(String path) {
-    for (String library : WHOLE) {
+    for (String library : SINGLE_PACK_FOLDERS) {
       if (path.startsWith(library)) {
         return library.length() - 1;
       }

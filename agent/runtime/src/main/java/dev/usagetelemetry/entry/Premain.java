@@ -27,13 +27,13 @@ public final class Premain {
    */
   static final String DISABLED = "USAGE_TELEMETRY_DISABLED";
 
-  static final int OLDEST = 8;
+  static final int MIN_RELEASE = 8;
 
   /**
    * The Java release that the sources are compiled for, and that the command line needs. Older JVMs
    * get a copy of the runtime that was rewritten for Java 8.
    */
-  static final int OF_THE_SOURCE = 17;
+  static final int SOURCE_RELEASE = 17;
 
   /**
    * The class whose existence shows that a copy of the agent has seen a server in this JVM. A
@@ -170,7 +170,7 @@ public final class Premain {
    * old.
    */
   static boolean isTooOld(String specification) {
-    return release(specification) < OLDEST;
+    return release(specification) < MIN_RELEASE;
   }
 
   /**

@@ -24,8 +24,8 @@ final class Question {
 
   private static final String DORMANT_ANSWER = "dev.usagetelemetry.attach.DormantAnswer";
 
-  private static final String NAME_BEGIN = "usage-telemetry-answer";
-  private static final String NAME_END = ".json";
+  private static final String FILE_PREFIX = "usage-telemetry-answer";
+  private static final String FILE_SUFFIX = ".json";
 
   private Question() {}
 
@@ -89,9 +89,9 @@ final class Question {
     Dormant first = watching.get(0);
     try {
       Class<?> answer = new IsolatedLoader(Premain.ownJar()).loadClass(DORMANT_ANSWER);
-      return ((BiFunction<String, Map<String, String>, String>)
-              answer.getConstructor().newInstance())
-          .apply(first.arguments(), first.properties());
+      BiFunction<String, Map<String, String>, String> answerFromSettings =
+          (BiFunction<String, Map<String, String>, String>) answer.getConstructor().newInstance();
+      return answerFromSettings.apply(first.arguments(), first.properties());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownSettings) {
       // Answer without the settings: the agent's jar may be gone, or a SecurityManager may forbid a
       // new class loader.
@@ -101,7 +101,7 @@ final class Question {
 
   private static boolean isMadeForAnAnswer(File file) throws IOException {
     String name = file.getName();
-    if (!name.startsWith(NAME_BEGIN) || !name.endsWith(NAME_END)) {
+    if (!name.startsWith(FILE_PREFIX) || !name.endsWith(FILE_SUFFIX)) {
       return false;
     }
     File folder = file.getAbsoluteFile().getParentFile().getCanonicalFile();

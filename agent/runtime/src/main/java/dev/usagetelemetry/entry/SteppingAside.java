@@ -10,7 +10,7 @@ import java.security.PrivilegedActionException;
 enum SteppingAside {
   TOO_OLD(
       "Usage telemetry stays off: it needs Java "
-          + Premain.OLDEST
+          + Premain.MIN_RELEASE
           + " or newer and this is Java {N}. "
           + Premain.DISABLED
           + "=true silences this line."),
@@ -88,11 +88,11 @@ enum SteppingAside {
    */
   static String tooOldForCommands(String specification) {
     return "The commands of this jar need Java "
-        + Premain.OF_THE_SOURCE
+        + Premain.SOURCE_RELEASE
         + " or newer and this is Java "
         + specification
         + ". As an agent, it runs on Java "
-        + Premain.OLDEST
+        + Premain.MIN_RELEASE
         + " and newer.";
   }
 }

@@ -37,7 +37,7 @@ public final class FileWriters {
    * Returns whether any local user could have written or replaced the file. Also true if that
    * cannot be found out.
    */
-  public static boolean mayBeAnybody(File file) {
+  public static boolean isWritableByAnybody(File file) {
     try {
       var path = file.toPath().toAbsolutePath();
       return File.separatorChar == '\\'

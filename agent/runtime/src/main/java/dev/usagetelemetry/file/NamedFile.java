@@ -49,8 +49,8 @@ public final class NamedFile {
    *
    * @throws UnusableFile also if the file is not valid text
    */
-  public static String text(File file, int atMost) throws UnusableFile {
-    ByteBuffer bytes = ByteBuffer.wrap(bytes(file, atMost));
+  public static String text(File file, int maxBytes) throws UnusableFile {
+    ByteBuffer bytes = ByteBuffer.wrap(bytes(file, maxBytes));
     try {
       boolean isUtf16 =
           bytes.remaining() > 1
@@ -69,10 +69,10 @@ public final class NamedFile {
   }
 
   /** Reads the whole file, and refuses a file that is larger than the limit. */
-  public static byte[] bytes(File file, int atMost) throws UnusableFile {
+  public static byte[] bytes(File file, int maxBytes) throws UnusableFile {
     long length = usableLength(file);
-    if (length > atMost) {
-      throw new UnusableFile("is larger than ".concat(size(atMost)));
+    if (length > maxBytes) {
+      throw new UnusableFile("is larger than ".concat(size(maxBytes)));
     }
     if (length == 0) {
       // Do not open an empty file: files in /proc report a length of 0, and some block a reader
@@ -93,12 +93,12 @@ public final class NamedFile {
   }
 
   /** Reads the first bytes of a file of any length, or the whole file if it is shorter. */
-  public static byte[] firstBytes(File file, int atMost) throws UnusableFile {
+  public static byte[] firstBytes(File file, int maxBytes) throws UnusableFile {
     if (usableLength(file) == 0) {
       return new byte[0];
     }
     try (FileInputStream in = new FileInputStream(file)) {
-      return in.readNBytes(atMost);
+      return in.readNBytes(maxBytes);
     } catch (IOException unreadable) {
       throw new UnusableFile("cannot be read");
     }

@@ -44,19 +44,19 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
 
   /** Creates a thread without starting it. */
   public static AgentThread of(String name, Runnable work) {
-    return Privileged.run(new Making(name, work));
+    return Privileged.run(new CreateThread(name, work));
   }
 
   /**
    * Creates the thread in a privileged action, so that it does not keep the protection domains of
    * the callers.
    */
-  private static final class Making implements PrivilegedAction<AgentThread> {
+  private static final class CreateThread implements PrivilegedAction<AgentThread> {
 
     private final String name;
     private final Runnable work;
 
-    Making(String name, Runnable work) {
+    CreateThread(String name, Runnable work) {
       this.name = name;
       this.work = work;
     }

@@ -35,7 +35,7 @@ public final class DispatcherBridge
    * the usual name. Both names have the same length, so that one can replace the other in the class
    * file.
    */
-  static final String CLASS_NAME_BESIDE_A_BRAND = "java.lang.UsageTelemetryOfPlainJar";
+  static final String FALLBACK_CLASS_NAME = "java.lang.UsageTelemetryOfPlainJar";
 
   private static final String CLASS_FILE = "/" + INTERNAL_NAME + ".classdata";
 
@@ -58,7 +58,7 @@ public final class DispatcherBridge
   /**
    * Defines the dispatcher.
    *
-   * @param className {@link #CLASS_NAME} or {@link #CLASS_NAME_BESIDE_A_BRAND}
+   * @param className {@link #CLASS_NAME} or {@link #FALLBACK_CLASS_NAME}
    * @throws ReflectiveOperationException or IOException when the class cannot be defined
    */
   static DispatcherBridge open(

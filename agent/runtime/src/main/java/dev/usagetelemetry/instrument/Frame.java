@@ -18,7 +18,7 @@ final class Frame {
   /**
    * The extra stack slots that a hook's call needs: two values, the class and the hook's number.
    */
-  static final int DEEPEST_PUSH = 4;
+  static final int EXTRA_STACK_SLOTS = 4;
 
   private final boolean isStatic;
   private final boolean isConstructor;

@@ -133,6 +133,6 @@ final class HookedMethod extends MethodVisitor {
 
   @Override
   public void visitMaxs(int maxStack, int maxLocals) {
-    super.visitMaxs(maxStack + Frame.DEEPEST_PUSH, maxLocals);
+    super.visitMaxs(maxStack + Frame.EXTRA_STACK_SLOTS, maxLocals);
   }
 }

@@ -137,7 +137,7 @@ public final class Watcher implements AwakeAgent {
     var ready = weaver;
     if (ready == null) {
       if (standsBy || (!receiver.isBranded() && isInPremain())) {
-        dispatcherName = DispatcherBridge.CLASS_NAME_BESIDE_A_BRAND;
+        dispatcherName = DispatcherBridge.FALLBACK_CLASS_NAME;
       }
       var bridge = DispatcherBridge.open(dispatcherName, instrumentation, receiver);
       ready = new Weaver(dispatcherName.replace('.', '/'), bridge, receiver);
@@ -156,7 +156,7 @@ public final class Watcher implements AwakeAgent {
   private boolean isDispatcherTaken() {
     return (!standsBy && DispatcherBridge.isDefined(DispatcherBridge.CLASS_NAME))
         || (!receiver.isBranded()
-            && DispatcherBridge.isDefined(DispatcherBridge.CLASS_NAME_BESIDE_A_BRAND));
+            && DispatcherBridge.isDefined(DispatcherBridge.FALLBACK_CLASS_NAME));
   }
 
   /**

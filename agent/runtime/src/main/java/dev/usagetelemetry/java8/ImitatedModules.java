@@ -41,7 +41,7 @@ final class ImitatedModules implements ModuleSystem {
    * The package prefixes that identify the JDK's own classes in the extension class loader, to
    * which an operator may have added other jars.
    */
-  private static final List<String> OF_THE_JDK = List.of("javax.", "jdk.", "sun.", "com.sun.");
+  private static final List<String> JDK_PREFIXES = List.of("javax.", "jdk.", "sun.", "com.sun.");
 
   private static final List<String> EXPORTED =
       List.of("java.", "javax.", "org.", "com.sun.management", "com.sun.net.httpserver");
@@ -63,7 +63,7 @@ final class ImitatedModules implements ModuleSystem {
       return byPackage.getOrDefault(type.getPackageName(), Part.BASE);
     }
     var isExtension = loader.getClass().getName().equals("sun.misc.Launcher$ExtClassLoader");
-    return isExtension && startsWithAny(type.getName(), OF_THE_JDK) ? Part.BASE : Part.UNNAMED;
+    return isExtension && startsWithAny(type.getName(), JDK_PREFIXES) ? Part.BASE : Part.UNNAMED;
   }
 
   @Override

@@ -31,7 +31,7 @@ import java.util.List;
  */
 public final class Ledger {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   private final LedgerFiles files;
   private final Duration timeout;
@@ -40,11 +40,11 @@ public final class Ledger {
    * Whether this process has already written an entry, which proves that the file is a ledger and
    * not a file of the host application.
    */
-  private boolean isOurs;
+  private boolean hasWritten;
 
   /** Creates a ledger. The file need not exist, but its folder must. */
   public Ledger(Path file) {
-    this(new LedgerFiles(file), PATIENCE);
+    this(new LedgerFiles(file), LOCK_TIMEOUT);
   }
 
   Ledger(LedgerFiles files, Duration timeout) {
@@ -98,7 +98,7 @@ public final class Ledger {
     // A file that this process has open for writing or has locked belongs to the host application.
     // Do not even read it, since closing it would release the host's locks.
     var file = files.file().toFile();
-    if (!isOurs && file.exists() && OpenFiles.isInUse(file)) {
+    if (!hasWritten && file.exists() && OpenFiles.isInUse(file)) {
       throw new NotALedger();
     }
     return files.end();
@@ -116,7 +116,7 @@ public final class Ledger {
       var before = last == null ? Entry.NO_PREVIOUS_HASH : last.hash();
       var line = entry.line(LedgerLine.lastNumber(end) + 1, before);
       write((isClosed ? "" : "\n") + line + "\n");
-      isOurs = true;
+      hasWritten = true;
     } finally {
       lock.close();
     }

@@ -21,18 +21,18 @@ public final class LedgerFiles {
 
   public static final int KEPT = 9;
 
-  private static final long FULL = 1024 * 1024;
+  private static final long ROTATION_BYTES = 1024 * 1024;
 
   /**
    * The largest file that can be a ledger: a full file, one more message, and some room to spare.
    */
-  private static final int LONGEST = 8 * 1024 * 1024;
+  private static final int MAX_FILE_BYTES = 8 * 1024 * 1024;
 
-  private static final int TRIES = 20;
-  private static final Duration BETWEEN_TWO_TRIES = Duration.ofMillis(10);
+  private static final int MAX_READ_ATTEMPTS = 20;
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
   private final Path file;
-  private final long full;
+  private final long rotationBytes;
 
   /**
    * Resolves a symbolic link first, since a rotation would otherwise rename the link and create the
@@ -41,9 +41,9 @@ public final class LedgerFiles {
    * @param file the current ledger file
    * @param rotationBytes the length at which a new file begins
    */
-  public LedgerFiles(Path file, long full) {
+  public LedgerFiles(Path file, long rotationBytes) {
     this.file = followed(file);
-    this.full = full;
+    this.rotationBytes = rotationBytes;
   }
 
   public Path file() {
@@ -60,7 +60,7 @@ public final class LedgerFiles {
 
   /** Creates the files of a ledger that rotates at the size that the agent uses. */
   public LedgerFiles(Path file) {
-    this(file, FULL);
+    this(file, ROTATION_BYTES);
   }
 
   /** Returns all existing files, the oldest first, whatever they contain. */
@@ -89,10 +89,10 @@ public final class LedgerFiles {
       try {
         return linesNow();
       } catch (UnusableFile unusable) {
-        if (tries == TRIES) {
+        if (tries == MAX_READ_ATTEMPTS) {
           throw unusable;
         }
-        LockSupport.parkNanos(BETWEEN_TWO_TRIES.toNanos());
+        LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
       }
     }
   }
@@ -107,7 +107,7 @@ public final class LedgerFiles {
   }
 
   private static List<LedgerLine> lines(Path file) throws UnusableFile {
-    return LedgerLine.all(NamedFile.bytes(file.toFile(), LONGEST));
+    return LedgerLine.all(NamedFile.bytes(file.toFile(), MAX_FILE_BYTES));
   }
 
   /**
@@ -116,7 +116,7 @@ public final class LedgerFiles {
    * somebody else has removed the beginning.
    */
   public boolean mayHaveLostOlder() throws IOException {
-    return isThere(older(KEPT)) && Files.size(older(KEPT)) >= full;
+    return isThere(older(KEPT)) && Files.size(older(KEPT)) >= rotationBytes;
   }
 
   /**
@@ -144,7 +144,7 @@ public final class LedgerFiles {
    * without a complete entry has to begin like an entry.
    */
   private static List<LedgerLine> ownLines(Path file) throws IOException {
-    if (file.toFile().length() > LONGEST) {
+    if (file.toFile().length() > MAX_FILE_BYTES) {
       throw new NotALedger();
     }
     var lines = lines(file);
@@ -163,7 +163,7 @@ public final class LedgerFiles {
   }
 
   boolean isFull() {
-    return file.toFile().length() >= full;
+    return file.toFile().length() >= rotationBytes;
   }
 
   /**

@@ -49,7 +49,7 @@ public record LedgerLine(
   }
 
   /** The prefix of every entry's line. */
-  private static final String BEGIN = "{\"n\":";
+  private static final String ENTRY_PREFIX = "{\"n\":";
 
   private static final Pattern ENTRY =
       Pattern.compile("\\{\"n\":([0-9]{1,18}),.*\"before\":\"([0-9a-f]{64})\"}");
@@ -109,14 +109,14 @@ public record LedgerLine(
     var all = new String(line, ISO_8859_1);
     var written = withoutZeros(all);
     return !all.isEmpty()
-        && (written.startsWith(BEGIN) || BEGIN.startsWith(written))
+        && (written.startsWith(ENTRY_PREFIX) || ENTRY_PREFIX.startsWith(written))
         // An entry has no raw control characters, since JSON escapes them. Somebody else wrote such
         // a line, or gave it a Windows line end.
         && written.chars().noneMatch(character -> character < ' ');
   }
 
   static boolean canStartEntry(String text, long number) {
-    var begin = BEGIN + number + ",\"time\":\"";
+    var begin = ENTRY_PREFIX + number + ",\"time\":\"";
     var written = withoutZeros(text);
     return written.startsWith(begin) || begin.startsWith(written);
   }
@@ -126,7 +126,7 @@ public record LedgerLine(
    * other files that begin with a brace.
    */
   boolean isRecognizable() {
-    return !isClosed && withoutZeros(text).length() >= BEGIN.length();
+    return !isClosed && withoutZeros(text).length() >= ENTRY_PREFIX.length();
   }
 
   /**

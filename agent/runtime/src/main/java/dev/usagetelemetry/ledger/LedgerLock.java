@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Locks a ledger against other writers, in this JVM and in other processes. */
 final class LedgerLock {
 
-  private static final Duration BETWEEN_TWO_TRIES = Duration.ofMillis(10);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
   private LedgerLock() {}
 
@@ -32,19 +32,19 @@ final class LedgerLock {
    * @return a handle that releases the lock when it is closed
    * @throws IOException if another writer holds the lock for longer
    */
-  static Closeable take(Path file, Duration atMost) throws IOException {
+  static Closeable take(Path file, Duration timeout) throws IOException {
     if (Presence.of(file.toFile()) != Presence.NOT_THERE) {
       // Refuse a pipe: opening one for writing would wait for a reader.
       NamedFile.firstBytes(file.toFile(), 1);
     }
     var channel = FileChannel.open(file, CREATE, WRITE, NOFOLLOW_LINKS);
     try {
-      var end = System.nanoTime() + atMost.toNanos();
+      var end = System.nanoTime() + timeout.toNanos();
       while (tried(channel) == null) {
         if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
           throw new Locked();
         }
-        LockSupport.parkNanos(BETWEEN_TWO_TRIES.toNanos());
+        LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
       }
       return channel;
     } catch (IOException | RuntimeException notTaken) {

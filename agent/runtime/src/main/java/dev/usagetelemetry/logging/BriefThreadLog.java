@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BriefThreadLog implements Output {
 
-  private static final Duration DEADLINE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The name of the writing thread. It has 15 characters, since many logs show it in each line and
    * Spring Boot shows only that many.
    */
-  private static final String NAME = "usage-telemetry";
+  private static final String THREAD_NAME = "usage-telemetry";
 
   private final Output log;
-  private final Duration deadline;
+  private final Duration timeout;
   private @Nullable Thread stuck;
 
   /**
@@ -30,21 +30,21 @@ public final class BriefThreadLog implements Output {
    * starting.
    */
   public BriefThreadLog(Output log) {
-    this(log, DEADLINE);
+    this(log, TIMEOUT);
   }
 
-  BriefThreadLog(Output log, Duration deadline) {
+  BriefThreadLog(Output log, Duration timeout) {
     this.log = log;
-    this.deadline = deadline;
+    this.timeout = timeout;
   }
 
   /** The task that writes one text, and keeps how far the text got. */
-  private static final class Writing implements Runnable {
+  private static final class WriteTask implements Runnable {
     private final Output log;
     private final String text;
     private volatile Reach reach = Reach.NOBODY;
 
-    Writing(Output log, String text) {
+    WriteTask(Output log, String text) {
       this.log = log;
       this.text = text;
     }
@@ -65,11 +65,11 @@ public final class BriefThreadLog implements Output {
     if (stuck != null && stuck.isAlive()) {
       return Reach.NOBODY;
     }
-    var writing = new Writing(log, text);
-    var thread = AgentThread.of(NAME, writing);
+    var writing = new WriteTask(log, text);
+    var thread = AgentThread.of(THREAD_NAME, writing);
     try {
       thread.start();
-      TimeUnit.NANOSECONDS.timedJoin(thread, deadline.toNanos());
+      TimeUnit.NANOSECONDS.timedJoin(thread, timeout.toNanos());
     } catch (InterruptedException fromTheServer) {
       Thread.currentThread().interrupt();
     } catch (OutOfMemoryError noThread) {

@@ -18,7 +18,7 @@ final class Descriptors {
    * The Linux device numbers of {@code /dev/null}, {@code /dev/zero} and {@code /dev/full}: major 1
    * with minor 3, 5 and 7.
    */
-  private static final long[] NOWHERE = {0x103L, 0x105L, 0x107L};
+  private static final long[] DISCARDING_DEVICES = {0x103L, 0x105L, 0x107L};
 
   /** Linux's open flags {@code O_WRONLY | O_RDWR}. The next constant is {@code O_CLOEXEC}. */
   private static final int WRITABLE = 03;
@@ -102,7 +102,7 @@ final class Descriptors {
         return true;
       } else if (!link.isFile()
           && Files.getAttribute(link.toPath(), "unix:rdev") instanceof Number device) {
-        for (var nowhere : NOWHERE) {
+        for (var nowhere : DISCARDING_DEVICES) {
           if (device.longValue() == nowhere) {
             return true;
           }

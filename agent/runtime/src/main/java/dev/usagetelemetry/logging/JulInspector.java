@@ -65,8 +65,8 @@ final class JulInspector {
     var asksParents = first.getClass() != Logger.class;
     var filters = Reach.UNHINDERED;
     for (var at = first; at != null; at = asksParents ? at.getParent() : null) {
-      var verdict = verdict(at.getFilter());
-      filters = filters.and(at == first ? verdict : verdict.or(Reach.UNKNOWN));
+      var ofFilter = ofFilter(at.getFilter());
+      filters = filters.and(at == first ? ofFilter : ofFilter.or(Reach.UNKNOWN));
     }
     var best = Reach.NOBODY;
     for (var at = first; at != null; at = at.getUseParentHandlers() ? at.getParent() : null) {
@@ -75,13 +75,13 @@ final class JulInspector {
     return filters.and(best);
   }
 
-  private Reach verdict(@Nullable Filter filter) throws ReflectiveOperationException {
+  private Reach ofFilter(@Nullable Filter filter) throws ReflectiveOperationException {
     if (filter == null) {
       return Reach.UNHINDERED;
     } else if (filter.getClass().getName().equals("org.jboss.logmanager.filters.AllFilter")) {
       var all = Reach.UNHINDERED;
       for (var each : (Filter[]) Reflected.field(filter, "filters")) {
-        all = all.and(verdict(each));
+        all = all.and(ofFilter(each));
       }
       return all;
     } else if (!KnownCode.isOneOf(filter, KNOWN_FILTERS)) {
@@ -103,7 +103,7 @@ final class JulInspector {
       try {
         var handler = handlers[i];
         if (accepts(handler)) {
-          best = best.beside(verdict(handler.getFilter()).and(ofHandler(handler)));
+          best = best.beside(ofFilter(handler.getFilter()).and(ofHandler(handler)));
         }
       } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
         best = best.beside(Reach.UNKNOWN);

@@ -15,7 +15,7 @@ final class LogInspector {
    * Limits how many loggers are followed: a façade holds a logger, whose handler may lead to
    * another façade. A longer chain is a cycle.
    */
-  private static final int DEEPEST = 6;
+  private static final int MAX_DEPTH = 6;
 
   private final ServerClasses classes;
   private final String text;
@@ -45,7 +45,7 @@ final class LogInspector {
     depth++;
     try {
       classes.openFrameworkOf(logger);
-      if (depth > DEEPEST || !(isNamedByProfile || KnownCode.writesAsItsFramework(logger))) {
+      if (depth > MAX_DEPTH || !(isNamedByProfile || KnownCode.writesAsItsFramework(logger))) {
         return Reach.UNKNOWN;
       }
       return KnownCode.isA(logger, "java.util.logging.Logger")

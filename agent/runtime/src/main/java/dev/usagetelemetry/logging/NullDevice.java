@@ -19,7 +19,7 @@ final class NullDevice {
 
   private static final String NAME = File.separatorChar == '\\' ? "NUL" : "/dev/null";
 
-  private record Answers(boolean canSeek, OptionalLong length) {}
+  private record Probe(boolean canSeek, OptionalLong length) {}
 
   private NullDevice() {}
 
@@ -29,17 +29,17 @@ final class NullDevice {
    */
   static boolean isRuledOut(FileDescriptor descriptor) {
     try (var device = new FileOutputStream(NAME)) {
-      return !answers(descriptor).equals(answers(device.getFD()));
+      return !probe(descriptor).equals(probe(device.getFD()));
     } catch (IOException noDevice) {
       return false;
     }
   }
 
-  private static Answers answers(FileDescriptor descriptor) {
+  private static Probe probe(FileDescriptor descriptor) {
     // Do not close the stream: the descriptor belongs to the host application.
     @SuppressWarnings("resource")
     var stream = new FileInputStream(descriptor);
-    return new Answers(canSeek(stream), length(stream));
+    return new Probe(canSeek(stream), length(stream));
   }
 
   private static boolean canSeek(FileInputStream stream) {

@@ -30,7 +30,7 @@ final class StreamInspector {
       List.of("logback.core.joran.spi.ConsoleTarget$2", ".ConsoleAppender$SystemErrStream");
 
   /** A deeper chain of wrapped streams is taken for a cycle. */
-  private static final int DEEPEST = 12;
+  private static final int MAX_DEPTH = 12;
 
   private StreamInspector() {}
 
@@ -43,7 +43,7 @@ final class StreamInspector {
    * holds a stream.
    */
   static Reach of(Object holder) throws ReflectiveOperationException {
-    return of(holder, DEEPEST);
+    return of(holder, MAX_DEPTH);
   }
 
   private static Reach of(@Nullable Object holder, int depth) throws ReflectiveOperationException {

@@ -23,7 +23,7 @@ public record HeaderField(String name, String value) {
   public static final String SERVICE = "Usage-Telemetry-Service";
 
   /** Fields that only the agent may set, since they control the request. */
-  private static final List<String> OURS =
+  private static final List<String> RESERVED_NAMES =
       List.of(
           "host",
           "user-agent",
@@ -44,7 +44,7 @@ public record HeaderField(String name, String value) {
     if (!name.matches("[A-Za-z0-9!#$%&'*+.^_`|~-]+")) {
       throw new IllegalArgumentException("has a name that no header field can have");
     }
-    if (OURS.contains(name.toLowerCase(Locale.ROOT))) {
+    if (RESERVED_NAMES.contains(name.toLowerCase(Locale.ROOT))) {
       throw new IllegalArgumentException("names a header field that the agent sets itself");
     }
     if (!value.matches("[ -~]+")) {

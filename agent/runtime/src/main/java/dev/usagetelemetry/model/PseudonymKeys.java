@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * pseudonyms.
  */
 public final class PseudonymKeys {
-  private static final int SHORTEST_KEY_BYTES = 16;
+  private static final int MIN_KEY_BYTES = 16;
 
   /**
    * The template of a UUID that is a hash of a name. An x is a hexadecimal digit, the version (v)
@@ -52,7 +52,7 @@ public final class PseudonymKeys {
   }
 
   private static boolean isShort(String key) {
-    return key.getBytes(StandardCharsets.UTF_8).length < SHORTEST_KEY_BYTES;
+    return key.getBytes(StandardCharsets.UTF_8).length < MIN_KEY_BYTES;
   }
 
   /**

@@ -19,7 +19,7 @@ public final class VersionText {
   public static final String BUILD = "+build";
 
   /** A longer text is not a version, whatever it begins with. */
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
 
   private static final String MORE = "(?=[-+_]|\\.[A-Za-z]|$)";
 
@@ -70,7 +70,7 @@ public final class VersionText {
 
   /** Like {@link #find}, for a single word that no remark follows. */
   public static Optional<String> inWord(String text) {
-    if (text.length() > LONGEST) {
+    if (text.length() > MAX_LENGTH) {
       return Optional.empty();
     } else if (StringShape.VERSION.fits(text)) {
       return Optional.of(text);

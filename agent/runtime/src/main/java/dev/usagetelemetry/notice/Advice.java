@@ -36,7 +36,7 @@ public record Advice(
    * Limits the work, since each candidate version is checked against all advisory ranges. Real
    * responses name a few hundred versions at most.
    */
-  private static final int MOST_TRIED = 1_000;
+  private static final int MAX_CANDIDATES = 1_000;
 
   /**
    * Chooses the version to update to: the nearest later version without a known advisory, in a
@@ -118,7 +118,7 @@ public record Advice(
         .filter(version -> running.isBefore(version) && !running.mayStandFor(version))
         .distinct()
         .sorted()
-        .limit(MOST_TRIED)
+        .limit(MAX_CANDIDATES)
         .toList();
   }
 

@@ -27,7 +27,7 @@ public final class NoticeBoard {
    * The most log lines for all components and libraries together, in addition to the three for the
    * server itself.
    */
-  private static final int MOST_LINES_OF_PARTS = 4;
+  private static final int MAX_LINES_FOR_PARTS = 4;
 
   private static final String REMARK = ". " + Standing.BY_NUMBER;
 
@@ -36,7 +36,7 @@ public final class NoticeBoard {
   private final Clock clock;
 
   /** The lines that have already been logged. Used only by the agent's thread. */
-  private final List<String> said = new ArrayList<>(3);
+  private final List<String> logged = new ArrayList<>(3);
 
   private volatile Known known;
 
@@ -47,14 +47,14 @@ public final class NoticeBoard {
    *     unless the response has dates for it. The log then says nothing about its support
    * @param hasUncheckedLibraries true for a component whose libraries no message reports
    */
-  private record Verdict(
+  private record Assessment(
       RunningVersion running,
       Standing standing,
       boolean needsDates,
       boolean hasUncheckedLibraries) {
 
-    static Verdict ofServer(RunningVersion running, Standing standing) {
-      return new Verdict(running, standing, true, false);
+    static Assessment ofServer(RunningVersion running, Standing standing) {
+      return new Assessment(running, standing, true, false);
     }
   }
 
@@ -63,9 +63,9 @@ public final class NoticeBoard {
    *
    * @param parts the components and libraries, ordered by their most severe advisory
    */
-  private record Known(Answer answer, Verdict server, List<Verdict> parts) {}
+  private record Known(ResponseKind response, Assessment server, List<Assessment> parts) {}
 
-  private enum Answer {
+  private enum ResponseKind {
     NONE_YET,
     WITHOUT_NOTICES,
     WITH_NOTICES
@@ -83,7 +83,8 @@ public final class NoticeBoard {
     this.clock = clock;
     var server = new RunningVersion("", product, "", List.of());
     this.known =
-        new Known(Answer.NONE_YET, Verdict.ofServer(server, Standing.NOT_CHECKED), List.of());
+        new Known(
+            ResponseKind.NONE_YET, Assessment.ofServer(server, Standing.NOT_CHECKED), List.of());
   }
 
   /**
@@ -102,14 +103,14 @@ public final class NoticeBoard {
     var named = new RunningVersion(server.id(), product, server.version(), server.packages());
     known =
         new Known(
-            notices.isPresent() ? Answer.WITH_NOTICES : Answer.WITHOUT_NOTICES,
-            Verdict.ofServer(named, standingOf(notices, named)),
+            notices.isPresent() ? ResponseKind.WITH_NOTICES : ResponseKind.WITHOUT_NOTICES,
+            Assessment.ofServer(named, standingOf(notices, named)),
             parts);
   }
 
-  private Verdict ofPart(Optional<Notices> notices, RunningVersion part) {
+  private Assessment ofPart(Optional<Notices> notices, RunningVersion part) {
     var isUndated = UndatedParts.contains(part.id()) || UndatedParts.contains(part.name());
-    return new Verdict(
+    return new Assessment(
         part,
         standingOf(notices, part),
         !isUndated || notices.filter(Notices::hasDates).isPresent(),
@@ -122,8 +123,8 @@ public final class NoticeBoard {
         .orElse(Standing.NOT_CHECKED);
   }
 
-  private static Severity worst(Verdict verdict) {
-    var advisories = verdict.standing().exposure().advisories();
+  private static Severity worst(Assessment assessment) {
+    var advisories = assessment.standing().exposure().advisories();
     return advisories.isEmpty() ? Severity.UNKNOWN : advisories.get(0).severity();
   }
 
@@ -139,13 +140,13 @@ public final class NoticeBoard {
     return server(known).standing();
   }
 
-  private Verdict server(Known now) {
+  private Assessment server(Known now) {
     var answered = now.server();
-    return Verdict.ofServer(
+    return Assessment.ofServer(
         answered.running(), answered.standing().orSupportedUntil(supportEnds, today()));
   }
 
-  private List<Verdict> all(Known now) {
+  private List<Assessment> all(Known now) {
     return Stream.concat(Stream.of(server(now)), now.parts().stream()).toList();
   }
 
@@ -155,14 +156,14 @@ public final class NoticeBoard {
    */
   public Exposure exposure() {
     var all = all(known);
-    var each = all.stream().map(verdict -> verdict.standing().exposure()).toList();
+    var each = all.stream().map(assessment -> assessment.standing().exposure()).toList();
     var advisories = new ArrayList<Advisory>();
     each.forEach(exposure -> advisories.addAll(exposure.advisories()));
     advisories.sort(Advisory.WORST_FIRST);
     var ids = new HashSet<String>();
     advisories.removeIf(advisory -> !advisory.id().isEmpty() && !ids.add(advisory.id()));
     var isComplete =
-        all.stream().noneMatch(Verdict::hasUncheckedLibraries)
+        all.stream().noneMatch(Assessment::hasUncheckedLibraries)
             && each.stream()
                 .allMatch(
                     exposure ->
@@ -208,7 +209,7 @@ public final class NoticeBoard {
    */
   public List<LogText> scope() {
     var now = known;
-    if (now.answer() == Answer.NONE_YET) {
+    if (now.response() == ResponseKind.NONE_YET) {
       return List.of();
     }
     var all = all(now);
@@ -225,7 +226,7 @@ public final class NoticeBoard {
                 "the advisories of ",
                 all,
                 each -> each.standing().exposure() == Exposure.NoFinding.NOT_CHECKED),
-            clause("the libraries of ", all, Verdict::hasUncheckedLibraries),
+            clause("the libraries of ", all, Assessment::hasUncheckedLibraries),
             clause(
                 "the support of ",
                 all,
@@ -237,7 +238,7 @@ public final class NoticeBoard {
   }
 
   private static Optional<String> clause(
-      String beginning, List<Verdict> all, Predicate<Verdict> holds) {
+      String beginning, List<Assessment> all, Predicate<Assessment> holds) {
     var names =
         all.stream()
             .filter(holds)
@@ -257,21 +258,21 @@ public final class NoticeBoard {
    *
    * @param log writes a line, and returns whether it was shown
    */
-  public void sayChanges(Predicate<LogText> log) {
+  public void logChanges(Predicate<LogText> log) {
     var now = known;
     var lines = new ArrayList<>(linesOfServer(now));
     var ofParts = linesOfParts(now);
-    lines.addAll(ofParts.subList(0, Math.min(ofParts.size(), MOST_LINES_OF_PARTS)));
-    if (ofParts.size() > MOST_LINES_OF_PARTS) {
-      lines.add(LogLine.MORE_NOTICES.with(String.valueOf(ofParts.size() - MOST_LINES_OF_PARTS)));
+    lines.addAll(ofParts.subList(0, Math.min(ofParts.size(), MAX_LINES_FOR_PARTS)));
+    if (ofParts.size() > MAX_LINES_FOR_PARTS) {
+      lines.add(LogLine.MORE_NOTICES.with(String.valueOf(ofParts.size() - MAX_LINES_FOR_PARTS)));
     }
     lines.addAll(scope());
-    if (now.answer() == Answer.WITH_NOTICES) {
-      said.retainAll(lines.stream().map(LogText::toString).toList());
+    if (now.response() == ResponseKind.WITH_NOTICES) {
+      logged.retainAll(lines.stream().map(LogText::toString).toList());
     }
     for (var line : lines) {
-      if (!said.contains(line.toString()) && log.test(line)) {
-        said.add(line.toString());
+      if (!logged.contains(line.toString()) && log.test(line)) {
+        logged.add(line.toString());
       }
     }
   }

@@ -29,9 +29,9 @@ import tools.jackson.core.util.JsonRecyclerPools;
 public final class NoticeReader {
 
   /** The size limit for a response. Tomcat's 88 advisories from six years take 18,000 bytes. */
-  public static final int LONGEST = 256 * 1024;
+  public static final int MAX_BODY_BYTES = 256 * 1024;
 
-  private static final int DEEPEST = 16;
+  private static final int MAX_DEPTH = 16;
 
   /**
    * The profile id of a server that the setting {@code product} names. Its vendor's collector may
@@ -66,7 +66,7 @@ public final class NoticeReader {
       JsonFactory.builder()
           .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
           .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
-          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
           .build();
 
   private final JsonParser json;
@@ -83,7 +83,7 @@ public final class NoticeReader {
    * @param product the id of the profile
    */
   public static Optional<Notices> read(byte[] body, String product) {
-    if (body.length > LONGEST) {
+    if (body.length > MAX_BODY_BYTES) {
       return Optional.empty();
     }
     var text = new String(body, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "");

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
  */
 public final class PackageNames {
 
-  private static final int MOST = 3;
+  private static final int MAX_NAMES = 3;
 
   /**
    * What an endpoint may put in place of the wildcard in a profile's package name: two short words
    * and a Scala version, which are too little for a sentence or an address.
    */
-  private static final Pattern REST =
+  private static final Pattern WILDCARD_ENDING =
       Pattern.compile("(-?[a-z0-9]{1,14}(-[a-z0-9]{1,14})?)?(_?[23]\\.\\d\\d?)?");
 
   private PackageNames() {}
@@ -35,10 +35,10 @@ public final class PackageNames {
             .map(url -> url.replaceFirst("^pkg:maven/(.*)/", "$1:").replaceFirst("^pkg:", ""))
             .distinct()
             .toList();
-    var first = String.join(", ", names.subList(0, Math.min(MOST, names.size())));
+    var first = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of(names.size() > MOST ? first + " and others" : first);
+        : Optional.of(names.size() > MAX_NAMES ? first + " and others" : first);
   }
 
   /**
@@ -52,6 +52,6 @@ public final class PackageNames {
     return named.stream()
         .filter(own -> own.endsWith("*") && url.startsWith(own.substring(0, own.length() - 1)))
         .findFirst()
-        .map(own -> REST.matcher(url.substring(own.length() - 1)).matches() ? url : own);
+        .map(own -> WILDCARD_ENDING.matcher(url.substring(own.length() - 1)).matches() ? url : own);
   }
 }

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 public sealed interface Support {
 
   /** How many days before the end of support the log announces it. */
-  int SOON = 90;
+  int WARNING_DAYS = 90;
 
   /**
    * Support that ends, or has ended, on a known day.
@@ -32,7 +32,7 @@ public sealed interface Support {
    * warns of it.
    */
   default boolean endsSoon(LocalDate today) {
-    return hasEnded(today.plusDays(SOON));
+    return hasEnded(today.plusDays(WARNING_DAYS));
   }
 
   /** Returns whether support is known to go on for more than {@link #WARNING_DAYS} days. */

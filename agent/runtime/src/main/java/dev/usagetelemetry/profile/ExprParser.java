@@ -4,7 +4,7 @@ import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Expr.Literal;
 import dev.usagetelemetry.model.Expr.Operator;
 import dev.usagetelemetry.model.Expr.Question;
-import dev.usagetelemetry.profile.Tokens.Kind;
+import dev.usagetelemetry.profile.Lexer.Kind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,25 +31,25 @@ final class ExprParser {
   /**
    * Deeper than any real profile nests, and safe for the stack of the host application's thread.
    */
-  private static final int DEEPEST = 64;
+  private static final int MAX_DEPTH = 64;
 
   /**
    * The length limit in characters, which bounds the recursion when a path is evaluated. The
    * longest built-in expression has 404.
    */
-  private static final int LONGEST = 2_000;
+  private static final int MAX_LENGTH = 2_000;
 
   private static final Set<Operator> COMPARISONS = EnumSet.range(Operator.EQUAL, Operator.CONTAINS);
 
-  private final Tokens tokens;
+  private final Lexer lexer;
   private final FunctionReader functions;
   private final Set<String> names;
   private int depth;
 
-  private ExprParser(Tokens tokens, Set<String> names) {
-    this.tokens = tokens;
+  private ExprParser(Lexer lexer, Set<String> names) {
+    this.lexer = lexer;
     this.names = names;
-    this.functions = new FunctionReader(tokens, this::choice);
+    this.functions = new FunctionReader(lexer, this::choice);
   }
 
   /**
@@ -58,13 +58,13 @@ final class ExprParser {
    * @param names the captures and lets that an expression may start with
    */
   static Expr parse(String text, Set<String> names) throws ProfileException {
-    if (text.length() > LONGEST) {
-      throw new ProfileException(0, "an expression has more than " + LONGEST + " characters");
+    if (text.length() > MAX_LENGTH) {
+      throw new ProfileException(0, "an expression has more than " + MAX_LENGTH + " characters");
     }
-    var parser = new ExprParser(new Tokens(text), names);
+    var parser = new ExprParser(new Lexer(text), names);
     var expr = parser.choice();
-    if (parser.tokens.kind() != Kind.END) {
-      throw parser.tokens.error("unexpected text");
+    if (parser.lexer.kind() != Kind.END) {
+      throw parser.lexer.error("unexpected text");
     }
     return expr;
   }
@@ -72,9 +72,9 @@ final class ExprParser {
   private Expr choice() throws ProfileException {
     increaseDepth();
     var value = or();
-    if (tokens.take("if")) {
+    if (lexer.take("if")) {
       var condition = or();
-      value = new Expr.Choice(value, condition, tokens.take("else") ? choice() : null);
+      value = new Expr.Choice(value, condition, lexer.take("else") ? choice() : null);
     }
     depth--;
     return value;
@@ -104,7 +104,7 @@ final class ExprParser {
 
   private @Nullable Operator taken(Set<Operator> operators) throws ProfileException {
     for (var operator : operators) {
-      if (tokens.take(operator.sign())) {
+      if (lexer.take(operator.sign())) {
         return operator;
       }
     }
@@ -112,13 +112,13 @@ final class ExprParser {
   }
 
   private void increaseDepth() throws ProfileException {
-    if (++depth > DEEPEST) {
+    if (++depth > MAX_DEPTH) {
       throw new ProfileException(0, "an expression is nested too deeply");
     }
   }
 
   private Expr not() throws ProfileException {
-    if (!tokens.take("not")) {
+    if (!lexer.take("not")) {
       return comparison();
     }
     increaseDepth();
@@ -132,36 +132,36 @@ final class ExprParser {
     var comparison = taken(COMPARISONS);
     if (comparison != null) {
       return new Expr.Binary(left, comparison, sum());
-    } else if (tokens.take("in")) {
-      var isListed = tokens.is("(") || tokens.kind() == Kind.STRING;
+    } else if (lexer.take("in")) {
+      var isListed = lexer.is("(") || lexer.kind() == Kind.STRING;
       return new Expr.Binary(left, Operator.IN, isListed ? listed() : path());
-    } else if (tokens.take("is")) {
-      return new Expr.Is(left, tokens.className());
+    } else if (lexer.take("is")) {
+      return new Expr.Is(left, lexer.className());
     }
-    return tokens.take("exists") ? new Expr.Unary(Question.EXISTS, left) : left;
+    return lexer.take("exists") ? new Expr.Unary(Question.EXISTS, left) : left;
   }
 
   private Literal listed() throws ProfileException {
     var listed = new ArrayList<Object>();
-    tokens.expect("(");
+    lexer.expect("(");
     do {
-      listed.add(tokens.literal().value());
-    } while (tokens.take(","));
-    tokens.expect(")");
+      listed.add(lexer.literal().value());
+    } while (lexer.take(","));
+    lexer.expect(")");
     return new Literal(listed);
   }
 
   private Expr path() throws ProfileException {
     var path = root();
     while (true) {
-      if (tokens.take(".")) {
-        if (path instanceof Literal && tokens.kind() == Kind.NUMBER) {
-          throw tokens.refused("only whole numbers are allowed");
+      if (lexer.take(".")) {
+        if (path instanceof Literal && lexer.kind() == Kind.NUMBER) {
+          throw lexer.refused("only whole numbers are allowed");
         }
-        var call = tokens.isCall();
-        var name = tokens.take(Kind.NAME);
+        var call = lexer.isCall();
+        var name = lexer.take(Kind.NAME);
         path = call ? call(path, name) : new Expr.Field(path, name);
-      } else if (tokens.take("[")) {
+      } else if (lexer.take("[")) {
         path = bracket(path);
       } else {
         return path;
@@ -206,44 +206,44 @@ final class ExprParser {
 
   private Expr bracket(Expr of) throws ProfileException {
     Expr path;
-    if (tokens.take("*")) {
+    if (lexer.take("*")) {
       path = new Expr.Each(of);
-    } else if (tokens.take("where")) {
+    } else if (lexer.take("where")) {
       path = new Expr.Quantified(Expr.Quantifier.WHERE, of, choice());
     } else {
-      path = new Expr.At(of, tokens.literal());
+      path = new Expr.At(of, lexer.literal());
     }
-    tokens.expect("]");
+    lexer.expect("]");
     return path;
   }
 
   private Expr root() throws ProfileException {
-    if (tokens.kind() == Kind.STRING || tokens.kind() == Kind.NUMBER || tokens.is("-")) {
-      return tokens.literal();
+    if (lexer.kind() == Kind.STRING || lexer.kind() == Kind.NUMBER || lexer.is("-")) {
+      return lexer.literal();
     }
-    if (tokens.take("(")) {
+    if (lexer.take("(")) {
       var inner = choice();
-      tokens.expect(")");
+      lexer.expect(")");
       return inner;
     }
-    if (tokens.is("true") || tokens.is("false")) {
-      return tokens.literal();
+    if (lexer.is("true") || lexer.is("false")) {
+      return lexer.literal();
     }
-    if (tokens.kind() == Kind.NAME && tokens.isCall()) {
-      return functions.read(tokens.take(Kind.NAME));
+    if (lexer.kind() == Kind.NAME && lexer.isCall()) {
+      return functions.read(lexer.take(Kind.NAME));
     }
-    if (tokens.take("it")) {
+    if (lexer.take("it")) {
       return new Expr.It();
     }
-    if (tokens.kind() == Kind.NAME && !names.contains(tokens.text())) {
-      throw tokens.error(
+    if (lexer.kind() == Kind.NAME && !names.contains(lexer.text())) {
+      throw lexer.error(
           "unknown name \""
-              + tokens.text()
+              + lexer.text()
               + "\""
-              + NearestKey.sentence(tokens.text(), new TreeSet<>(names))
+              + NearestKey.sentence(lexer.text(), new TreeSet<>(names))
               + " Look");
     }
-    return new Expr.Name(tokens.take(Kind.NAME));
+    return new Expr.Name(lexer.take(Kind.NAME));
   }
 
   /**
@@ -270,13 +270,13 @@ final class ExprParser {
 
   private List<Expr> arguments() throws ProfileException {
     var arguments = new ArrayList<Expr>();
-    tokens.expect("(");
-    if (!tokens.is(")")) {
+    lexer.expect("(");
+    if (!lexer.is(")")) {
       do {
         arguments.add(choice());
-      } while (tokens.take(","));
+      } while (lexer.take(","));
     }
-    tokens.expect(")");
+    lexer.expect(")");
     return arguments;
   }
 }

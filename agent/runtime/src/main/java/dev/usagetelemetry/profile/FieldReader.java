@@ -45,7 +45,7 @@ final class FieldReader {
    * For the types {@code members} and {@code versions}, the keys that say what to read from each
    * element.
    */
-  private static final Map<String, List<String>> OF_EACH =
+  private static final Map<String, List<String>> ELEMENT_KEYS =
       Map.of("members", List.of("state", "id"), "versions", List.of("token", "version"));
 
   static final List<String> UNITS = List.of("bytes", "seconds", "milliseconds");
@@ -54,7 +54,8 @@ final class FieldReader {
   private static final List<String> CASES = List.of("token", "state");
 
   /** The top-level keys of a message that the agent fills itself, and that a profile cannot use. */
-  static final List<String> OURS = List.of("uptime", "environment", "components", "receipt");
+  static final List<String> RESERVED_KEYS =
+      List.of("uptime", "environment", "components", "receipt");
 
   static final List<String> KEYS =
       List.of(
@@ -95,7 +96,7 @@ final class FieldReader {
     var message = new LinkedHashMap<String, Profile.Entry>();
     for (var entry : Keys.object(json).entrySet()) {
       var key = key(entry.getKey(), entry.getValue());
-      if (OURS.contains(key) || (hasCounters && key.equals(Profile.COUNTED_FOR))) {
+      if (RESERVED_KEYS.contains(key) || (hasCounters && key.equals(Profile.COUNTED_FOR))) {
         throw entry.getValue().error("\"" + key + "\" is set by the agent itself");
       }
       var value = entry.getValue();
@@ -207,7 +208,8 @@ final class FieldReader {
       var json = keys.get(candidate);
       if (json != null && kindKey.isEmpty()) {
         kindKey = candidate;
-      } else if (json != null && !OF_EACH.getOrDefault(kindKey, List.of()).contains(candidate)) {
+      } else if (json != null
+          && !ELEMENT_KEYS.getOrDefault(kindKey, List.of()).contains(candidate)) {
         throw json.error("a field has one type: \"" + kindKey + "\" or \"" + candidate + "\"");
       }
     }

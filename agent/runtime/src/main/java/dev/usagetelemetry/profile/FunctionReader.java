@@ -1,7 +1,7 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
-import dev.usagetelemetry.profile.Tokens.Kind;
+import dev.usagetelemetry.profile.Lexer.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,11 +34,11 @@ final class FunctionReader {
           "versionAfter",
           "flag");
 
-  private final Tokens tokens;
+  private final Lexer lexer;
   private final Operand operand;
 
-  FunctionReader(Tokens tokens, Operand operand) {
-    this.tokens = tokens;
+  FunctionReader(Lexer lexer, Operand operand) {
+    this.lexer = lexer;
     this.operand = operand;
   }
 
@@ -48,11 +48,11 @@ final class FunctionReader {
 
   /** Parses the function of this name. Its opening parenthesis comes next. */
   Expr read(String name) throws ProfileException {
-    tokens.expect("(");
+    lexer.expect("(");
     var read =
         switch (name) {
           case "static" -> staticMembers();
-          case "class" -> new Expr.ClassOf(tokens.className());
+          case "class" -> new Expr.ClassOf(lexer.className());
           case "resource" -> resource();
           case "mbean" -> new Expr.MBean(string(), second());
           case "manifest" -> manifest();
@@ -65,26 +65,26 @@ final class FunctionReader {
           case "versionAfter" -> versionAfter();
           case "flag" -> new Expr.Unary(Expr.Question.FLAG, operand.read());
           default ->
-              throw tokens.error(
+              throw lexer.error(
                   "there is no function " + name + NearestKey.sentence(name, FUNCTIONS) + " Look");
         };
-    tokens.expect(")");
+    lexer.expect(")");
     return read;
   }
 
   private Expr setting(Expr.Setting.Origin origin) throws ProfileException {
     var name = string();
     if (name.isEmpty()) {
-      throw tokens.refused("a variable or a property needs a name");
+      throw lexer.refused("a variable or a property needs a name");
     }
     return new Expr.Setting(origin, name);
   }
 
   private Expr manifest() throws ProfileException {
     @Nullable Expr of = null;
-    if (tokens.kind() != Kind.STRING) {
+    if (lexer.kind() != Kind.STRING) {
       of = operand.read();
-      tokens.expect(",");
+      lexer.expect(",");
     }
     return new Expr.Manifest(of, string());
   }
@@ -95,12 +95,12 @@ final class FunctionReader {
    */
   private Expr numberIn() throws ProfileException {
     var text = operand.read();
-    tokens.expect(",");
+    lexer.expect(",");
     var min = whole();
-    tokens.expect(",");
+    lexer.expect(",");
     var max = whole();
     if (min > max || (long) max - min > Expr.NumberIn.MAX_RANGE) {
-      throw tokens.refused(
+      throw lexer.refused(
           "the bounds of number(text, least, most) can be at most "
               + Expr.NumberIn.MAX_RANGE
               + " apart");
@@ -116,22 +116,22 @@ final class FunctionReader {
     var text = operand.read();
     var name = second();
     if (!name.matches("\\p{L}.*") || name.matches(".*[0-9]\\.?")) {
-      throw tokens.refused(
+      throw lexer.refused(
           "the name in versionAfter(text, name) begins with a letter, and does not end in a number");
     }
     return new Expr.VersionAfter(text, name);
   }
 
   private int whole() throws ProfileException {
-    if (tokens.literal().value() instanceof Integer number) {
+    if (lexer.literal().value() instanceof Integer number) {
       return number;
     }
-    throw tokens.error("expected a number before this,");
+    throw lexer.error("expected a number before this,");
   }
 
   private Expr quantified(String name) throws ProfileException {
     var of = operand.read();
-    tokens.expect(",");
+    lexer.expect(",");
     return new Expr.Quantified(
         Expr.Quantifier.valueOf(name.toUpperCase(Locale.ROOT)), of, operand.read());
   }
@@ -140,16 +140,16 @@ final class FunctionReader {
     var of = new ArrayList<Expr>();
     do {
       of.add(operand.read());
-    } while (tokens.take(","));
+    } while (lexer.take(","));
     return new Expr.Aggregate(Expr.Function.valueOf(name.toUpperCase(Locale.ROOT)), of);
   }
 
   private String string() throws ProfileException {
-    return tokens.take(Kind.STRING);
+    return lexer.take(Kind.STRING);
   }
 
   private String second() throws ProfileException {
-    tokens.expect(",");
+    lexer.expect(",");
     return string();
   }
 
@@ -158,8 +158,8 @@ final class FunctionReader {
    * programs, open connections and change the host application.
    */
   private Expr staticMembers() throws ProfileException {
-    var name = tokens.className();
-    var members = new Expr.Static(name, tokens.take(",") ? operand.read() : null);
+    var name = lexer.className();
+    var members = new Expr.Static(name, lexer.take(",") ? operand.read() : null);
     return JdkReaders.isJdk(name)
         ? new Expr.Refused(members, "is refused: a profile can only read the server, not the JDK")
         : members;

@@ -215,8 +215,8 @@ public final class HookPhrase {
     if (JdkReaders.isJdk(name) && !LISTENERS.contains(name)) {
       throw phrase.error(name + " is a JDK class: hook a class of your server");
     }
-    if (Tokens.isOfTheAgent(name)) {
-      throw phrase.error(Tokens.OF_THE_AGENT);
+    if (Lexer.isOfTheAgent(name)) {
+      throw phrase.error(Lexer.OF_THE_AGENT);
     }
     return className(phrase, name);
   }

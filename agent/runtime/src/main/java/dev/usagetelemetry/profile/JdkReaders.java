@@ -98,7 +98,7 @@ public final class JdkReaders {
           .collect(Collectors.toMap(line -> line[0], line -> " " + line[line.length - 1] + " "));
 
   /** Return types of methods that open or start something. */
-  private static final String OPENED =
+  private static final String FORBIDDEN_RESULT_TYPES =
       " void java.lang.Void java.io.InputStream java.io.OutputStream java.io.Reader java.io.Writer"
           + " java.nio.channels.Channel java.net.Socket java.net.ServerSocket"
           + " java.net.URLConnection java.lang.Process java.lang.ProcessBuilder"
@@ -139,7 +139,7 @@ public final class JdkReaders {
    * the method has just opened.
    */
   public static boolean isForbiddenResult(String resultType) {
-    return OPENED.contains(" " + resultType + " ");
+    return FORBIDDEN_RESULT_TYPES.contains(" " + resultType + " ");
   }
 
   /**
@@ -148,7 +148,7 @@ public final class JdkReaders {
    */
   public static boolean isJdk(String className) {
     return className.startsWith("java.")
-        || Packages.OF_THE_JDK.contains(
+        || Packages.JDK_PACKAGES.contains(
             className.substring(0, Math.max(0, className.lastIndexOf('.'))));
   }
 
@@ -157,7 +157,7 @@ public final class JdkReaders {
    * with {@code java.}.
    */
   private static final class Packages {
-    static final Set<String> OF_THE_JDK =
+    static final Set<String> JDK_PACKAGES =
         ModuleLayer.boot().modules().stream()
             .filter(module -> module.getName().matches("(?:java|jdk)\\..*"))
             .flatMap(module -> module.getPackages().stream())

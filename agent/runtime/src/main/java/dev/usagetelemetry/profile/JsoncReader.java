@@ -21,7 +21,7 @@ public final class JsoncReader {
    * Deeper than any real profile nests, and keeps a hostile file from exhausting the host
    * application's stack.
    */
-  private static final int DEEPEST = 64;
+  private static final int MAX_DEPTH = 64;
 
   private final String text;
   private int at;
@@ -45,7 +45,7 @@ public final class JsoncReader {
 
   private Jsonc value() throws ProfileException {
     skipBlank();
-    if (++depth > DEEPEST) {
+    if (++depth > MAX_DEPTH) {
       throw error("nested too deeply");
     }
     var start = line;

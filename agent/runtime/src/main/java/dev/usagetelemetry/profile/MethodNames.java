@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class MethodNames {
 
   /** Verbs that indicate a side effect, whatever follows them in a method's name. */
-  private static final Set<String> ACTING =
+  private static final Set<String> ACTION_VERBS =
       words(
           "abort acquire add advance amend append await bounce cancel check checkout clear compare"
               + " create decrement delete deliver destroy drain enter erase evict exec execute exit"
@@ -28,7 +28,7 @@ public final class MethodNames {
    * Verbs that can also be nouns: {@code start} has a side effect, but {@code startTime} and {@code
    * commitId} are values.
    */
-  private static final Set<String> ALSO_NOUNS =
+  private static final Set<String> VERBS_OR_NOUNS =
       words(
           "activate apply backup cleanup close commit compact complete connect copy deactivate"
               + " deploy deregister disable disconnect drop enable expire fail finish flush force"
@@ -40,7 +40,7 @@ public final class MethodNames {
               + " wipe write");
 
   /** Verbs that indicate a side effect only if they have an object or an argument. */
-  private static final Set<String> UPON = words("parse query with");
+  private static final Set<String> VERBS_NEEDING_AN_OBJECT = words("parse query with");
 
   /**
    * Words that show the preceding word to be a verb, as in {@code processAll} and {@code stopNow}.
@@ -53,16 +53,17 @@ public final class MethodNames {
    * Verbs that indicate a side effect at the end of a method's name, whatever comes before: {@code
    * autoFlush}.
    */
-  private static final Set<String> AT_THE_END =
+  private static final Set<String> FINAL_ACTION_VERBS =
       words("acquire close drop evict finish flush reset stop");
 
-  private static final Set<String> DESCRIBING = words("are can did get had has have is last was");
+  private static final Set<String> GETTER_PREFIXES =
+      words("are can did get had has have is last was");
 
   /**
    * First words of a method's name that turn a following verb into a noun: {@code currentRun},
    * {@code shouldRestart}.
    */
-  private static final Set<String> QUALIFYING =
+  private static final Set<String> NOUN_PREFIXES =
       words(
           "active allow allows auto average current default dry expected find first latest max min"
               + " needs newest num oldest pending requires should supports total");
@@ -70,7 +71,7 @@ public final class MethodNames {
   /**
    * Last words of a method's name that turn a preceding verb into a noun: {@code topicDeleteCount}.
    */
-  private static final Set<String> MEASURES =
+  private static final Set<String> NOUN_SUFFIXES =
       words(
           "allowed bytes config count counter date delay disable disabled duration enable enabled"
               + " epoch errors factor failures handler id interval latency limit listener manager"
@@ -79,7 +80,7 @@ public final class MethodNames {
               + " timestamp total type version");
 
   /** Verbs that are nouns after another word: {@code keySet()}, {@code topologySnapshot()}. */
-  private static final Set<String> THINGS =
+  private static final Set<String> NOUNS_AFTER_A_WORD =
       words(
           "backup check commit complete copy handle heartbeat join lease load lock log lookup main"
               + " mark new open probe process read release schedule set setup signal snapshot step"
@@ -89,10 +90,11 @@ public final class MethodNames {
    * Verbs that are nouns even if the method has an argument, which selects the thing: {@code
    * partitionLog(name)}.
    */
-  private static final Set<String> PICKED = words("log lookup main resolve snapshot step store");
+  private static final Set<String> NOUNS_WITH_AN_ARGUMENT =
+      words("log lookup main resolve snapshot step store");
 
   /** First words that make the next word a verb, even if it could be a noun: {@code doCommit}. */
-  private static final Set<String> BEFORE_A_VERB = words("do force maybe try");
+  private static final Set<String> VERB_PREFIXES = words("do force maybe try");
 
   /**
    * A verb after one of these words names an event, and indicates no side effect: {@code
@@ -112,7 +114,7 @@ public final class MethodNames {
    * Nouns for resources that a caller has to close or give back, so that getting one is a side
    * effect.
    */
-  private static final Set<String> OPENED =
+  private static final Set<String> RESOURCES =
       words("connection cursor lease permit reader session stream writer");
 
   private static final Pattern WORD = Pattern.compile("\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?\\p{Ll}+");
@@ -120,7 +122,7 @@ public final class MethodNames {
   private MethodNames() {}
 
   /** Returns whether a method with this name and number of arguments probably has side effects. */
-  public static boolean acts(String method, int arguments) {
+  public static boolean hasSideEffects(String method, int arguments) {
     if (method.contains("$")) {
       return true; // Scala compiles setters and += to names with a dollar sign.
     }
@@ -131,49 +133,49 @@ public final class MethodNames {
     }
     var first = words.get(0);
     var rest = words.subList(1, words.size());
-    if (DESCRIBING.contains(first)) {
-      return actsBehind("and", words)
-          || (first.equals("get") && actsBehind("or", words))
-          || (first.equals("get") && !rest.isEmpty() && gets(rest, arguments));
+    if (GETTER_PREFIXES.contains(first)) {
+      return hasVerbAfter("and", words)
+          || (first.equals("get") && hasVerbAfter("or", words))
+          || (first.equals("get") && !rest.isEmpty() && isGetterWithSideEffects(rest, arguments));
     }
     var hasObject = arguments > 0 || !Collections.disjoint(OBJECTS, rest);
     // With an argument, these verbs only look something up: log(name) finds a logger.
     var looksUp = arguments > 0 && List.of("log", "lookup", "resolve").contains(first);
-    return actsBehind("and", words)
-        || actsBehind("or", words)
+    return hasVerbAfter("and", words)
+        || hasVerbAfter("or", words)
         || hasLaterVerb(words, arguments)
         || words.contains("then")
         || isNext(words)
-        || (!rest.isEmpty() && AT_THE_END.contains(words.get(words.size() - 1)))
-        || (ACTING.contains(first) && !looksUp)
-        || (ALSO_NOUNS.contains(first) && !looksUp && (hasObject || rest.isEmpty()))
-        || (UPON.contains(first) && hasObject);
+        || (!rest.isEmpty() && FINAL_ACTION_VERBS.contains(words.get(words.size() - 1)))
+        || (ACTION_VERBS.contains(first) && !looksUp)
+        || (VERBS_OR_NOUNS.contains(first) && !looksUp && (hasObject || rest.isEmpty()))
+        || (VERBS_NEEDING_AN_OBJECT.contains(first) && hasObject);
   }
 
   /**
    * Returns whether the words after {@code get} indicate a side effect, as in {@code getAndSet},
    * {@code getOrCreate}, {@code getNextId} and {@code getSession}.
    */
-  private static boolean gets(List<String> what, int arguments) {
+  private static boolean isGetterWithSideEffects(List<String> what, int arguments) {
     var first = what.get(0);
     var last = what.get(what.size() - 1);
     return List.of("and", "from", "if", "new", "or").contains(first)
         || (last.equals("pool") && what.contains("from"))
         || isNext(what)
-        || (OPENED.contains(last) && (what.size() == 1 || first.endsWith("put")))
-        || (arguments > 0 && !Collections.disjoint(OPENED, what));
+        || (RESOURCES.contains(last) && (what.size() == 1 || first.endsWith("put")))
+        || (arguments > 0 && !Collections.disjoint(RESOURCES, what));
   }
 
   /**
    * Returns whether a verb follows the conjunction, as in {@code isClosedAndClose} and {@code
    * findOrCreate}, but not in {@code isReadAndWriteEnabled}.
    */
-  private static boolean actsBehind(String conjunction, List<String> words) {
+  private static boolean hasVerbAfter(String conjunction, List<String> words) {
     for (var i = 2; i < words.size(); i++) {
       var word = words.get(i);
       if (words.get(i - 1).equals(conjunction)
-          && (ACTING.contains(word) || AT_THE_END.contains(word))
-          && (i == words.size() - 1 || !(isMeasure(words) || THINGS.contains(word)))) {
+          && (ACTION_VERBS.contains(word) || FINAL_ACTION_VERBS.contains(word))
+          && (i == words.size() - 1 || !(isMeasure(words) || NOUNS_AFTER_A_WORD.contains(word)))) {
         return true;
       }
     }
@@ -186,16 +188,17 @@ public final class MethodNames {
    */
   private static boolean hasLaterVerb(List<String> words, int arguments) {
     var first = words.get(0);
-    for (var i = 1; i < words.size() && !QUALIFYING.contains(first); i++) {
+    for (var i = 1; i < words.size() && !NOUN_PREFIXES.contains(first); i++) {
       var word = words.get(i);
-      if (!ACTING.contains(word) && !ALSO_NOUNS.contains(word)) {
+      if (!ACTION_VERBS.contains(word) && !VERBS_OR_NOUNS.contains(word)) {
         continue;
       }
-      if (BEFORE_A_VERB.contains(first) && (i == 1 || words.get(i - 1).equals("to"))) {
+      if (VERB_PREFIXES.contains(first) && (i == 1 || words.get(i - 1).equals("to"))) {
         return true;
       }
       var isEvent = i > 1 && PREPOSITIONS.contains(words.get(i - 1));
-      if (!isEvent && (arguments > 0 ? actsUponArgument(words, i) : actsByItself(words, i))) {
+      if (!isEvent
+          && (arguments > 0 ? isVerbWithArgument(words, i) : isVerbWithoutArgument(words, i))) {
         return true;
       }
     }
@@ -206,10 +209,10 @@ public final class MethodNames {
    * Returns whether a later verb in the name of a method with arguments indicates a side effect: it
    * does in {@code poolSetSize(3)}, but not in {@code nodeStartTime(id)}.
    */
-  private static boolean actsUponArgument(List<String> words, int verb) {
+  private static boolean isVerbWithArgument(List<String> words, int verb) {
     var word = words.get(verb);
-    return !PICKED.contains(word)
-        && (ACTING.contains(word) || verb == words.size() - 1 || !isMeasure(words));
+    return !NOUNS_WITH_AN_ARGUMENT.contains(word)
+        && (ACTION_VERBS.contains(word) || verb == words.size() - 1 || !isMeasure(words));
   }
 
   /**
@@ -217,15 +220,16 @@ public final class MethodNames {
    * it does in {@code brokerStart()} and {@code queuePurgeMessages()}, but not in {@code
    * commitLogDirs()}.
    */
-  private static boolean actsByItself(List<String> words, int verb) {
+  private static boolean isVerbWithoutArgument(List<String> words, int verb) {
     var word = words.get(verb);
-    return !THINGS.contains(word)
+    return !NOUNS_AFTER_A_WORD.contains(word)
         && !isMeasure(words)
-        && (ACTING.contains(word) || OBJECTS.containsAll(words.subList(verb + 1, words.size())));
+        && (ACTION_VERBS.contains(word)
+            || OBJECTS.containsAll(words.subList(verb + 1, words.size())));
   }
 
   private static boolean isMeasure(List<String> words) {
-    return MEASURES.contains(words.get(words.size() - 1)) || words.contains("per");
+    return NOUN_SUFFIXES.contains(words.get(words.size() - 1)) || words.contains("per");
   }
 
   /**

@@ -51,7 +51,7 @@ public final class ProfileReader {
   static final List<String> RANKS =
       List.of("product", "framework", "container", "unknown", "component");
 
-  private static final int LONGEST_NAME = 40;
+  private static final int MAX_NAME_LENGTH = 40;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9]{0,39}");
   private static final Pattern VARIABLE = Pattern.compile("[A-Z_][A-Z0-9_]{0,79}");
@@ -75,7 +75,7 @@ public final class ProfileReader {
    * telemetry switch or the pseudonym key. A profile with counters is read whole, since its message
    * says by which texts they count.
    */
-  public static Profile readBuiltInForItsSwitch(String text) throws IOException {
+  public static Profile readBuiltInWithoutMessage(String text) throws IOException {
     try {
       var parts = new LinkedHashMap<>(Keys.object(JsoncReader.read(text)));
       parts.keySet().removeAll(List.of("packages", "leaders", "facts", "slow", "why"));
@@ -322,11 +322,11 @@ public final class ProfileReader {
 
   /** Refuses a name that is too long, with an error that states the limit. */
   static void requireShort(String name, int line) throws ProfileException {
-    if (name.length() > LONGEST_NAME) {
+    if (name.length() > MAX_NAME_LENGTH) {
       throw new ProfileException(
           line,
           "a name has at most %d characters, not %d: \"%s\""
-              .formatted(LONGEST_NAME, name.length(), ShownText.shortened(name)));
+              .formatted(MAX_NAME_LENGTH, name.length(), ShownText.shortened(name)));
     }
   }
 

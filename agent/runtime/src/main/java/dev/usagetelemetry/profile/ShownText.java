@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 public final class ShownText {
 
   /** The most characters of a text that is shown, so that people can read it at a glance. */
-  public static final int LONGEST = 200;
+  public static final int MAX_LENGTH = 200;
 
   private ShownText() {}
 
   /** Returns why a text cannot be shown, in words that follow its name; null if it can be shown. */
   public static @Nullable String fault(String text) {
-    return text.length() > LONGEST
-        ? "is longer than " + LONGEST + " characters"
+    return text.length() > MAX_LENGTH
+        ? "is longer than " + MAX_LENGTH + " characters"
         : unprintable(text);
   }
 
@@ -25,10 +25,11 @@ public final class ShownText {
    * Shortens a text to at most {@link #MAX_LENGTH} characters, with an ellipsis if it was longer.
    */
   static String shortened(String text) {
-    if (text.length() <= LONGEST) {
+    if (text.length() <= MAX_LENGTH) {
       return text;
     }
-    var end = Character.isHighSurrogate(text.charAt(LONGEST - 2)) ? LONGEST - 2 : LONGEST - 1;
+    var end =
+        Character.isHighSurrogate(text.charAt(MAX_LENGTH - 2)) ? MAX_LENGTH - 2 : MAX_LENGTH - 1;
     return text.substring(0, end) + "…";
   }
 

@@ -41,7 +41,7 @@ public final class Applications {
   }
 
   /** Returns whether an application has started although no configuration was ever captured. */
-  public static boolean runsUnseen(Server framework) {
+  public static boolean runsWithoutCapturedConfiguration(Server framework) {
     var isUnseen = framework.isRunning();
     for (var hook : framework.configurationHooks()) {
       isUnseen &= !framework.hasCaptured(hook);

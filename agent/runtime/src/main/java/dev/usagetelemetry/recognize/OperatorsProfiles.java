@@ -21,7 +21,7 @@ import java.util.Map;
 public final class OperatorsProfiles {
 
   /** The largest built-in profile has 13 KiB. */
-  private static final int LONGEST = 1024 * 1024;
+  private static final int MAX_FILE_BYTES = 1024 * 1024;
 
   private OperatorsProfiles() {}
 
@@ -82,7 +82,7 @@ public final class OperatorsProfiles {
 
   private static Profile read(File file) throws BadSetting {
     try {
-      return ProfileReader.read(NamedFile.text(file, LONGEST));
+      return ProfileReader.read(NamedFile.text(file, MAX_FILE_BYTES));
     } catch (ProfileException problem) {
       throw BadSetting.ofProfile(problem.messageIn(file.getName()));
     } catch (UnusableFile problem) {

@@ -31,18 +31,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Precedence {
 
-  private static final long PATIENCE = Duration.ofSeconds(60).toNanos();
-  private static final long PATIENCE_OF_A_FOUNDATION = Duration.ofSeconds(10).toNanos();
-  private static final long PATIENCE_OF_A_GUESS = Duration.ofMinutes(10).toNanos();
+  private static final long GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
+  private static final long FOUNDATION_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
+  private static final long GUESS_GRACE_PERIOD = Duration.ofMinutes(10).toNanos();
 
   /**
    * The longest wait for a server that is still starting, since its start may never return. Half an
    * hour leaves time between the disclosure and the first message.
    */
-  private static final long LONGEST_START = Duration.ofMinutes(30).toNanos();
+  private static final long MAX_START_TIME = Duration.ofMinutes(30).toNanos();
 
-  private static final long LOOK_AT_THREADS_AGAIN = Duration.ofSeconds(10).toNanos();
-  private static final long LOOK_AGAIN = Duration.ofSeconds(1).toNanos();
+  private static final long THREAD_POLL_INTERVAL = Duration.ofSeconds(10).toNanos();
+  private static final long POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
 
   private final Profiles profiles;
   private final Map<String, Server> servers;
@@ -80,14 +80,14 @@ public final class Precedence {
    */
   public boolean awaitStart(Ticker ticker) throws IOException {
     var begin = ticker.nanos();
-    var due = begin + PATIENCE;
+    var due = begin + GRACE_PERIOD;
     while (candidate() == null) {
-      var isExpected = brandedFor.isEmpty() ? serves() : brandedAndSeen().isPresent();
+      var isExpected = brandedFor.isEmpty() ? isAnythingServing() : brandedAndSeen().isPresent();
       if (isExpected && ticker.nanos() >= due) {
-        if (ticker.nanos() >= begin + LONGEST_START || !isStartingAbove(null)) {
+        if (ticker.nanos() >= begin + MAX_START_TIME || !isHigherServerStarting(null)) {
           return candidate() != null;
         }
-        due = ticker.nanos() + LOOK_AT_THREADS_AGAIN;
+        due = ticker.nanos() + THREAD_POLL_INTERVAL;
       }
       // Every further start of a server unparks this thread.
       ticker.parkUntil(isExpected ? due : Ticker.NEVER);
@@ -102,7 +102,7 @@ public final class Precedence {
     while (true) {
       var started = candidate();
       if (started != null && started.isWorker()) {
-        acceptRunners();
+        acceptPortlessFrameworks();
         started = candidate();
       }
       if (guess != null && guess != started) {
@@ -115,14 +115,14 @@ public final class Precedence {
         continue;
       }
       // A worker has had its minute by the time that it counts as started.
-      begin = Math.min(begin, ticker.nanos() - (started.isWorker() ? PATIENCE : 0));
-      var end = begin + patience(header(started));
+      begin = Math.min(begin, ticker.nanos() - (started.isWorker() ? GRACE_PERIOD : 0));
+      var end = begin + gracePeriod(header(started));
       if (ticker.nanos() < end) {
-        ticker.parkUntil(Math.min(end, ticker.nanos() + LOOK_AGAIN));
+        ticker.parkUntil(Math.min(end, ticker.nanos() + POLL_INTERVAL));
       } else if (end == begin) {
         return started;
-      } else if (ticker.nanos() < begin + LONGEST_START && isStartingAbove(started)) {
-        ticker.parkUntil(ticker.nanos() + LOOK_AT_THREADS_AGAIN);
+      } else if (ticker.nanos() < begin + MAX_START_TIME && isHigherServerStarting(started)) {
+        ticker.parkUntil(ticker.nanos() + THREAD_POLL_INTERVAL);
       } else if (started == candidate()) {
         return started;
       }
@@ -133,7 +133,7 @@ public final class Precedence {
    * Accepts the start of a framework whose application has no port, so that a worker process that
    * runs inside a framework reports as that framework.
    */
-  private void acceptRunners() throws IOException {
+  private void acceptPortlessFrameworks() throws IOException {
     for (var server : servers.values()) {
       if (header(server).rank() == Rank.FRAMEWORK) {
         server.acceptDeclinedStart();
@@ -145,7 +145,7 @@ public final class Precedence {
    * Returns whether a thread is busy starting a server that would report. If {@code started} is not
    * null, that server must also outrank it.
    */
-  private boolean isStartingAbove(@Nullable Server started) throws IOException {
+  private boolean isHigherServerStarting(@Nullable Server started) throws IOException {
     for (var server : servers.values()) {
       if (header(server).rank() != Rank.COMPONENT
           && mayReport(server)
@@ -157,7 +157,7 @@ public final class Precedence {
     return false;
   }
 
-  private boolean serves() throws IOException {
+  private boolean isAnythingServing() throws IOException {
     for (var server : servers.values()) {
       if (server.stillServes() && header(server).rank() != Rank.COMPONENT) {
         return true;
@@ -232,7 +232,7 @@ public final class Precedence {
     for (var id : brandedFor) {
       var server = servers.get(id);
       if (server != null
-          && server.isAtWork()
+          && server.hasLoadedCode()
           && header(server).rank() != Rank.COMPONENT
           && mayReport(server)) {
         return Optional.of(header(server).product());
@@ -245,15 +245,15 @@ public final class Precedence {
    * Returns how many nanoseconds to wait for a server that outranks this one. A server that is only
    * a guess waits even if no class of a higher server is loaded.
    */
-  private long patience(ProfileHeader started) throws IOException {
+  private long gracePeriod(ProfileHeader started) throws IOException {
     var seen = highest(false);
     var isHigherExpected = seen != null && outranks(header(seen), started);
     if (!isGuess(started)) {
-      return isHigherExpected ? PATIENCE : 0;
+      return isHigherExpected ? GRACE_PERIOD : 0;
     } else if (isHigherExpected) {
-      return PATIENCE_OF_A_GUESS;
+      return GUESS_GRACE_PERIOD;
     }
-    return started.rank() == Rank.UNKNOWN ? PATIENCE : PATIENCE_OF_A_FOUNDATION;
+    return started.rank() == Rank.UNKNOWN ? GRACE_PERIOD : FOUNDATION_GRACE_PERIOD;
   }
 
   private boolean isGuess(ProfileHeader server) throws IOException {
@@ -308,7 +308,7 @@ public final class Precedence {
         && !server.profile().equals(NamedServer.ID)) {
       return false;
     }
-    if (brandedFor.isEmpty() && isGuess(header) && !holds(server)) {
+    if (brandedFor.isEmpty() && isGuess(header) && !isPlausible(server)) {
       return false;
     }
     for (var owner : owners(server)) {
@@ -319,7 +319,7 @@ public final class Precedence {
     return true;
   }
 
-  private boolean holds(Server guess) {
+  private boolean isPlausible(Server guess) {
     var command = process.property("sun.java.command");
     return guess.stillServes() && (command == null || !Tools.isTool(command));
   }

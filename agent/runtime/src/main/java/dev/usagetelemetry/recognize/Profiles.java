@@ -200,7 +200,7 @@ public final class Profiles {
    */
   public Profile forSwitch(String id) throws IOException {
     var own = operators.get(id);
-    return own == null ? ProfileReader.readBuiltInForItsSwitch(builtInText(id)) : own;
+    return own == null ? ProfileReader.readBuiltInWithoutMessage(builtInText(id)) : own;
   }
 
   private static String builtInText(String id) throws IOException {

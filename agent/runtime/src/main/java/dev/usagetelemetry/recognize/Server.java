@@ -28,7 +28,9 @@ public final class Server {
   /** The hooks that were woven into their method. */
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
 
+  /** The hooks whose class is loaded, but lacks their method. */
   private final List<Hook> missed = new CopyOnWriteArrayList<>();
+
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
 
   /** Why a hook was not placed although its method exists, by the name of its capture. */
@@ -37,6 +39,7 @@ public final class Server {
   /** The thread that loaded the first of the server's hooked classes. */
   private volatile @Nullable WeakReference<Thread> firstThread;
 
+  /** The thread that signaled the server's first start. */
   private volatile @Nullable WeakReference<Thread> startingThread;
 
   private volatile List<String> starters = List.of();
@@ -209,7 +212,7 @@ public final class Server {
   }
 
   /** Returns whether a class of this product is loaded, even if no hook fits its version. */
-  public boolean isAtWork() {
+  public boolean hasLoadedCode() {
     for (var hook : hooks()) {
       if (isOfThisProduct(hook)) {
         return true;
@@ -248,7 +251,6 @@ public final class Server {
     return fired.contains(hook);
   }
 
-  /** Returns the hooks whose class is loaded, but lacks their method. */
   List<Hook> missed() {
     return missed;
   }

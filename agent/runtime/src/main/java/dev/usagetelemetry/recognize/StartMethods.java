@@ -36,11 +36,11 @@ final class StartMethods {
    * @param isAlone whether no known server reports, so that the product is not just a library
    */
   boolean areMissing(boolean isAlone, String mainClass) {
-    var isAtWork = server != null && server.isAtWork();
+    var hasLoadedCode = server != null && server.hasLoadedCode();
     var lacksMethod = server != null && server.lacksStartMethod();
     var loader = loader();
     var lacksClass =
-        isAlone && seesAllOfAProduct(loader) && (isAtWork || isOfOneProject(mainClass));
+        isAlone && seesAllOfAProduct(loader) && (hasLoadedCode || isOfOneProject(mainClass));
     return (lacksMethod || lacksClass) && !couldStart(loader);
   }
 

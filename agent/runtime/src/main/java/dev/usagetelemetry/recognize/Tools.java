@@ -8,7 +8,7 @@ package dev.usagetelemetry.recognize;
 public final class Tools {
 
   /** The classes that are on the stack when the JVM itself, or an agent, begins to listen. */
-  private static final String[] OF_THE_JVM = {
+  private static final String[] JVM_AND_AGENT_PREFIXES = {
     "sun.rmi.",
     "java.rmi.",
     "javax.management.",
@@ -77,7 +77,7 @@ public final class Tools {
    */
   public static boolean isServerListening() {
     for (var frame : new Throwable().getStackTrace()) {
-      if (beginsWithAny(OF_THE_JVM, frame.getClassName())) {
+      if (beginsWithAny(JVM_AND_AGENT_PREFIXES, frame.getClassName())) {
         return false;
       }
     }

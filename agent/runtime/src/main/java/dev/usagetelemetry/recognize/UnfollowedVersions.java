@@ -64,7 +64,7 @@ public final class UnfollowedVersions {
       var server = servers.get(product.id());
       if (reportsAsItself(product)
           && (server == null || !server.awaitsStart())
-          && ((server != null && server.isAtWork()) || product.owns(mainClass))) {
+          && ((server != null && server.hasLoadedCode()) || product.owns(mainClass))) {
         products.add(product);
       }
     }

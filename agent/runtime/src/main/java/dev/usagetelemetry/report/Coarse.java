@@ -33,7 +33,7 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   private static final long GIB = 1L << 30;
 
-  private static final Map<String, Long> LARGEST =
+  private static final Map<String, Long> MAX_VALUES =
       Map.of(
           CommonField.ENVIRONMENT + "coreCount",
           16L,
@@ -71,12 +71,10 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   @Override
   public Optional<? extends MessagePart> count(Value.Count part) {
-    var largest = LARGEST.get(key);
+    var max = MAX_VALUES.get(key);
     return Optional.of(
         new Value.Count(
-            largest == null
-                ? roundDown(part.value())
-                : Math.min(largest, powerOfFour(part.value()))));
+            max == null ? roundDown(part.value()) : Math.min(max, powerOfFour(part.value()))));
   }
 
   @Override
@@ -91,7 +89,7 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     }
     var coarse = releaseOrBuild(part);
     return key.startsWith(ComponentVersions.PREFIX)
-        ? Optional.of(coarse.orElse(Value.Version.MASK))
+        ? Optional.of(coarse.orElse(Value.Version.UNKNOWN))
         : coarse;
   }
 
@@ -148,7 +146,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     var versions = new TreeMap<String, Value.Version>();
     part.versions()
         .forEach(
-            (name, exact) -> versions.put(name, releaseOrBuild(exact).orElse(Value.Version.MASK)));
+            (name, exact) ->
+                versions.put(name, releaseOrBuild(exact).orElse(Value.Version.UNKNOWN)));
     return Optional.of(new MessagePart.Versions(versions));
   }
 

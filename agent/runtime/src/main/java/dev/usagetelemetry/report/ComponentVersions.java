@@ -30,9 +30,9 @@ final class ComponentVersions {
    * The suffix in the key of a product's further versions, followed by a number from 2: {@code
    * jettyCopy2}.
    */
-  private static final String COPY = "Copy";
+  private static final String COPY_SUFFIX = "Copy";
 
-  private static final int MOST_VERSIONS = 4;
+  private static final int MAX_VERSIONS = 4;
 
   /** The deployed copies of each product, by the product's key in the section. */
   private final Map<String, List<Reporter.Embedded>> copies = new LinkedHashMap<>();
@@ -96,7 +96,7 @@ final class ComponentVersions {
         (key, ofProduct) -> {
           var read = new ArrayList<Value.Version>();
           for (var at = 0; at < ofProduct.size(); at++) {
-            read.add(Value.Version.orMask(parts.remove(nameOfReading(key, at))));
+            read.add(Value.Version.orUnknown(parts.remove(nameOfReading(key, at))));
           }
           var versions = oldestFirst(read);
           put(key, versions, section);
@@ -120,7 +120,7 @@ final class ComponentVersions {
     return versions.stream()
         .distinct()
         .sorted(
-            Comparator.<Value.Version, Boolean>comparing(Value.Version.MASK::equals)
+            Comparator.<Value.Version, Boolean>comparing(Value.Version.UNKNOWN::equals)
                 .thenComparing(byPlace))
         .toList();
   }
@@ -130,12 +130,12 @@ final class ComponentVersions {
    * placeholder for an unknown version, in place of all that remain.
    */
   private static void put(String key, List<Value.Version> versions, Map<String, Value> section) {
-    var room = StringShape.KEY.fits(key + COPY + MOST_VERSIONS) ? MOST_VERSIONS : 1;
+    var room = StringShape.KEY.fits(key + COPY_SUFFIX + MAX_VERSIONS) ? MAX_VERSIONS : 1;
     for (var number = 1; number <= Math.min(room, versions.size()); number++) {
       var standsForSeveral = number == room && versions.size() > room;
       section.put(
-          number == 1 ? key : key + COPY + number,
-          standsForSeveral ? Value.Version.MASK : versions.get(number - 1));
+          number == 1 ? key : key + COPY_SUFFIX + number,
+          standsForSeveral ? Value.Version.UNKNOWN : versions.get(number - 1));
     }
   }
 }

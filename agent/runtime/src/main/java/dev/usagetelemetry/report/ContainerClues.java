@@ -28,7 +28,7 @@ final class ContainerClues {
   private static final String WSL = "wsl";
 
   /** The PID namespace of processes outside any container: Linux's {@code PROC_PID_INIT_INO}. */
-  private static final String OF_THE_MACHINE = "pid:[4026531836]";
+  private static final String ROOT_PID_NAMESPACE = "pid:[4026531836]";
 
   private final Map<String, String> environment;
   private final Path root;
@@ -104,7 +104,7 @@ final class ContainerClues {
   private boolean hasOwnProcesses() throws IOException {
     var namespace = root.resolve("proc/self/ns/pid");
     return Files.isSymbolicLink(namespace)
-        && !Files.readSymbolicLink(namespace).toString().equals(OF_THE_MACHINE);
+        && !Files.readSymbolicLink(namespace).toString().equals(ROOT_PID_NAMESPACE);
   }
 
   /**

@@ -19,17 +19,17 @@ final class ControlGroups {
    * Matches the control group of a container: an id of 64 hexadecimal digits, or the group names of
    * runtimes that OSHI does not know.
    */
-  private static final Pattern OF_A_CONTAINER =
+  private static final Pattern CONTAINER_GROUP =
       Pattern.compile("[0-9a-f]{64}|/kubepods|/lxc\\.|systemd-nspawn@");
 
   /**
    * Matches a control group that is named after a container runtime but has no container id. OSHI
    * mistakes such a group, like {@code docker-registry-ui.service}, for a container.
    */
-  private static final Pattern LIKE_A_CONTAINER =
+  private static final Pattern CONTAINER_LOOKALIKE =
       Pattern.compile("(?:docker|/crio|/libpod|/podman)-(?![0-9a-f]{64})");
 
-  private static final Pattern OF_A_SERVICE = Pattern.compile("(?m)\\.service$");
+  private static final Pattern SERVICE_GROUP = Pattern.compile("(?m)\\.service$");
 
   private final Path root;
 
@@ -44,7 +44,7 @@ final class ControlGroups {
 
   /** Returns whether a container runtime has created one of this process's control groups. */
   boolean areOfAContainer() throws IOException {
-    return OF_A_CONTAINER.matcher(list()).find();
+    return CONTAINER_GROUP.matcher(list()).find();
   }
 
   /**
@@ -53,7 +53,7 @@ final class ControlGroups {
    */
   boolean areOnlyNamedLikeAContainer() {
     try {
-      return LIKE_A_CONTAINER.matcher(list()).find();
+      return CONTAINER_LOOKALIKE.matcher(list()).find();
     } catch (IOException unreadable) {
       return false; // OSHI cannot have read the groups' names either.
     }
@@ -61,7 +61,7 @@ final class ControlGroups {
 
   /** Returns whether systemd has started the process as a service. */
   boolean areOfAService() throws IOException {
-    return OF_A_SERVICE.matcher(list()).find();
+    return SERVICE_GROUP.matcher(list()).find();
   }
 
   /**

@@ -142,20 +142,20 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
         // that it is no IP address.
         versions.merge(
             token.name(),
-            orMask(VersionText.find(each.version())),
-            (first, next) -> first.equals(next) ? first : Value.Version.MASK);
+            orUnknown(VersionText.find(each.version())),
+            (first, next) -> first.equals(next) ? first : Value.Version.UNKNOWN);
       } else if (token != null) {
         versions.merge(
             token.name(),
-            orMask(VersionLists.find(each.version())),
-            (first, next) -> first.equals(Value.Version.MASK) ? next : first);
+            orUnknown(VersionLists.find(each.version())),
+            (first, next) -> first.equals(Value.Version.UNKNOWN) ? next : first);
       }
     }
     return new MessagePart.Versions(versions);
   }
 
-  private static Value.Version orMask(Optional<String> version) {
-    return version.map(Value.Version::new).orElse(Value.Version.MASK);
+  private static Value.Version orUnknown(Optional<String> version) {
+    return version.map(Value.Version::new).orElse(Value.Version.UNKNOWN);
   }
 
   /**

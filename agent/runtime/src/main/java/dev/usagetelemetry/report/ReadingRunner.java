@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadingRunner {
 
-  private final Duration each;
-  private final Duration inAll;
+  private final Duration timeoutPerReading;
+  private final Duration totalTimeout;
   private final SwallowedErrors swallowed;
   private final Map<String, Future<?>> underWay = new HashMap<>();
 
-  ReadingRunner(Duration each, Duration inAll, SwallowedErrors swallowed) {
-    this.each = each;
-    this.inAll = inAll;
+  ReadingRunner(Duration timeoutPerReading, Duration totalTimeout, SwallowedErrors swallowed) {
+    this.timeoutPerReading = timeoutPerReading;
+    this.totalTimeout = totalTimeout;
     this.swallowed = swallowed;
   }
 
@@ -52,9 +52,9 @@ final class ReadingRunner {
    */
   <T> Map<String, T> collect(Map<String, Callable<T>> readings, Map<String, String> leftOut) {
     var results = new LinkedHashMap<String, T>();
-    var end = System.nanoTime() + inAll.toNanos();
+    var end = System.nanoTime() + totalTimeout.toNanos();
     for (var reading : readings.entrySet()) {
-      var nanos = Math.min(end - System.nanoTime(), each.toNanos());
+      var nanos = Math.min(end - System.nanoTime(), timeoutPerReading.toNanos());
       var failure = read(reading.getKey(), reading.getValue(), nanos, results);
       if (failure != null) {
         leftOut.put(reading.getKey(), failure);

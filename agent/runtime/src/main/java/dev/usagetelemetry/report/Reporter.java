@@ -36,16 +36,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reporter {
 
-  static final Duration EACH_PART = Duration.ofSeconds(2);
-  private static final Duration IN_ALL = Duration.ofSeconds(10);
+  static final Duration PART_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The timeout for each part that a profile marks as slow. These parts are read last, and take no
    * time from the others.
    */
-  private static final Duration EACH_SLOW_PART = Duration.ofSeconds(30);
+  private static final Duration SLOW_PART_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration SLOW_IN_ALL = Duration.ofSeconds(60);
+  private static final Duration SLOW_TOTAL_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String UNUSED = "the operands and the pseudonymKey";
 
@@ -73,7 +73,7 @@ public final class Reporter {
   private final LostFields lost = new LostFields();
   private boolean hasLoadedLibraries;
 
-  private volatile Value.Version version = Value.Version.MASK;
+  private volatile Value.Version version = Value.Version.UNKNOWN;
   private volatile List<RunningVersion> inside = List.of();
 
   /**
@@ -101,8 +101,8 @@ public final class Reporter {
     this.detail = detail;
     this.clock = clock;
     this.ofThisProcess = new Lazy<>(() -> Pseudonyms.random(detail.rotation(), clock));
-    this.runner = new ReadingRunner(EACH_PART, IN_ALL, swallowed);
-    this.slowRunner = new ReadingRunner(EACH_SLOW_PART, SLOW_IN_ALL, swallowed);
+    this.runner = new ReadingRunner(PART_TIMEOUT, TOTAL_TIMEOUT, swallowed);
+    this.slowRunner = new ReadingRunner(SLOW_PART_TIMEOUT, SLOW_TOTAL_TIMEOUT, swallowed);
     this.swallowed = swallowed;
   }
 
@@ -173,7 +173,7 @@ public final class Reporter {
       if (detail.hasReceipt()) {
         parts.put(CommonField.RECEIPT, new Value.Pseudonym(UUID.randomUUID()));
       }
-      version = Value.Version.orMask(parts.get("version"));
+      version = Value.Version.orUnknown(parts.get("version"));
       var message = detail.of(new Message(parts));
       if (occasion == Occasion.PREVIEW) {
         absent.putAll(detail.removedFrom(new Message(parts)));

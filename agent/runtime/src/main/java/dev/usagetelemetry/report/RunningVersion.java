@@ -40,7 +40,7 @@ public record RunningVersion(String id, String name, String version, List<String
           continue;
         }
       }
-      var text = Value.Version.orMask(version).text();
+      var text = Value.Version.orUnknown(version).text();
       running.add(new RunningVersion(library.key(), library.name(), text, library.packages()));
     }
     return running;
@@ -49,6 +49,6 @@ public record RunningVersion(String id, String name, String version, List<String
   /** Returns the name with the version, for log lines. */
   public String describe() {
     return name
-        + (version.equals(Value.Version.MASK.text()) ? " (version unknown)" : " " + version);
+        + (version.equals(Value.Version.UNKNOWN.text()) ? " (version unknown)" : " " + version);
   }
 }

@@ -15,8 +15,8 @@ public final class SwitchReader {
 
   private final ReadingRunner runner;
 
-  public SwitchReader(Duration deadline, SwallowedErrors swallowed) {
-    this.runner = new ReadingRunner(deadline, deadline, swallowed);
+  public SwitchReader(Duration timeout, SwallowedErrors swallowed) {
+    this.runner = new ReadingRunner(timeout, timeout, swallowed);
   }
 
   /**

@@ -62,11 +62,11 @@ public sealed interface Value extends MessagePart {
      * The placeholder for something that runs but whose version is unknown. It fits every released
      * schema, and no collector takes it for a release.
      */
-    static final Version MASK = new Version("0.0.0");
+    static final Version UNKNOWN = new Version("0.0.0");
 
     /** Returns the version that was read, or else the placeholder for an unknown version. */
-    static Version orMask(@Nullable MessagePart read) {
-      return read instanceof Version version ? version : MASK;
+    static Version orUnknown(@Nullable MessagePart read) {
+      return read instanceof Version version ? version : UNKNOWN;
     }
 
     /**

@@ -42,7 +42,7 @@ final class Cycle {
   private final List<CycleListener> listeners;
   private final SwallowedErrors swallowed;
   private boolean hasLoggedEnd;
-  private boolean hasNamedRefusedKey;
+  private boolean hasLoggedRefusedKey;
 
   Cycle(
       MessageSender sender,
@@ -67,7 +67,7 @@ final class Cycle {
       return;
     }
     Report whole = sender.report();
-    Optional<String> keyRefusal = hasNamedRefusedKey ? Optional.empty() : sender.keyRefusal();
+    Optional<String> keyRefusal = hasLoggedRefusedKey ? Optional.empty() : sender.keyRefusal();
     if (!pause.until(ticker.nanos())) {
       // The server has stopped, so drop the message: its values may be those of a half-stopped
       // server, and it could be sent from the ledger file later.
@@ -104,7 +104,7 @@ final class Cycle {
       log.info(LogLine.FIELDS_LOST.with(String.join(", ", report.lost())));
     }
     if (keyRefusal.isPresent()) {
-      hasNamedRefusedKey = log.info(LogLine.KEY_NOT_USED.with(keyRefusal.get()));
+      hasLoggedRefusedKey = log.info(LogLine.KEY_NOT_USED.with(keyRefusal.get()));
     }
     for (var use : report.deprecated()) {
       log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));

@@ -12,13 +12,13 @@ import java.util.OptionalLong;
  */
 public record RetryPlan(Duration window) {
 
-  private static final int ATTEMPTS = 3;
-  private static final Duration LONGEST = Duration.ofMinutes(15);
+  private static final int MAX_ATTEMPTS = 3;
+  private static final Duration MAX_WINDOW = Duration.ofMinutes(15);
 
   /** Returns the retry plan for messages that are sent at this interval. */
   public static RetryPlan within(Duration interval) {
     Duration quarter = interval.dividedBy(4);
-    return new RetryPlan(quarter.compareTo(LONGEST) < 0 ? quarter : LONGEST);
+    return new RetryPlan(quarter.compareTo(MAX_WINDOW) < 0 ? quarter : MAX_WINDOW);
   }
 
   /**
@@ -33,7 +33,7 @@ public record RetryPlan(Duration window) {
    */
   public Optional<Duration> delayAfter(
       int made, Duration sinceFirst, OptionalLong retryAfterSeconds) {
-    if (made >= ATTEMPTS) {
+    if (made >= MAX_ATTEMPTS) {
       return Optional.empty();
     }
     long asked = retryAfterSeconds.orElse(0);

@@ -21,9 +21,9 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   public static final Duration INTERVAL = Duration.ofHours(24);
 
   /** The shortest time between two checks for deprecated features in use. */
-  private static final long SHORTEST_PAUSE = Duration.ofSeconds(2).toNanos();
+  private static final long MIN_CHECK_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private static final long LONGEST_PAUSE = Duration.ofHours(1).toNanos();
+  private static final long MAX_CHECK_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
 
   public Schedule {
     if (first.isNegative() || interval.isNegative() || interval.isZero() || shift.isNegative()) {
@@ -39,9 +39,9 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
    *
    * @param last nanoseconds from the start to the last check or message
    */
-  long nextLookAfter(long last) {
-    var pause = Math.max(SHORTEST_PAUSE, Math.max(first.toNanos(), last / 4));
-    return last + Math.min(pause, LONGEST_PAUSE);
+  long nextDeprecationCheckAfter(long last) {
+    var pause = Math.max(MIN_CHECK_INTERVAL_NANOS, Math.max(first.toNanos(), last / 4));
+    return last + Math.min(pause, MAX_CHECK_INTERVAL_NANOS);
   }
 
   /**

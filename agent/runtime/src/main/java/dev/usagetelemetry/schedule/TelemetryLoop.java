@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * failure in a cycle ends the loop. If the disclosure could not be shown, the loop tries again
  * before the next message, and sends nothing until it succeeds.
  *
- * <p>{@link #serverStopped}, {@link #serverStarted} and {@link #askForConsent} are called on the
- * server's own threads; they set a field and never wait.
+ * <p>{@link #serverStopped}, {@link #serverStarted} and {@link #requestConsentCheck} are called on
+ * the server's own threads; they set a field and never wait.
  */
 public final class TelemetryLoop implements Runnable {
 
@@ -56,10 +56,10 @@ public final class TelemetryLoop implements Runnable {
   private boolean disclosed;
 
   /** How many of the warnings about ignored settings have been logged. */
-  private int namedSettings;
+  private int loggedIgnoredSettings;
 
   /** When the loop last checked for deprecated features, in nanoseconds of the ticker. */
-  private long lastLook;
+  private long lastDeprecationCheck;
 
   private volatile boolean isConsentCheckDue;
   private volatile Phase phase;
@@ -108,7 +108,7 @@ public final class TelemetryLoop implements Runnable {
    * Makes the loop check consent without sending a message, so that a short-lived opt-out is
    * noticed and stored.
    */
-  public void askForConsent() {
+  public void requestConsentCheck() {
     isConsentCheckDue = true;
     LockSupport.unpark(runner);
   }
@@ -145,7 +145,7 @@ public final class TelemetryLoop implements Runnable {
       before = now;
       if (waitUntil(nextDue(now, after), now)) {
         tryDisclose();
-        lastLook = ticker.nanos();
+        lastDeprecationCheck = ticker.nanos();
         runCycle(now);
         after = ticker.nanos();
       }
@@ -164,10 +164,10 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
-  private void nameIgnoredSettings() {
+  private void logIgnoredSettings() {
     var ignored = sender.ignoredSettings();
-    while (namedSettings < ignored.size() && log.info(ignored.get(namedSettings))) {
-      namedSettings++;
+    while (loggedIgnoredSettings < ignored.size() && log.info(ignored.get(loggedIgnoredSettings))) {
+      loggedIgnoredSettings++;
     }
   }
 
@@ -182,17 +182,17 @@ public final class TelemetryLoop implements Runnable {
   /** Waits until the given time or the end of the phase; returns whether the phase still lasts. */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
-      var nextLook =
+      var nextDeprecationCheck =
           now.serving && sender.mayFindDeprecated()
-              ? schedule.nextLookAfter(lastLook)
+              ? schedule.nextDeprecationCheckAfter(lastDeprecationCheck)
               : Ticker.NEVER;
       if (isConsentCheckDue) {
         isConsentCheckDue = false;
-        tryAsk();
-      } else if (ticker.nanos() >= nextLook) {
-        tryLookForDeprecated();
+        tryCheckConsent();
+      } else if (ticker.nanos() >= nextDeprecationCheck) {
+        tryLogDeprecatedFeatures();
       } else {
-        ticker.parkUntil(Math.min(nanos, nextLook));
+        ticker.parkUntil(Math.min(nanos, nextDeprecationCheck));
       }
     }
     return phase == now;
@@ -202,7 +202,7 @@ public final class TelemetryLoop implements Runnable {
    * Checks consent only to store any opt-out. A failure is not logged, since the next message
    * checks again and reports it.
    */
-  private void tryAsk() {
+  private void tryCheckConsent() {
     try {
       sender.consent();
     } catch (Throwable failure) {
@@ -214,7 +214,7 @@ public final class TelemetryLoop implements Runnable {
    * Logs the deprecated features that have come into use. This does not wait for the next message,
    * which a server that restarts every night never reaches.
    */
-  private void tryLookForDeprecated() {
+  private void tryLogDeprecatedFeatures() {
     try {
       for (var use : sender.newlyDeprecated()) {
         log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
@@ -222,7 +222,7 @@ public final class TelemetryLoop implements Runnable {
     } catch (Throwable failure) {
       swallowed.note("looking for deprecated features", failure);
     }
-    lastLook = ticker.nanos();
+    lastDeprecationCheck = ticker.nanos();
   }
 
   private void tryDisclose() {
@@ -230,7 +230,7 @@ public final class TelemetryLoop implements Runnable {
       if (!disclosed) {
         disclose();
       }
-      nameIgnoredSettings();
+      logIgnoredSettings();
     } catch (Throwable failure) {
       failed(failure, true);
     }

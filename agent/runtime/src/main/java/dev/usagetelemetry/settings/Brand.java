@@ -28,7 +28,7 @@ public final class Brand {
    */
   public static final String SUPPORT_ENDS = "support-ends";
 
-  private static final List<String> OF_OPERATORS =
+  private static final List<String> OPERATOR_ONLY_KEYS =
       List.of(Key.CONFIG, Key.PROFILES, Key.LEDGER, Key.DEBUG, Key.OPTOUT, Key.OPTIN);
 
   private Brand() {}
@@ -95,7 +95,7 @@ public final class Brand {
    */
   public static boolean mayHold(String key, String value) {
     return Key.all().contains(key)
-        && !OF_OPERATORS.contains(key)
+        && !OPERATOR_ONLY_KEYS.contains(key)
         && !(key.equals(Key.CONSOLE) && Typed.word(value).equalsIgnoreCase("never"));
   }
 }

@@ -33,7 +33,7 @@ public final class LateSettings {
    */
   private final Map<String, LogText> ignored = new LinkedHashMap<>();
 
-  private final List<Statement> objections = new ArrayList<>();
+  private final List<Statement> optOuts = new ArrayList<>();
   private @Nullable Statement otherEndpoint;
   private @Nullable Statement withoutUnknownServers;
 
@@ -49,7 +49,7 @@ public final class LateSettings {
   public void add(Statement late, boolean isOfAnotherCopy) {
     var inEffect = settings.statements().inEffect(late.key());
     if (late.key().equals(Statements.POLICY)) {
-      objections.add(objection(late, "works only as the variable " + PolicyFile.VARIABLE));
+      optOuts.add(assumedOptOut(late, "works only as the variable " + PolicyFile.VARIABLE));
     } else if (!late.value().isEmpty()
         && !obey(late)
         && (inEffect == null || !inEffect.value().equals(late.value()))) {
@@ -86,7 +86,7 @@ public final class LateSettings {
           || (!Typed.saysYes(late.value()) && settings.turnOff(late.key()))
           || restrict(late);
     } catch (BadSetting meantToRestrict) {
-      objections.add(objection(late, "has an invalid value"));
+      optOuts.add(assumedOptOut(late, "has an invalid value"));
       return false;
     }
   }
@@ -127,21 +127,21 @@ public final class LateSettings {
    * @param needsUnknownServers whether this process reports only because of the setting {@code
    *     unknown-servers}
    */
-  public List<Statement> objections(boolean needsUnknownServers) {
-    var all = new ArrayList<>(objections);
+  public List<Statement> optOuts(boolean needsUnknownServers) {
+    var all = new ArrayList<>(optOuts);
     var policy = settings.policy();
     // If a policy redirects the messages, the ignored endpoint does not matter: the policy would
     // have overridden it too.
     if (otherEndpoint != null && (policy.isEmpty() || policy.get().endpoint().isEmpty())) {
-      all.add(objection(otherEndpoint, "could not replace the endpoint"));
+      all.add(assumedOptOut(otherEndpoint, "could not replace the endpoint"));
     }
     if (withoutUnknownServers != null && needsUnknownServers) {
-      all.add(objection(withoutUnknownServers, "excludes this server"));
+      all.add(assumedOptOut(withoutUnknownServers, "excludes this server"));
     }
     return all;
   }
 
-  private static Statement objection(Statement late, String problem) {
+  private static Statement assumedOptOut(Statement late, String problem) {
     var cause = "the setting " + late.source() + " " + problem;
     return new Statement(
         Key.OPTOUT, "true", Origin.named(Origin.Kind.LATE_SETTING, cause), Authority.OPT_OUT_ONLY);

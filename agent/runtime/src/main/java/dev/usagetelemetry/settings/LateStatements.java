@@ -14,7 +14,7 @@ import java.util.List;
 public final class LateStatements {
 
   /** The settings that can opt out or require an opt-in, directly or through a file. */
-  private static final List<String> OF_CONSENT =
+  private static final List<String> CONSENT_KEYS =
       List.of(Key.OPTOUT, Key.OPTIN, Key.CONSENT, Key.CONFIG);
 
   private LateStatements() {}
@@ -27,7 +27,7 @@ public final class LateStatements {
   public static List<Statement> inReplacedOptions(ProcessValues process) {
     var statements = new ArrayList<Statement>();
     try {
-      for (var key : isAnySet(process) ? OF_CONSENT : List.<String>of()) {
+      for (var key : isAnySet(process) ? CONSENT_KEYS : List.<String>of()) {
         for (var value : replaced(Key.propertyOf(key), process)) {
           statements.add(statement(key, value, Origin.Kind.JVM_OPTIONS));
         }
@@ -45,7 +45,7 @@ public final class LateStatements {
    * classes for reading the JVM's options are then not loaded.
    */
   private static boolean isAnySet(ProcessValues process) {
-    for (var key : OF_CONSENT) {
+    for (var key : CONSENT_KEYS) {
       if (process.property(Key.propertyOf(key)) != null) {
         return true;
       }

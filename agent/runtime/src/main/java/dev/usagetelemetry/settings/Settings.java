@@ -229,7 +229,7 @@ public final class Settings {
     } else if (isPolicyUntrusted == null) {
       isPolicyUntrusted = false;
       for (File file : policyFiles) {
-        isPolicyUntrusted |= FileWriters.mayBeAnybody(file);
+        isPolicyUntrusted |= FileWriters.isWritableByAnybody(file);
       }
     }
     return isPolicyUntrusted;

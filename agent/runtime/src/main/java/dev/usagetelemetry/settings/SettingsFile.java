@@ -18,7 +18,7 @@ import java.util.Map;
 final class SettingsFile {
 
   /** All settings together need far less, so a larger file is not a settings file. */
-  private static final int LONGEST = 64 * 1024;
+  private static final int MAX_FILE_BYTES = 64 * 1024;
 
   private final File file;
   private final Origin.Kind kind;
@@ -43,7 +43,7 @@ final class SettingsFile {
   static List<Statement> read(Statement named, Origin.Kind kind, String[] keys) throws BadSetting {
     try {
       File file = new File(named.value());
-      String text = NamedFile.text(file, LONGEST);
+      String text = NamedFile.text(file, MAX_FILE_BYTES);
       if (text.isBlank() && named.authority() == Authority.VALUE_ONLY) {
         // Refuse an empty defaults file: it may have lost a distribution's line that requires an
         // opt-in.

@@ -126,7 +126,7 @@ final class SignalHandler implements SignalReceiver {
     var running = telemetry;
     try {
       return (running == null || running.status() == null)
-          && Workers.includeThisProcess(context.settings());
+          && Workers.isThisProcessAWorker(context.settings());
     } catch (IOException unreadableJar) {
       return false;
     }
@@ -205,10 +205,10 @@ final class SignalHandler implements SignalReceiver {
       updateRetention(server);
       wake();
       if (isNew) {
-        askForConsent();
+        requestConsentCheck();
       }
     } else if (hook.capturesConfiguration()) {
-      askForConsent();
+      requestConsentCheck();
     } else if (hook.meaning() == Hook.Meaning.STOPPING) {
       if (!server.captured().runsAfterStopOf(taken)) {
         server.stopping();
@@ -270,10 +270,10 @@ final class SignalHandler implements SignalReceiver {
    * Makes the agent's thread check consent now. A server or configuration that has just appeared
    * may hold an opt-out, and may be gone again before the next message.
    */
-  private void askForConsent() {
+  private void requestConsentCheck() {
     var running = telemetry;
     if (running != null) {
-      running.askForConsent();
+      running.requestConsentCheck();
     }
   }
 

@@ -54,12 +54,12 @@ public final class Start
    * @return the watcher, or a transformer that keeps other copies off; empty if there is neither
    */
   @Override
-  public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] given) {
+  public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] fromPremain) {
     // Run privileged if needed: the server may have installed a SecurityManager since premain.
     return Privileged.isNeeded()
         ? Privileged.run(
-            (PrivilegedAction<Optional<AwakeAgent>>) () -> started(instrumentation, given))
-        : started(instrumentation, given);
+            (PrivilegedAction<Optional<AwakeAgent>>) () -> started(instrumentation, fromPremain))
+        : started(instrumentation, fromPremain);
   }
 
   /** Returns why the agent stays off, for the command {@code status}; empty if the agent runs. */
@@ -69,18 +69,21 @@ public final class Start
   }
 
   @SuppressWarnings("unchecked") // Awakening passes exactly these types.
-  private Optional<AwakeAgent> started(Instrumentation instrumentation, @Nullable Object[] given) {
-    var registered = (ClassFileTransformer) given[0];
-    var arguments = (String) given[1];
-    var process = new ProcessValues.OfThisProcess((Map<String, String>) given[3]);
+  private Optional<AwakeAgent> started(
+      Instrumentation instrumentation, @Nullable Object[] fromPremain) {
+    var registered = (ClassFileTransformer) fromPremain[0];
+    var arguments = (String) fromPremain[1];
+    var allArguments = (List<String>) fromPremain[2];
+    var process = new ProcessValues.OfThisProcess((Map<String, String>) fromPremain[3]);
+    var loadedAtRunTime = (List<String>) fromPremain[4];
     try {
       var settings = Settings.read(arguments, process, Brand.read());
       if (settings.isOffByPolicy()) {
         refusal = "the policy of your organization switches it off";
         return Optional.empty();
       }
-      var context = context(settings, instrumentation, (List<String>) given[2]);
-      var handler = new SignalHandler(context, (List<String>) given[4]);
+      var context = context(settings, instrumentation, allArguments);
+      var handler = new SignalHandler(context, loadedAtRunTime);
       return Optional.of(
           new Watcher(context.profiles().index(), instrumentation, registered, handler));
     } catch (BadSetting unusable) {

@@ -36,7 +36,7 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
             () -> {
               try {
                 var process = new ProcessValues.OfThisProcess(properties);
-                return includeThisProcess(Settings.read(arguments, process, Brand.read()));
+                return isThisProcessAWorker(Settings.read(arguments, process, Brand.read()));
               } catch (BadSetting | IOException unknown) {
                 return false;
               }
@@ -47,7 +47,7 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
    * Returns whether this process counts as a worker: it has a service label and is no command-line
    * tool. Tools are excluded because they inherit the label of the container that they run in.
    */
-  static boolean includeThisProcess(Settings settings) throws IOException {
+  static boolean isThisProcessAWorker(Settings settings) throws IOException {
     var command = System.getProperty("sun.java.command", "");
     return settings.countsWorkers()
         && settings.service().isPresent()

@@ -2,7 +2,7 @@ package dev.usagetelemetry.transmit;
 
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.transmit.Failure.Kind;
-import dev.usagetelemetry.transmit.Failure.Lack;
+import dev.usagetelemetry.transmit.Failure.MissingFeature;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +28,7 @@ final class Connector {
 
   private final Endpoint endpoint;
   private final ProxySettings proxies;
-  private final Duration atMost;
+  private final Duration timeout;
   private final Tls tls;
 
   /**
@@ -37,10 +37,10 @@ final class Connector {
    */
   private @Nullable NoClientCertificate certificate;
 
-  Connector(Endpoint endpoint, ProxySettings proxies, Duration atMost, Tls tls) {
+  Connector(Endpoint endpoint, ProxySettings proxies, Duration timeout, Tls tls) {
     this.endpoint = endpoint;
     this.proxies = proxies;
-    this.atMost = atMost;
+    this.timeout = timeout;
     this.tls = tls;
   }
 
@@ -85,14 +85,14 @@ final class Connector {
     } else if (certificate.wasAskedFor()) {
       var isRefused =
           failure.isRefusedConnection() || WITHOUT_CERTIFICATE.contains(failure.status());
-      return isRefused ? failure.lacking(Lack.CLIENT_CERTIFICATE) : failure;
+      return isRefused ? failure.lacking(MissingFeature.CLIENT_CERTIFICATE) : failure;
     }
     // Without elliptic curves, the JVM also cannot verify the signature of a certificate authority
     // that uses them.
     var isOfTheHandshake =
         failure.isRefusedConnection() || failure.kind() == Kind.CERTIFICATE_NOT_TRUSTED;
     return isOfTheHandshake && !Tls.hasEllipticCurves()
-        ? failure.lacking(Lack.ELLIPTIC_CURVES)
+        ? failure.lacking(MissingFeature.ELLIPTIC_CURVES)
         : failure;
   }
 
@@ -117,7 +117,7 @@ final class Connector {
    */
   Socket open(InetAddress[] addresses, int port, SocketOwner owner) throws IOException {
     IOException failure = new SocketTimeoutException();
-    long end = System.nanoTime() + atMost.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     for (int i = 0; i < addresses.length; i++) {
       InetAddress address = addresses[i];
       // Plain HTTP must stay on this machine, and the hosts file can point localhost anywhere.
@@ -155,13 +155,13 @@ final class Connector {
             + authorization(tunnel.credentials())
             + "\r\n";
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    ResponseHead answer = ResponseHead.read(socket.getInputStream());
-    if (!answer.isComplete()) {
+    ResponseHead response = ResponseHead.read(socket.getInputStream());
+    if (!response.isComplete()) {
       // The unread rest of the proxy's response would be taken for the start of the TLS handshake.
       throw new SendingException(Kind.PROXY_RESPONSE_TOO_LONG);
     }
-    if (!answer.isSuccess()) {
-      throw new SendingException(Kind.PROXY_STATUS, answer.status());
+    if (!response.isSuccess()) {
+      throw new SendingException(Kind.PROXY_STATUS, response.status());
     }
     return socket;
   }

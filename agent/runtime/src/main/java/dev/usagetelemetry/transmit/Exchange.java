@@ -60,11 +60,11 @@ final class Exchange implements Runnable {
     // Buffer the stream: the response head is read byte by byte, and each read of a socket is a
     // system call.
     InputStream in = new BufferedInputStream(connected.getInputStream());
-    ResponseHead answer = exchange(connected, in);
-    Outcome result = judge(answer);
+    ResponseHead response = exchange(connected, in);
+    Outcome result = outcomeOf(response);
     if (result instanceof Outcome.Delivered
         && (request.format() == Format.OTLP || request.asksForNotices())) {
-      result = withBody(answer, in);
+      result = withBody(response, in);
     }
     if (connected instanceof SSLSocket tls) {
       closeGracefully(tls);
@@ -93,12 +93,13 @@ final class Exchange implements Runnable {
    * Reads the response body, which may hold notices or an OpenTelemetry rejection. If the body
    * never comes or is broken, the message counts as delivered, as the status said.
    */
-  private Outcome withBody(ResponseHead answer, InputStream in) {
+  private Outcome withBody(ResponseHead response, InputStream in) {
     Outcome delivered = new Outcome.Delivered();
     conclude(delivered);
     try {
-      int longest = request.asksForNotices() ? NoticeReader.LONGEST + 1 : OtlpResponse.LONGEST;
-      byte[] body = ResponseBody.read(answer, in, longest);
+      int maxBytes =
+          request.asksForNotices() ? NoticeReader.MAX_BODY_BYTES + 1 : OtlpResponse.MAX_BODY_BYTES;
+      byte[] body = ResponseBody.read(response, in, maxBytes);
       if (request.format() == Format.OTLP && OtlpResponse.isRejection(body)) {
         return replace(
             new Outcome.Failed(Failure.of(Kind.RECORD_REJECTED), OptionalLong.empty(), true));
@@ -111,12 +112,12 @@ final class Exchange implements Runnable {
     return delivered;
   }
 
-  private Outcome judge(ResponseHead answer) {
-    if (answer.isSuccess()) {
+  private Outcome outcomeOf(ResponseHead response) {
+    if (response.isSuccess()) {
       return new Outcome.Delivered();
     }
     OptionalLong asked =
-        answer
+        response
             .field("retry-after")
             .map(value -> RetryAfter.seconds(value, clock))
             .orElseGet(OptionalLong::empty);
@@ -124,18 +125,18 @@ final class Exchange implements Runnable {
         asked.isPresent()
             ? OptionalLong.of(RetryAfter.addJitter(asked.getAsLong(), new SplittableRandom()))
             : asked;
-    boolean isFinal = !request.format().isRetryable(answer.status());
-    Kind kind = answer.isRedirect() ? Kind.REDIRECT : isFinal ? refusal(answer) : Kind.STATUS;
+    boolean isFinal = !request.format().isRetryable(response.status());
+    Kind kind = response.isRedirect() ? Kind.REDIRECT : isFinal ? refusal(response) : Kind.STATUS;
     return new Outcome.Failed(
-        connector.explained(Failure.of(kind, answer.status())), wait, isFinal);
+        connector.explained(Failure.of(kind, response.status())), wait, isFinal);
   }
 
   /**
    * Reads why a collector has refused the message. The reason is a code in a header field, since no
    * text from the network may reach a log.
    */
-  private static Kind refusal(ResponseHead answer) {
-    return switch (answer.field("usage-telemetry-refusal").orElse("")) {
+  private static Kind refusal(ResponseHead response) {
+    return switch (response.field("usage-telemetry-refusal").orElse("")) {
       case "unknown-product" -> Kind.UNKNOWN_PRODUCT;
       case "other-product" -> Kind.OTHER_PRODUCT;
       default -> Kind.STATUS;

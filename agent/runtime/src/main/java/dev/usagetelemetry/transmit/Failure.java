@@ -6,16 +6,16 @@ package dev.usagetelemetry.transmit;
  *
  * @param status the HTTP status from the endpoint or the proxy; 0 if none came
  * @param exception the simple class name of an exception that no kind describes; else empty
- * @param lack the missing TLS feature that probably made the endpoint refuse or hang up
+ * @param missingFeature the missing TLS feature that probably made the endpoint refuse or hang up
  */
-public record Failure(Kind kind, int status, String exception, Lack lack) {
+public record Failure(Kind kind, int status, String exception, MissingFeature missingFeature) {
   /** Creates a failure that no missing TLS feature explains. */
   public Failure(Kind kind, int status, String exception) {
-    this(kind, status, exception, Lack.NOTHING);
+    this(kind, status, exception, MissingFeature.NOTHING);
   }
 
   /** A TLS feature that this JVM or the agent does not have, and that an endpoint may need. */
-  public enum Lack {
+  public enum MissingFeature {
     NOTHING(""),
     CLIENT_CERTIFICATE(
         "; the endpoint has asked for a client certificate, and the agent never presents one"),
@@ -23,7 +23,7 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
 
     private final String words;
 
-    Lack(String words) {
+    MissingFeature(String words) {
       this.words = words;
     }
 
@@ -79,7 +79,7 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
   }
 
   /** Returns a copy of this failure with its likely cause. */
-  Failure lacking(Lack cause) {
+  Failure lacking(MissingFeature cause) {
     return new Failure(kind, status, exception, cause);
   }
 
@@ -117,7 +117,7 @@ public record Failure(Kind kind, int status, String exception, Lack lack) {
   /** Describes the failure in a few words, such as {@code status 500}. */
   @Override
   public String toString() {
-    return what() + lack.words;
+    return what() + missingFeature.words;
   }
 
   private String what() {

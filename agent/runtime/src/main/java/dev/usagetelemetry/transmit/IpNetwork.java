@@ -34,14 +34,15 @@ record IpNetwork(InetAddress address, int prefix) {
   }
 
   private boolean contains(InetAddress other) {
-    return other.getClass() == address.getClass() && begin(other).equals(begin(address));
+    return other.getClass() == address.getClass()
+        && networkBits(other).equals(networkBits(address));
   }
 
   /**
    * Returns an address's network prefix: the leading bits that all addresses of this range have in
    * common.
    */
-  private BigInteger begin(InetAddress of) {
+  private BigInteger networkBits(InetAddress of) {
     var bytes = of.getAddress();
     return new BigInteger(1, bytes).shiftRight(bytes.length * 8 - prefix);
   }
@@ -65,8 +66,8 @@ record IpNetwork(InetAddress address, int prefix) {
   }
 
   /** Parses the length of a prefix; -1 for anything else. */
-  private static int number(String digits, int largest) {
+  private static int number(String digits, int max) {
     var number = digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
-    return number <= largest ? number : -1;
+    return number <= max ? number : -1;
   }
 }

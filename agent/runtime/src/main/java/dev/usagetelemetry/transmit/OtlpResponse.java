@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class OtlpResponse {
 
   /** The response to a single record needs far less. */
-  static final int LONGEST = 4096;
+  static final int MAX_BODY_BYTES = 4096;
 
   /**
    * Matches a count of rejected log records above zero, which the JSON may have as a string or as a

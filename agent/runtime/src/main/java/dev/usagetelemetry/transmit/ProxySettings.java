@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProxySettings {
 
-  private static final String OF_THE_JDK = "sun.net.spi.DefaultProxySelector";
+  private static final String JDK_PROXY_SELECTOR = "sun.net.spi.DefaultProxySelector";
 
   /**
    * The prefixes of the system properties for a proxy, such as {@code https.proxyHost} and {@code
@@ -199,7 +199,7 @@ final class ProxySettings {
    */
   private static Route bySystem(Endpoint endpoint) {
     ProxySelector selector = ProxySelector.getDefault();
-    if (selector == null || !selector.getClass().getName().equals(OF_THE_JDK)) {
+    if (selector == null || !selector.getClass().getName().equals(JDK_PROXY_SELECTOR)) {
       return new Route.Unusable();
     }
     Proxy proxy = selector.select(URI.create("https://" + endpoint.authority() + "/")).get(0);

@@ -21,33 +21,33 @@ final class ResponseBody {
    * @param head the head of the response, whose body is next in the stream
    * @param maxBytes how many bytes to read at most
    */
-  static byte[] read(ResponseHead head, InputStream in, int longest) throws IOException {
+  static byte[] read(ResponseHead head, InputStream in, int maxBytes) throws IOException {
     if (head.status() == NO_CONTENT || !head.isComplete()) {
       return new byte[0];
     }
     var isChunked =
         head.field("transfer-encoding").orElse("").toLowerCase(Locale.ROOT).endsWith("chunked");
-    return isChunked ? chunks(in, longest) : in.readNBytes(length(head, longest));
+    return isChunked ? chunks(in, maxBytes) : in.readNBytes(length(head, maxBytes));
   }
 
   /**
    * Returns how many bytes to read. Without a {@code Content-Length}, that is the limit, and the
    * body ends with the connection.
    */
-  private static int length(ResponseHead head, int longest) {
+  private static int length(ResponseHead head, int maxBytes) {
     try {
-      var length = Long.parseLong(head.field("content-length").orElse("" + longest));
-      return (int) Math.max(0, Math.min(longest, length));
+      var length = Long.parseLong(head.field("content-length").orElse("" + maxBytes));
+      return (int) Math.max(0, Math.min(maxBytes, length));
     } catch (NumberFormatException unknown) {
-      return longest;
+      return maxBytes;
     }
   }
 
-  private static byte[] chunks(InputStream in, int longest) throws IOException {
+  private static byte[] chunks(InputStream in, int maxBytes) throws IOException {
     var body = new ByteArrayOutputStream();
-    for (var next = size(in, longest); next > 0; next = size(in, longest)) {
-      body.write(in.readNBytes(Math.min(next, longest - body.size())));
-      if (body.size() == longest) {
+    for (var next = size(in, maxBytes); next > 0; next = size(in, maxBytes)) {
+      body.write(in.readNBytes(Math.min(next, maxBytes - body.size())));
+      if (body.size() == maxBytes) {
         break;
       }
       in.readNBytes(2);
@@ -59,13 +59,13 @@ final class ResponseBody {
    * Reads the line with the size of the next chunk: hexadecimal digits that a chunk extension may
    * follow. The result is capped at the limit.
    */
-  private static int size(InputStream in, int longest) throws IOException {
+  private static int size(InputStream in, int maxBytes) throws IOException {
     var size = 0L;
     var isSize = true;
     for (var b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
       var digit = Character.digit(b, 16);
       isSize &= digit >= 0;
-      size = isSize ? Math.min(size * 16 + digit, longest) : size;
+      size = isSize ? Math.min(size * 16 + digit, maxBytes) : size;
     }
     return (int) size;
   }

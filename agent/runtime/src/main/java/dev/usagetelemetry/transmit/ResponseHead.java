@@ -17,7 +17,7 @@ import java.util.Optional;
 record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
   /** The status line comes first, so a longer response head loses only header fields. */
-  private static final int LONGEST = 4096;
+  private static final int MAX_HEAD_BYTES = 4096;
 
   /**
    * Status 101 is treated as a final error and not as an interim response, since the agent asks for
@@ -70,14 +70,14 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     // An interim (1xx) head that is too long must still be read to its end, since the real response
     // follows it. The excess is not kept.
     boolean mustEnd = false;
-    while (!whole && (read.size() < LONGEST || mustEnd)) {
+    while (!whole && (read.size() < MAX_HEAD_BYTES || mustEnd)) {
       int b = in.read();
       if (b < 0) {
         throw new SendingException(Kind.RESPONSE_CUT_OFF);
       }
-      if (read.size() < LONGEST) {
+      if (read.size() < MAX_HEAD_BYTES) {
         read.write(b);
-        mustEnd = read.size() == LONGEST && headIn(read, false).isInterim();
+        mustEnd = read.size() == MAX_HEAD_BYTES && headIn(read, false).isInterim();
       }
       if (b != '\n') {
         lineLength += b == '\r' ? 0 : 1;

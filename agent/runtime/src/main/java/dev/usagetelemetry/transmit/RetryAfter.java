@@ -32,7 +32,7 @@ final class RetryAfter {
    * A longer delay (over a hundred years) gets no jitter, which could overflow. The agent never
    * waits that long anyway.
    */
-  private static final long FAR = 100L * 365 * 24 * 3600;
+  private static final long MAX_JITTERED_SECONDS = 100L * 365 * 24 * 3600;
 
   private RetryAfter() {}
 
@@ -42,7 +42,7 @@ final class RetryAfter {
    */
   static long addJitter(long seconds, SplittableRandom random) {
     var maxSpread = Math.max(MIN_SPREAD, seconds / 4);
-    return seconds > FAR ? seconds : seconds + random.nextLong(maxSpread + 1);
+    return seconds > MAX_JITTERED_SECONDS ? seconds : seconds + random.nextLong(maxSpread + 1);
   }
 
   /** Returns the wait in seconds from now; empty if the value is neither a number nor a date. */

@@ -36,15 +36,15 @@ public final class Transmission {
    * The time limit for a whole attempt, including the DNS lookup. Half of it is for the TCP
    * connection.
    */
-  static final Duration AT_MOST = Duration.ofSeconds(10);
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * How long to wait for the sending thread to notice that its socket is closed. It needs well
    * under a millisecond.
    */
-  private static final Duration TO_LEAVE = Duration.ofMillis(500);
+  private static final Duration THREAD_EXIT_TIMEOUT = Duration.ofMillis(500);
 
-  private final Duration atMost;
+  private final Duration timeout;
   private final ProxySettings proxies;
   private final Clock clock;
   private final Tls tls;
@@ -60,7 +60,7 @@ public final class Transmission {
    */
   public Transmission(UnaryOperator<@Nullable String> variables, SwallowedErrors swallowed) {
     this(
-        AT_MOST,
+        TIMEOUT,
         new ProxySettings(new JvmProperties(), variables),
         Clock.systemUTC(),
         new Tls(),
@@ -74,8 +74,8 @@ public final class Transmission {
    * @param clock turns a date in {@code Retry-After} into a delay
    */
   Transmission(
-      Duration atMost, ProxySettings proxies, Clock clock, Tls tls, SwallowedErrors swallowed) {
-    this.atMost = atMost;
+      Duration timeout, ProxySettings proxies, Clock clock, Tls tls, SwallowedErrors swallowed) {
+    this.timeout = timeout;
     this.proxies = proxies;
     this.clock = clock;
     this.tls = tls;
@@ -106,19 +106,19 @@ public final class Transmission {
     }
     Exchange exchange =
         new Exchange(
-            new Connector(endpoint, proxies, atMost.dividedBy(2), tls), request, clock, swallowed);
+            new Connector(endpoint, proxies, timeout.dividedBy(2), tls), request, clock, swallowed);
     Thread worker = AgentThread.of("usage-telemetry-transmission", exchange);
     worker.start();
-    boolean inTime = await(worker, atMost);
+    boolean inTime = await(worker, timeout);
     Outcome outcome = exchange.end();
-    boolean left = inTime || await(worker, TO_LEAVE);
+    boolean left = inTime || await(worker, THREAD_EXIT_TIMEOUT);
     stuck = left ? null : worker;
     return outcome;
   }
 
-  private static boolean await(Thread thread, Duration atMost) {
+  private static boolean await(Thread thread, Duration timeout) {
     try {
-      thread.join(Math.max(1, atMost.toMillis()));
+      thread.join(Math.max(1, timeout.toMillis()));
       return !thread.isAlive();
     } catch (InterruptedException fromTheServer) {
       Thread.currentThread().interrupt();

@@ -65,7 +65,7 @@ final class Delivery {
 
   void logNotices(Predicate<LogText> log) {
     if (settings.asksForNotices() || settings.supportEnds().isPresent()) {
-      notices().sayChanges(log);
+      notices().logChanges(log);
     }
   }
 

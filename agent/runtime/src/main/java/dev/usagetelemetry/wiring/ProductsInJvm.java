@@ -113,8 +113,8 @@ final class ProductsInJvm implements Products {
     if (server != null && server.hasEverStarted()) {
       return server.isRunning() ? Activity.RUNNING : Activity.STOPPED;
     }
-    return (server != null && server.isAtWork()) || owners(reporting).contains(product.id())
-        ? Activity.AT_WORK
+    return (server != null && server.hasLoadedCode()) || owners(reporting).contains(product.id())
+        ? Activity.LOADED
         : Activity.NONE;
   }
 
@@ -124,8 +124,8 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public boolean owesAnswer(ProfileHeader product) {
-    return switches().owesAnswer(product.id());
+  public boolean wasSwitchNeverRead(ProfileHeader product) {
+    return switches().wasSwitchNeverRead(product.id());
   }
 
   /**

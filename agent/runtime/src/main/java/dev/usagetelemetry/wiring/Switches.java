@@ -1,8 +1,8 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.Configurations;
-import dev.usagetelemetry.capture.OwedAnswers;
 import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.capture.UnreadApplications;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Applications;
@@ -24,13 +24,13 @@ import java.util.function.Predicate;
  */
 final class Switches {
 
-  private static final Duration FOR_A_SWITCH = Duration.ofSeconds(2);
+  private static final Duration SWITCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * Generous, since a server may have many applications, each with many configuration sources, and
    * be busy starting them.
    */
-  private static final Duration FOR_CONFIGURATIONS = Duration.ofSeconds(10);
+  private static final Duration CONFIGURATION_TIMEOUT = Duration.ofSeconds(10);
 
   private static final List<String> USUAL_NAMES =
       List.of("usage.telemetry.optout", "usage.telemetry.opt-out", "usage.telemetry.enabled");
@@ -44,24 +44,24 @@ final class Switches {
    * Whether each product's telemetry switch has been read. False means that reading it was tried
    * while the product ran, and has failed so far.
    */
-  private final Map<String, Boolean> hasAnswered = new HashMap<>();
+  private final Map<String, Boolean> wasSwitchRead = new HashMap<>();
 
   /**
    * The products whose switch has opted out. The reader threads fill this set, since an opt-out
    * counts even if it is read after the timeout.
    */
-  private final Set<String> haveSaidNo = ConcurrentHashMap.newKeySet();
+  private final Set<String> optedOut = ConcurrentHashMap.newKeySet();
 
   /**
    * The application configurations that have yet to be read, by product id and the subject of the
    * search.
    */
-  private final Map<String, OwedAnswers> owed = new HashMap<>();
+  private final Map<String, UnreadApplications> unread = new HashMap<>();
 
   Switches(AgentContext context) {
     this.context = context;
-    this.switches = new SwitchReader(FOR_A_SWITCH, context.swallowed());
-    this.configurations = new SwitchReader(FOR_CONFIGURATIONS, context.swallowed());
+    this.switches = new SwitchReader(SWITCH_TIMEOUT, context.swallowed());
+    this.configurations = new SwitchReader(CONFIGURATION_TIMEOUT, context.swallowed());
   }
 
   /**
@@ -72,15 +72,15 @@ final class Switches {
   synchronized boolean optsOut(String product) {
     var server = serverOf(product);
     if (server.isRunning()) {
-      hasAnswered.putIfAbsent(product, false);
+      wasSwitchRead.putIfAbsent(product, false);
     }
-    var answer = switchOf(server);
-    hasAnswered.put(product, true);
-    return answer;
+    var optsOut = switchOf(server);
+    wasSwitchRead.put(product, true);
+    return optsOut;
   }
 
-  synchronized boolean owesAnswer(String product) {
-    return !hasAnswered.getOrDefault(product, true);
+  synchronized boolean wasSwitchNeverRead(String product) {
+    return !wasSwitchRead.getOrDefault(product, true);
   }
 
   private boolean switchOf(Server server) {
@@ -90,11 +90,11 @@ final class Switches {
     Callable<Boolean> reading =
         () -> {
           if (readings.holds(condition)) {
-            haveSaidNo.add(profile.id());
+            optedOut.add(profile.id());
           }
-          return haveSaidNo.contains(profile.id());
+          return optedOut.contains(profile.id());
         };
-    if (haveSaidNo.contains(profile.id()) || switches.read(profile.id() + ".optOut", reading)) {
+    if (optedOut.contains(profile.id()) || switches.read(profile.id() + ".optOut", reading)) {
       return true;
     } else if (!server.isRunning() && readings.lackAllCaptures(condition)) {
       // A condition such as "options exists and options.quiet" is also false before the options are
@@ -134,25 +134,26 @@ final class Switches {
   synchronized List<Map.Entry<String, String>> configured(
       String product, String subject, Predicate<String> isSought) {
     var server = serverOf(product);
-    var answers = owed.get(product + " " + subject);
-    if (answers == null) {
-      answers = new OwedAnswers();
-      owed.put(product + " " + subject, answers);
+    var applications = unread.get(product + " " + subject);
+    if (applications == null) {
+      applications = new UnreadApplications();
+      unread.put(product + " " + subject, applications);
     }
-    if (Applications.runsUnseen(server)) {
-      answers.expectFromUnseen();
+    if (Applications.runsWithoutCapturedConfiguration(server)) {
+      applications.addUncaptured();
     }
-    return ask(server, answers, isSought);
+    return readAll(server, applications, isSought);
   }
 
-  private List<Map.Entry<String, String>> ask(
-      Server server, OwedAnswers answers, Predicate<String> isSought) {
+  private List<Map.Entry<String, String>> readAll(
+      Server server, UnreadApplications applications, Predicate<String> isSought) {
     var all = Applications.configurationsIn(server);
     var reader =
         new Configurations(
             isSought, USUAL_NAMES, type -> Modules.open(context.instrumentation(), type));
-    var newcomers = answers.expectFrom(all);
+    var newcomers = applications.track(all);
     return configurations.read(
-        server.profile() + ".configuration", () -> answers.ask(all, newcomers, reader::valuesIn));
+        server.profile() + ".configuration",
+        () -> applications.readAll(all, newcomers, reader::valuesIn));
   }
 }

@@ -6,7 +6,7 @@ import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.logging.BriefThreadLog;
 import dev.usagetelemetry.logging.LogRoute;
-import dev.usagetelemetry.logging.Management;
+import dev.usagetelemetry.logging.MBeanRegistration;
 import dev.usagetelemetry.logging.ServerLog;
 import dev.usagetelemetry.logging.StandardError;
 import dev.usagetelemetry.logging.TelemetryLog;
@@ -63,10 +63,10 @@ public final class Telemetry implements Runnable {
    * Makes the agent's thread check consent soon. Does nothing before the reporting loop exists,
    * since the loop begins with that check.
    */
-  public void askForConsent() {
+  public void requestConsentCheck() {
     var loop = running;
     if (loop != null) {
-      loop.askForConsent();
+      loop.requestConsentCheck();
     }
   }
 
@@ -228,7 +228,8 @@ public final class Telemetry implements Runnable {
     }
     listeners.add(known);
     if (ModuleLayer.boot().findModule("java.management").isPresent()) {
-      known.exposeOverJmx(new Management(new InstrumentedClasses(context.instrumentation())));
+      known.exposeOverJmx(
+          new MBeanRegistration(new InstrumentedClasses(context.instrumentation())));
     }
     return listeners;
   }

@@ -2,7 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
-import dev.usagetelemetry.logging.Management;
+import dev.usagetelemetry.logging.MBeanRegistration;
 import dev.usagetelemetry.logging.TelemetryMXBean;
 import dev.usagetelemetry.notice.Exposure;
 import dev.usagetelemetry.notice.Support;
@@ -34,11 +34,11 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private final Clock clock;
   private final AtomicLong sentBytes = new AtomicLong();
   private volatile @Nullable TelemetryLoop loop;
-  private volatile @Nullable Past last;
-  private @Nullable Management management;
+  private volatile @Nullable LastMessage last;
+  private @Nullable MBeanRegistration management;
 
   /** The last message, the outcome of sending it, and when that happened. */
-  private record Past(Report report, String outcome, Instant at) {}
+  private record LastMessage(Report report, String outcome, Instant at) {}
 
   TelemetryStatus(Server server, Identity identity, Reporting reporting, Clock clock) {
 
@@ -65,7 +65,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
    * Registers this object as an MBean now or, if the server has not started JMX yet, after a later
    * message.
    */
-  void exposeOverJmx(Management jmx) {
+  void exposeOverJmx(MBeanRegistration jmx) {
     management = jmx;
     jmx.tryRegister(this, server.profile());
   }
@@ -75,7 +75,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     if (ending.kind() == CycleOutcome.Kind.SENT) {
       sentBytes.addAndGet(MessageJson.compact(report.message()).length());
     }
-    last = new Past(report, ending.toString(), now());
+    last = new LastMessage(report, ending.toString(), now());
     if (management != null) {
       management.tryRegister(this, server.profile());
     }
@@ -84,7 +84,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   @Override
   public void retrying(Report report, String reason, Duration delay) {
     last =
-        new Past(
+        new LastMessage(
             report, reason + ", tries again at " + now().plusSeconds(delay.toSeconds()), now());
   }
 

@@ -196,7 +196,7 @@ class PureReadingsTest {
 
     record Hash(long asLong) {}
 
-    void acts() {
+    void hasSideEffects() {
       acted++;
     }
 

@@ -79,8 +79,8 @@ class LogTableTest {
             .map(kind -> "`" + new Failure(kind, 999, "KIND") + "`" + remark(kind))
             .collect(joining(", ", "\nREASON is one of: ", ".\n"))
             .replace("999", "N")
-        + Stream.of(Failure.Lack.values())
-            .filter(lack -> lack != Failure.Lack.NOTHING)
+        + Stream.of(Failure.MissingFeature.values())
+            .filter(lack -> lack != Failure.MissingFeature.NOTHING)
             .map(lack -> "`" + lack.words() + "`")
             .collect(joining(" or ", "\nAfter a failure of TLS, the line may end with ", ".\n"));
   }

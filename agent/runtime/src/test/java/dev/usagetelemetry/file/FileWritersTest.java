@@ -27,18 +27,18 @@ class FileWritersTest {
   })
   void anybody_could_have_written_what_all_may_change_or_replace(
       String ofFolder, String ofFile, boolean isOpen) throws IOException {
-    assertThat(FileWriters.mayBeAnybody(file(ofFolder, ofFile).toFile())).isEqualTo(isOpen);
+    assertThat(FileWriters.isWritableByAnybody(file(ofFolder, ofFile).toFile())).isEqualTo(isOpen);
   }
 
   @Test
   void a_link_is_as_open_as_the_folder_that_it_leads_into() throws IOException {
     var link = Files.createSymbolicLink(root.resolve("link"), file("777", "644"));
-    assertThat(FileWriters.mayBeAnybody(link.toFile())).isTrue();
+    assertThat(FileWriters.isWritableByAnybody(link.toFile())).isTrue();
   }
 
   @Test
   void a_file_that_is_gone_may_have_been_anybodys() {
-    assertThat(FileWriters.mayBeAnybody(root.resolve("gone").toFile())).isTrue();
+    assertThat(FileWriters.isWritableByAnybody(root.resolve("gone").toFile())).isTrue();
   }
 
   private Path file(String ofFolder, String ofFile) throws IOException {

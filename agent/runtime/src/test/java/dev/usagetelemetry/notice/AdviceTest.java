@@ -114,9 +114,11 @@ class AdviceTest {
         "{\"product\": \"kafka\", \"lines\": [%s], \"advisories\": [%s]}"
             .formatted(lines, advisories);
     var standing =
-        Answer.read(answer).orElseThrow().about(PlacedVersion.of(running).orElseThrow(), TODAY);
+        NoticeResponse.read(answer)
+            .orElseThrow()
+            .about(PlacedVersion.of(running).orElseThrow(), TODAY);
     return standing
-        .lines(Answer.running("Kafka", running), "", TODAY)
+        .lines(NoticeResponse.running("Kafka", running), "", TODAY)
         .get(0)
         .body()
         .replaceFirst(".*\\)\\. ", "");

@@ -27,7 +27,7 @@ class NoticeBoardTest {
 
   @Test
   void says_three_lines_at_most_and_follows_a_fix_into_the_next_line() {
-    assertThat(said(Answer.TEXT, "3.8.0"))
+    assertThat(said(NoticeResponse.TEXT, "3.8.0"))
         .containsExactly(
             "Kafka 3.8.0 is affected by 2 advisories; the most severe is GHSA-83qj-6fr2-vhqg"
                 + " (critical). Version 4.1.4 fixes them. A distributor's build may have fixes that its"
@@ -50,13 +50,13 @@ class NoticeBoardTest {
           5.9         | the most severe is ACME-SA-2026-7 (low). No fix is known
           """)
   void says_what_holds_for_the_version(String version, String words) {
-    assertThat(said(Answer.TEXT, version)).anyMatch(line -> line.contains(words));
+    assertThat(said(NoticeResponse.TEXT, version)).anyMatch(line -> line.contains(words));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"4.1.9", "4.1.9.0", "v4.1.10", "6.0.0"})
   void says_nothing_about_a_version_that_needs_no_attention(String version) {
-    assertThat(said(Answer.TEXT, version)).isEmpty();
+    assertThat(said(NoticeResponse.TEXT, version)).isEmpty();
     assertThat(board.exposure()).isEqualTo(CLEAR);
   }
 
@@ -72,19 +72,19 @@ class NoticeBoardTest {
         "3.8.0-91-g2091bb932"
       })
   void knows_nothing_about_a_version_that_it_cannot_place(String version) {
-    assertThat(said(Answer.TEXT, version)).isEmpty();
+    assertThat(said(NoticeResponse.TEXT, version)).isEmpty();
     assertThat(board.standing()).isEqualTo(Standing.NOT_CHECKED);
   }
 
   @Test
   void says_how_many_a_fix_leaves() {
-    var unfixed = Answer.TEXT.replace(", \"lastAffected\": \"1.4.0\"", "");
+    var unfixed = NoticeResponse.TEXT.replace(", \"lastAffected\": \"1.4.0\"", "");
     assertThat(said(unfixed, "4.1.3").get(0)).contains("Version 4.1.4 fixes 1 of them. ");
   }
 
   @Test
   void an_incomplete_list_gives_a_lower_bound_and_never_zero() {
-    var incomplete = Answer.TEXT.replace("\"lines\"", "\"incomplete\": true, \"lines\"");
+    var incomplete = NoticeResponse.TEXT.replace("\"lines\"", "\"incomplete\": true, \"lines\"");
     assertThat(said(incomplete, "4.1.3").get(0)).contains("by at least 1 advisory");
     said(incomplete, "4.1.9");
     assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
@@ -92,18 +92,21 @@ class NoticeBoardTest {
 
   @Test
   void says_each_change_once_and_forgets_what_an_answer_no_longer_says() {
-    assertThat(said(Answer.TEXT, "4.1.3")).hasSize(2);
-    assertThat(said(Answer.TEXT, "4.1.3")).isEmpty();
+    assertThat(said(NoticeResponse.TEXT, "4.1.3")).hasSize(2);
+    assertThat(said(NoticeResponse.TEXT, "4.1.3")).isEmpty();
     assertThat(said("", "4.1.3")).isEmpty();
     assertThat(board.lines()).isEmpty();
-    assertThat(said(Answer.TEXT.replace("4.1.9", "4.1.10"), "4.1.3"))
+    assertThat(said(NoticeResponse.TEXT.replace("4.1.9", "4.1.10"), "4.1.3"))
         .containsExactly("Kafka 4.1.10 is available in place of 4.1.3");
   }
 
   @Test
   void says_a_line_again_if_nobody_could_read_it() {
-    board.answered(Answer.read(Answer.TEXT), Answer.running("Kafka", "4.1.8"), List.of());
-    board.sayChanges(line -> false);
+    board.answered(
+        NoticeResponse.read(NoticeResponse.TEXT),
+        NoticeResponse.running("Kafka", "4.1.8"),
+        List.of());
+    board.logChanges(line -> false);
     assertThat(changes(board)).hasSize(1);
   }
 
@@ -122,7 +125,10 @@ class NoticeBoardTest {
   @Test
   void an_answer_can_extend_the_support_that_the_jar_states() {
     var ofAVendor = new NoticeBoard("Kafka", LocalDate.of(2025, 1, 1), NEW_YEAR);
-    ofAVendor.answered(Answer.read(Answer.TEXT), Answer.running("Kafka", "4.1.9"), List.of());
+    ofAVendor.answered(
+        NoticeResponse.read(NoticeResponse.TEXT),
+        NoticeResponse.running("Kafka", "4.1.9"),
+        List.of());
     assertThat(changes(ofAVendor)).isEmpty();
   }
 
@@ -136,8 +142,8 @@ class NoticeBoardTest {
       String supported, LocalDate day, String words) {
     var ofAVendor = new NoticeBoard("Kafka", day, NEW_YEAR);
     ofAVendor.answered(
-        Answer.read(Answer.TEXT.replace("false", supported)),
-        Answer.running("Kafka", "2.8.0"),
+        NoticeResponse.read(NoticeResponse.TEXT.replace("false", supported)),
+        NoticeResponse.running("Kafka", "2.8.0"),
         List.of());
 
     assertThat(changes(ofAVendor)).last().asString().endsWith(words);
@@ -145,10 +151,10 @@ class NoticeBoardTest {
 
   @Test
   void a_version_that_is_cut_short_has_only_what_all_its_releases_have() {
-    assertThat(said(Answer.TEXT, "4.1")).isEmpty();
+    assertThat(said(NoticeResponse.TEXT, "4.1")).isEmpty();
     assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
-    assertThat(said(Answer.TEXT, "3.9").get(0)).contains("by at least 1 advisory;");
-    assertThat(said(Answer.TEXT, "3.8").get(0)).contains("by 2 advisories;");
+    assertThat(said(NoticeResponse.TEXT, "3.9").get(0)).contains("by at least 1 advisory;");
+    assertThat(said(NoticeResponse.TEXT, "3.8").get(0)).contains("by 2 advisories;");
   }
 
   @Test
@@ -177,9 +183,9 @@ class NoticeBoardTest {
   void a_part_without_a_placed_version_or_without_advisories_is_not_checked(
       String name, String version, String named) {
     board.answered(
-        Answer.read(Answer.WITH_COMPONENTS),
-        Answer.running("Kafka", "4.1.9"),
-        List.of(Answer.running("Jetty", "12.0.9"), Answer.running(name, version)));
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS),
+        NoticeResponse.running("Kafka", "4.1.9"),
+        List.of(NoticeResponse.running("Jetty", "12.0.9"), NoticeResponse.running(name, version)));
 
     assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
     assertThat(everyChange(board))
@@ -193,10 +199,10 @@ class NoticeBoardTest {
   @Test
   void the_log_does_not_miss_the_dates_of_a_part_whose_makers_publish_none() {
     board.answered(
-        Answer.read(Answer.WITH_COMPONENTS),
-        Answer.running("Kafka", "4.1.9"),
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS),
+        NoticeResponse.running("Kafka", "4.1.9"),
         List.of(
-            Answer.running("Netty", "4.1.44"),
+            NoticeResponse.running("Netty", "4.1.44"),
             new RunningVersion("libraries.Jackson", "Jackson", "2.17.2", List.of())));
 
     assertThat(everyChange(board))
@@ -209,9 +215,9 @@ class NoticeBoardTest {
   void such_a_part_is_not_checked_if_the_answer_has_dates_only_for_its_other_lines() {
     var dated = "\"netty\", \"lines\": [{\"line\": \"4.2\", \"supported\": true}]";
     board.answered(
-        Answer.read(Answer.WITH_COMPONENTS.replace("\"netty\"", dated)),
-        Answer.running("Kafka", "4.1.9"),
-        List.of(Answer.running("Netty", "4.1.44")));
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS.replace("\"netty\"", dated)),
+        NoticeResponse.running("Kafka", "4.1.9"),
+        List.of(NoticeResponse.running("Netty", "4.1.44")));
 
     assertThat(board.exposure()).isEqualTo(CLEAR);
     assertThat(everyChange(board)).last().isEqualTo("not checked: the support of Netty 4.1.44");
@@ -221,9 +227,9 @@ class NoticeBoardTest {
   void a_component_with_libraries_that_no_message_reports_is_no_all_clear() {
     var withLibrary = "\"jetty\", \"components\": [{\"product\": \"libraries.Log4j\"}]";
     board.answered(
-        Answer.read(Answer.WITH_COMPONENTS.replace("\"jetty\"", withLibrary)),
-        Answer.running("Kafka", "4.1.9"),
-        List.of(Answer.running("Jetty", "12.0.9")));
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS.replace("\"jetty\"", withLibrary)),
+        NoticeResponse.running("Kafka", "4.1.9"),
+        List.of(NoticeResponse.running("Jetty", "12.0.9")));
 
     assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
     assertThat(everyChange(board)).last().isEqualTo("not checked: the libraries of Jetty 12.0.9");
@@ -232,9 +238,10 @@ class NoticeBoardTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "{\"product\": \"kafka\"}"})
   void an_answer_that_has_lost_its_advisories_withdraws_the_all_clear(String answer) {
-    said(Answer.TEXT, "4.1.9");
+    said(NoticeResponse.TEXT, "4.1.9");
 
-    board.answered(Answer.read(answer), Answer.running("Kafka", "4.1.9"), List.of());
+    board.answered(
+        NoticeResponse.read(answer), NoticeResponse.running("Kafka", "4.1.9"), List.of());
 
     assertThat(board.exposure()).isEqualTo(NOT_CHECKED);
     assertThat(everyChange(board))
@@ -244,9 +251,10 @@ class NoticeBoardTest {
   @Test
   void each_version_of_a_component_is_checked() {
     board.answered(
-        Answer.read(Answer.WITH_COMPONENTS),
-        Answer.running("Kafka", "4.1.9"),
-        List.of(Answer.running("Jetty", "9.4.56"), Answer.running("Jetty", "12.0.1")));
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS),
+        NoticeResponse.running("Kafka", "4.1.9"),
+        List.of(
+            NoticeResponse.running("Jetty", "9.4.56"), NoticeResponse.running("Jetty", "12.0.1")));
 
     assertThat(changes(board)).first().asString().startsWith("Jetty 12.0.1 is affected");
   }
@@ -262,8 +270,8 @@ class NoticeBoardTest {
     var packages = List.of("pkg:maven/org.apache.logging.log4j/log4j-core");
 
     board.answered(
-        Answer.read(answer),
-        Answer.running("Kafka", "4.1.9"),
+        NoticeResponse.read(answer),
+        NoticeResponse.running("Kafka", "4.1.9"),
         List.of(new RunningVersion("libraries.Log4j", "Log4j", "2.14.1", packages)));
 
     assertThat(changes(board))
@@ -291,8 +299,11 @@ class NoticeBoardTest {
             IntStream.range(0, 9)
                 .mapToObj(at -> new RunningVersion("jetty", "Jetty" + at, "9.4.50", List.of()))
                 .toList());
-    inside.add(Answer.running("Netty", "4.1.43.Final"));
-    board.answered(Answer.read(Answer.WITH_COMPONENTS), Answer.running("Kafka", ""), inside);
+    inside.add(NoticeResponse.running("Netty", "4.1.43.Final"));
+    board.answered(
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS),
+        NoticeResponse.running("Kafka", ""),
+        inside);
 
     assertThat(changes(board))
         .hasSize(5)
@@ -308,14 +319,15 @@ class NoticeBoardTest {
 
   private List<String> saidOfJetty(String version) {
     board.answered(
-        Answer.read(Answer.WITH_COMPONENTS),
-        Answer.running("Kafka", "4.1.9"),
-        List.of(Answer.running("Jetty", version)));
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS),
+        NoticeResponse.running("Kafka", "4.1.9"),
+        List.of(NoticeResponse.running("Jetty", version)));
     return changes(board);
   }
 
   private List<String> said(String answer, String version) {
-    board.answered(Answer.read(answer), Answer.running("Kafka", version), List.of());
+    board.answered(
+        NoticeResponse.read(answer), NoticeResponse.running("Kafka", version), List.of());
     return changes(board);
   }
 
@@ -326,7 +338,7 @@ class NoticeBoardTest {
 
   private static List<String> everyChange(NoticeBoard of) {
     var lines = new ArrayList<String>();
-    of.sayChanges(line -> lines.add(line.body()));
+    of.logChanges(line -> lines.add(line.body()));
     return lines;
   }
 }

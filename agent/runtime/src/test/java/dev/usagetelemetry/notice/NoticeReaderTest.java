@@ -69,10 +69,12 @@ class NoticeReaderTest {
     var lines = 0;
     var ofComponents = 0;
     var dropped = 0;
-    var inside = List.of(Answer.running("Jetty", "9.4.50"), Answer.running("Netty", "4.1.43"));
+    var inside =
+        List.of(
+            NoticeResponse.running("Jetty", "9.4.50"), NoticeResponse.running("Netty", "4.1.43"));
     var packages = List.of("pkg:maven/org.apache.kafka/kafka_*");
     for (var round = 0; round < 4_000; round++) {
-      var answer = Answer.WITH_COMPONENTS;
+      var answer = NoticeResponse.WITH_COMPONENTS;
       for (var changes = 1 + random.nextInt(3); changes > 0; changes--) {
         answer = changed(answer, random);
       }
@@ -124,28 +126,33 @@ class NoticeReaderTest {
   @ValueSource(
       strings = {"", "ok", "<html>", "{}", "[]", "{\"product\":\"tomcat\",\"advisories\":[]}"})
   void any_other_answer_has_no_notices(String answer) {
-    assertThat(Answer.read(answer)).isEmpty();
+    assertThat(NoticeResponse.read(answer)).isEmpty();
   }
 
   @Test
   void neither_has_one_that_is_cut_off_or_too_long() {
-    assertThat(Answer.read(Answer.TEXT.substring(0, Answer.TEXT.lastIndexOf('}')))).isEmpty();
-    var filled = Answer.TEXT + " ".repeat(NoticeReader.LONGEST - Answer.TEXT.length());
-    assertThat(Answer.read(filled)).isPresent();
-    assertThat(Answer.read(filled + " ")).isEmpty();
+    assertThat(
+            NoticeResponse.read(
+                NoticeResponse.TEXT.substring(0, NoticeResponse.TEXT.lastIndexOf('}'))))
+        .isEmpty();
+    var filled =
+        NoticeResponse.TEXT
+            + " ".repeat(NoticeReader.MAX_BODY_BYTES - NoticeResponse.TEXT.length());
+    assertThat(NoticeResponse.read(filled)).isPresent();
+    assertThat(NoticeResponse.read(filled + " ")).isEmpty();
   }
 
   @Test
   void a_byte_order_mark_and_later_keys_do_no_harm() {
-    var later = Answer.TEXT.replace("\"severity\"", "\"link\": {\"a\": [1]}, \"severity\"");
-    var notices = Answer.read("\ufeff" + later).orElseThrow();
+    var later = NoticeResponse.TEXT.replace("\"severity\"", "\"link\": {\"a\": [1]}, \"severity\"");
+    var notices = NoticeResponse.read("\ufeff" + later).orElseThrow();
     assertThat(notices.advisories()).hasSize(3);
     assertThat(notices.isComplete()).isTrue();
   }
 
   @Test
   void a_range_whose_end_cannot_be_read_affects_nobody_and_makes_the_list_incomplete() {
-    var notices = Answer.read(Answer.TEXT.replace("4.1.4", "soon")).orElseThrow();
+    var notices = NoticeResponse.read(NoticeResponse.TEXT.replace("4.1.4", "soon")).orElseThrow();
     assertThat(
             notices
                 .about(PlacedVersion.of("4.1.3").orElseThrow(), LocalDate.of(2026, 1, 1))
@@ -155,7 +162,8 @@ class NoticeReaderTest {
 
   @Test
   void a_fault_in_a_component_costs_only_that_component() {
-    var notices = Answer.read(Answer.WITH_COMPONENTS.replace("9.4.56", "soon")).orElseThrow();
+    var notices =
+        NoticeResponse.read(NoticeResponse.WITH_COMPONENTS.replace("9.4.56", "soon")).orElseThrow();
 
     assertThat(
             List.of(notices, notices.components().get("jetty"), notices.components().get("netty")))

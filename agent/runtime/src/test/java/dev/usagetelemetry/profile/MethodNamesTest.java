@@ -63,9 +63,9 @@ class MethodNamesTest {
 
   @Test
   void tells_actions_from_values() {
-    assertThat(ACTING.split("\\s+")).allMatch(name -> MethodNames.acts(name, 0));
-    assertThat(READING.split("\\s+")).noneMatch(name -> MethodNames.acts(name, 0));
-    assertThat(ACTING_UPON.split("\\s+")).allMatch(name -> MethodNames.acts(name, 1));
+    assertThat(ACTING.split("\\s+")).allMatch(name -> MethodNames.hasSideEffects(name, 0));
+    assertThat(READING.split("\\s+")).noneMatch(name -> MethodNames.hasSideEffects(name, 0));
+    assertThat(ACTING_UPON.split("\\s+")).allMatch(name -> MethodNames.hasSideEffects(name, 1));
   }
 
   /** They compute what they return, so no field of the same name tells that they read. */
@@ -73,17 +73,19 @@ class MethodNamesTest {
   void two_hundred_accessors_of_real_servers_read() throws Exception {
     assertThat(contentOf(getClass().getResource("/accessors.txt")).lines())
         .hasSize(200)
-        .noneMatch(accessor -> MethodNames.acts(accessor.substring(accessor.indexOf('#') + 1), 0));
+        .noneMatch(
+            accessor ->
+                MethodNames.hasSideEffects(accessor.substring(accessor.indexOf('#') + 1), 0));
   }
 
   @Test
   void a_lookup_by_name_or_type_reads() {
-    assertThat(MethodNames.acts("resolveDependency", 1)).isFalse();
-    assertThat(MethodNames.acts("resolveDependency", 0)).isTrue();
-    assertThat(MethodNames.acts("log", 1)).isFalse();
-    assertThat(MethodNames.acts("partitionLog", 1)).isFalse();
-    assertThat(MethodNames.acts("nodeStartTime", 1)).isFalse();
-    assertThat(MethodNames.acts("findSnapshot", 1)).isFalse();
-    assertThat(MethodNames.acts("enableUserDefinedFunctions", 1)).isTrue();
+    assertThat(MethodNames.hasSideEffects("resolveDependency", 1)).isFalse();
+    assertThat(MethodNames.hasSideEffects("resolveDependency", 0)).isTrue();
+    assertThat(MethodNames.hasSideEffects("log", 1)).isFalse();
+    assertThat(MethodNames.hasSideEffects("partitionLog", 1)).isFalse();
+    assertThat(MethodNames.hasSideEffects("nodeStartTime", 1)).isFalse();
+    assertThat(MethodNames.hasSideEffects("findSnapshot", 1)).isFalse();
+    assertThat(MethodNames.hasSideEffects("enableUserDefinedFunctions", 1)).isTrue();
   }
 }

@@ -51,7 +51,8 @@ class ProfileSchemaTest {
     assertThat(keys("/properties/optOut")).containsExactlyInAnyOrderElementsOf(OptOutReader.KEYS);
     assertThat(words("/$defs/field/properties/unit/enum")).isEqualTo(FieldReader.UNITS);
     assertThat(words("/properties/rank/enum")).isEqualTo(ProfileReader.RANKS);
-    assertThat(words("/properties/message/propertyNames/not/enum")).isEqualTo(FieldReader.OURS);
+    assertThat(words("/properties/message/propertyNames/not/enum"))
+        .isEqualTo(FieldReader.RESERVED_KEYS);
     assertThat(words("/$defs/framework/enum")).isEqualTo(LogReader.FRAMEWORKS);
     assertThat(words("/$defs/capture/properties/keep/enum")).isEqualTo(CaptureReader.KEEPS);
     assertThat(words("/$defs/capture/properties/means/enum")).isEqualTo(CaptureReader.MEANINGS);

@@ -60,6 +60,6 @@ class ScheduleTest {
       Duration first, Duration last, Duration next) {
     var looks = new Schedule(first, Schedule.INTERVAL, Duration.ZERO);
 
-    assertThat(looks.nextLookAfter(last.toNanos())).isEqualTo(next.toNanos());
+    assertThat(looks.nextDeprecationCheckAfter(last.toNanos())).isEqualTo(next.toNanos());
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
-import dev.usagetelemetry.notice.Answer;
+import dev.usagetelemetry.notice.NoticeResponse;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,13 +25,17 @@ class NoticesInAnAnswerTest {
   @EnumSource(Format.class)
   void come_in_each_format_however_the_body_is_framed(Format format) throws Exception {
     var chunks = new StringBuilder();
-    Answer.TEXT
+    NoticeResponse.TEXT
         .lines()
         .forEach(line -> chunks.append("%x\r\n%s\r\n".formatted(line.length(), line)));
     for (var answer :
         List.of(
-            OK + "Content-Length: " + Answer.TEXT.length() + "\r\n\r\n" + Answer.TEXT,
-            OK + "\r\n" + Answer.TEXT,
+            OK
+                + "Content-Length: "
+                + NoticeResponse.TEXT.length()
+                + "\r\n\r\n"
+                + NoticeResponse.TEXT,
+            OK + "\r\n" + NoticeResponse.TEXT,
             OK + "Transfer-Encoding: chunked\r\n\r\n" + chunks + "0\r\n\r\n")) {
       var outcome = Sending.of(message(format).askingForNotices()).answeredBy(answer);
       assertThat(((Outcome.Delivered) outcome).notices().orElseThrow().advisories()).hasSize(3);
@@ -46,7 +50,7 @@ class NoticesInAnAnswerTest {
     assertThat(message.askingForNotices().request(endpoint))
         .asString()
         .contains("\r\nUsage-Telemetry-Notices: true\r\n");
-    assertThat(Sending.of(message).answeredBy(OK + "\r\n" + Answer.TEXT))
+    assertThat(Sending.of(message).answeredBy(OK + "\r\n" + NoticeResponse.TEXT))
         .isEqualTo(WITHOUT_NOTICES);
   }
 
@@ -75,7 +79,7 @@ class NoticesInAnAnswerTest {
         new ScriptedServer(
             socket -> {
               ScriptedServer.readHead(socket.getInputStream());
-              ScriptedServer.write(socket, OK + "\r\n" + Answer.TEXT.substring(0, 99));
+              ScriptedServer.write(socket, OK + "\r\n" + NoticeResponse.TEXT.substring(0, 99));
               socket.getInputStream().readAllBytes();
             })) {
       var asking = message(Format.JSON).askingForNotices();
@@ -93,7 +97,7 @@ class NoticesInAnAnswerTest {
         new ScriptedServer(
             socket -> {
               head.complete(ScriptedServer.readHead(socket.getInputStream()));
-              ScriptedServer.write(socket, OK + "\r\n" + Answer.TEXT);
+              ScriptedServer.write(socket, OK + "\r\n" + NoticeResponse.TEXT);
             })) {
       var outcome =
           Sending.MESSAGE

@@ -20,7 +20,7 @@ record Sending(Duration atMost, ProxySettings proxies, Tls tls, Payload payload)
   /** With the agent's own deadline, so that a busy machine does not fail a test. */
   static final Sending MESSAGE =
       new Sending(
-          Transmission.AT_MOST, NO_PROXY, new Tls(), new Payload("{\"version\":\"1.0.0ü\"}"));
+          Transmission.TIMEOUT, NO_PROXY, new Tls(), new Payload("{\"version\":\"1.0.0ü\"}"));
 
   /** For endpoints that never answer. */
   static final Sending BRIEFLY =

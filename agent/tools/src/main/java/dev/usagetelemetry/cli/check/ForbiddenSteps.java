@@ -48,7 +48,7 @@ final class ForbiddenSteps {
       if (expression instanceof Expr.Refused refused) {
         add(where, ExprText.of(refused) + " " + refused.why());
       } else if (expression instanceof Expr.Call call
-          && MethodNames.acts(call.method(), call.arguments().size())) {
+          && MethodNames.hasSideEffects(call.method(), call.arguments().size())) {
         add(where, ExprText.of(call) + " is called only if it is the accessor of a field");
       }
       search(where, expression.operands());

@@ -133,7 +133,8 @@ public final class DeclaredMembers {
       }
     }
     return ofTheJdk
-        || (MethodNames.acts(name, arguments) && (arguments > 0 || field(of, name).isEmpty()));
+        || (MethodNames.hasSideEffects(name, arguments)
+            && (arguments > 0 || field(of, name).isEmpty()));
   }
 
   private static boolean declares(ClassShape shape, String name, int arguments) {

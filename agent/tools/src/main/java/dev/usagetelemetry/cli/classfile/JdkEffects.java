@@ -54,6 +54,6 @@ final class JdkEffects {
    */
   static boolean acts(String method, String descriptor) {
     return !ALLOWED.contains(method)
-        && MethodNames.acts(method, Type.getArgumentTypes(descriptor).length);
+        && MethodNames.hasSideEffects(method, Type.getArgumentTypes(descriptor).length);
   }
 }

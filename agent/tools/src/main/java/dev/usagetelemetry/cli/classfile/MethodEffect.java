@@ -73,7 +73,7 @@ public final class MethodEffect {
    * its body.
    */
   public boolean onlyReads(ClassShape shape, ClassShape.Method getter) {
-    return !MethodNames.acts(getter.name(), 0)
+    return !MethodNames.hasSideEffects(getter.name(), 0)
         && of(shape.name(), getter.name(), getter.descriptor()).isEmpty();
   }
 

@@ -7,7 +7,7 @@ import java.util.EventObject;
 import org.junit.jupiter.api.Test;
 
 /** Several instances of one server in a JVM, with {@code "keep": "first"}. */
-class SuccessionTest {
+class ServerQueueTest {
 
   private static final Hook STARTED =
       OneServer.profile(

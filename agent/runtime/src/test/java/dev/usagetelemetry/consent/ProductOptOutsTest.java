@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Spring application with one setting, deployed into a WildFly. */
-class ObjectionsTest {
+class ProductOptOutsTest {
 
   private final FakeProcess process = new FakeProcess();
   private int timesRead;
@@ -94,7 +94,7 @@ class ObjectionsTest {
 
           @Override
           public Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
-            return Activity.AT_WORK;
+            return Activity.LOADED;
           }
 
           @Override

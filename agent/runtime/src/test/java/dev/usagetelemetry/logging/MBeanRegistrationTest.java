@@ -8,19 +8,19 @@ import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 
-class ManagementTest {
+class MBeanRegistrationTest {
 
   /** Returns the name of its getter for each attribute. */
   private static final TelemetryMXBean BEAN =
       (TelemetryMXBean)
           Proxy.newProxyInstance(
-              ManagementTest.class.getClassLoader(),
+              MBeanRegistrationTest.class.getClassLoader(),
               new Class<?>[] {TelemetryMXBean.class},
               (bean, getter, nothing) -> getter.getName());
 
   @Test
   void registers_nothing_if_the_jvm_has_no_mbean_server() throws Exception {
-    var management = new Management(() -> new Class<?>[] {String.class});
+    var management = new MBeanRegistration(() -> new Class<?>[] {String.class});
     management.tryRegister(BEAN, "nowhere");
     assertThat(ManagementFactory.getPlatformMBeanServer().isRegistered(name("nowhere"))).isFalse();
   }
@@ -28,7 +28,7 @@ class ManagementTest {
   @Test
   void registers_a_readable_bean_once() throws Exception {
     var server = ManagementFactory.getPlatformMBeanServer();
-    var management = new Management(LoggingFramework.LOADED);
+    var management = new MBeanRegistration(LoggingFramework.LOADED);
     management.tryRegister(BEAN, "somewhere");
     management.tryRegister(BEAN, "somewhere");
     assertThat(server.getAttribute(name("somewhere"), "Consent")).isEqualTo("getConsent");
@@ -45,7 +45,7 @@ class ManagementTest {
     field.set(null, null);
     try {
       assertThat(MBeanServerFactory.newMBeanServer()).isNotNull();
-      new Management(LoggingFramework.LOADED).tryRegister(BEAN, "elsewhere");
+      new MBeanRegistration(LoggingFramework.LOADED).tryRegister(BEAN, "elsewhere");
       assertThat(field.get(null)).isNull();
     } finally {
       field.set(null, platform);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The queue of servers that started in this JVM while another server of their product ran, oldest
  * first. Each takes over when the servers before it have stopped. Most JVMs never need this class.
  */
-final class Succession {
+final class ServerQueue {
 
   /**
    * A server in the queue.
@@ -18,21 +18,21 @@ final class Succession {
    */
   record Waiting(CapturedObject server, WeakReference<Class<?>> woven) {}
 
-  private final List<Waiting> line = new ArrayList<>();
+  private final List<Waiting> queue = new ArrayList<>();
 
   void add(Object server, WeakReference<Class<?>> woven) {
-    line.removeIf(each -> each.server.object() == null);
+    queue.removeIf(each -> each.server.object() == null);
     if (!contains(server)) {
-      line.add(new Waiting(new CapturedObject(server), woven));
+      queue.add(new Waiting(new CapturedObject(server), woven));
     }
   }
 
   boolean contains(Object server) {
-    return line.stream().anyMatch(each -> each.server.object() == server);
+    return queue.stream().anyMatch(each -> each.server.object() == server);
   }
 
   void remove(Object server) {
-    line.removeIf(each -> each.server.object() == server);
+    queue.removeIf(each -> each.server.object() == server);
   }
 
   /**
@@ -40,7 +40,7 @@ final class Succession {
    * is none.
    */
   @Nullable Waiting next() {
-    line.removeIf(each -> each.server.object() == null);
-    return line.isEmpty() ? null : line.remove(0);
+    queue.removeIf(each -> each.server.object() == null);
+    return queue.isEmpty() ? null : queue.remove(0);
   }
 }

@@ -3,7 +3,7 @@ package dev.usagetelemetry.profile;
 import org.jspecify.annotations.Nullable;
 
 /** Hints for people who write Java operators in a profile. */
-final class OtherLanguages {
+final class JavaSyntaxHints {
 
   /**
    * Pairs of a Java operator or word and the hint on what to write instead. Longer operators come
@@ -25,7 +25,7 @@ final class OtherLanguages {
     {"\"", "put text in single quotes"},
   };
 
-  private OtherLanguages() {}
+  private JavaSyntaxHints() {}
 
   /**
    * Returns the hint for the operator at which an expression has failed to parse.

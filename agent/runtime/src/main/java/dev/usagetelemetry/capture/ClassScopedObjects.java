@@ -9,7 +9,7 @@ import java.util.Map;
  * class itself, so the agent has no strong reference to the object, and an undeployed application
  * is collected together with its objects. Not thread-safe.
  */
-final class ObjectsOfClasses extends ClassValue<Map<String, Object>> {
+final class ClassScopedObjects extends ClassValue<Map<String, Object>> {
 
   /** The class in which each object is stored, by the object's key. */
   private final Map<String, WeakReference<Class<?>>> owners = new HashMap<>();

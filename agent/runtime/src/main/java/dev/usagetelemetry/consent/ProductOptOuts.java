@@ -14,7 +14,7 @@ import java.util.List;
  * Reads a product's own telemetry switch and its applications' configuration, and turns them into
  * opt-out statements. A value that cannot be read counts as an opt-out.
  */
-final class Objections {
+final class ProductOptOuts {
 
   private final Products products;
   private final ProfileHeader product;
@@ -25,7 +25,7 @@ final class Objections {
    *
    * @param reporting the product that reports for this process, which may be the same product
    */
-  Objections(Products products, ProfileHeader product, ProfileHeader reporting) {
+  ProductOptOuts(Products products, ProfileHeader product, ProfileHeader reporting) {
     this.products = products;
     this.product = product;
     this.reporting = reporting;
@@ -35,7 +35,7 @@ final class Objections {
    * Returns an opt-out if the product's own telemetry switch is off or unreadable. An unreadable
    * switch of a stopped product is ignored, unless it could never be read while the product ran.
    */
-  List<Statement> ofItsSwitch() {
+  List<Statement> fromSwitch() {
     if (activity() == Activity.NONE) {
       return List.of();
     }
@@ -45,7 +45,7 @@ final class Objections {
           ? List.of(optOut(Origin.Kind.PRODUCT_SETTING, setting))
           : List.of();
     } catch (ReadingFailed unknown) {
-      return activity() == Activity.STOPPED && !products.owesAnswer(product)
+      return activity() == Activity.STOPPED && !products.wasSwitchNeverRead(product)
           ? List.of()
           : unreadable(setting, unknown);
     }
@@ -56,7 +56,7 @@ final class Objections {
    * the variables. Only opt-outs count there: whoever ships an application cannot opt in for its
    * operator.
    */
-  List<Statement> ofItsConfiguration(ProductVariables variables) {
+  List<Statement> fromConfiguration(ProductVariables variables) {
     if (activity() == Activity.NONE) {
       return List.of();
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proxies of a library that the agent does not know. {@code ProxiesIT} has the known ones. */
-class StandInsTest {
+class ProxiesTest {
 
   private static final Profile PROFILE = OneServer.profile("");
 

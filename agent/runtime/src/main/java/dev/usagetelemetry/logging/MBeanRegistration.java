@@ -11,7 +11,7 @@ import javax.management.StandardMBean;
  * creates that server: this would initialize the JDK's logging, and give JMX to a server that did
  * not ask for it.
  */
-public final class Management {
+public final class MBeanRegistration {
 
   /** The class that is loaded when the first MBean server of a JVM is created. */
   private static final String MBEAN_SERVER = "com.sun.jmx.mbeanserver.JmxMBeanServer";
@@ -19,7 +19,7 @@ public final class Management {
   private final JvmClasses jvm;
   private boolean done;
 
-  public Management(JvmClasses jvm) {
+  public MBeanRegistration(JvmClasses jvm) {
     this.jvm = jvm;
   }
 

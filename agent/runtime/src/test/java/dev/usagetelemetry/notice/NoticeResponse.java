@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** What an endpoint answers for a product with the id {@code kafka}. */
-public final class Answer {
+public final class NoticeResponse {
 
   public static final String TEXT =
       """
@@ -41,7 +41,7 @@ public final class Answer {
               {"introduced": "4.0.0", "fixed": "4.1.44"}]}]}]}
           """;
 
-  private Answer() {}
+  private NoticeResponse() {}
 
   /** A version of something whose profile names no packages. */
   static RunningVersion running(String name, String version) {

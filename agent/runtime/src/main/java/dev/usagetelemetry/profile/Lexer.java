@@ -3,7 +3,7 @@ package dev.usagetelemetry.profile;
 import dev.usagetelemetry.model.Expr.Literal;
 
 /** The lexer for expressions: splits a text into names, constants and operators. */
-final class Tokens {
+final class Lexer {
 
   static final String OF_THE_AGENT = "a profile cannot read the agent itself";
 
@@ -20,7 +20,7 @@ final class Tokens {
   private int at;
   private Kind kind = Kind.END;
 
-  Tokens(String text) throws ProfileException {
+  Lexer(String text) throws ProfileException {
     this.text = text;
     if (ShownText.unprintable(text) != null) {
       throw new ProfileException(0, "a control character in \"" + text + "\"");
@@ -73,7 +73,7 @@ final class Tokens {
   }
 
   ProfileException error(String problem) {
-    var hint = OtherLanguages.hintAt(text, from);
+    var hint = JavaSyntaxHints.hintAt(text, from);
     if (hint != null) {
       return refused(hint);
     }

@@ -14,29 +14,29 @@ import org.jspecify.annotations.Nullable;
  * If such an application goes away, it may have opted out and can no longer be read, so the doubt
  * stays until the restart.
  */
-public final class OwedAnswers {
+public final class UnreadApplications {
 
-  private final WeakIdentitySet asked = new WeakIdentitySet();
-  private final WeakIdentitySet owing = new WeakIdentitySet();
-  private final Set<Map.Entry<String, String>> heard = new LinkedHashSet<>();
+  private final WeakIdentitySet tried = new WeakIdentitySet();
+  private final WeakIdentitySet unread = new WeakIdentitySet();
+  private final Set<Map.Entry<String, String>> found = new LinkedHashSet<>();
 
   /** How many applications have not been read yet, including those that were garbage collected. */
-  private int owed;
+  private int unreadCount;
 
   /**
    * Notes that these applications are about to be read, and returns those that were never tried
    * before.
    */
-  public synchronized List<Object> expectFrom(List<Object> applications) {
+  public synchronized List<Object> track(List<Object> applications) {
     var newcomers = new ArrayList<Object>();
     for (var each : applications) {
-      if (!asked.contains(each)) {
-        asked.add(each);
-        owing.add(each);
+      if (!tried.contains(each)) {
+        tried.add(each);
+        unread.add(each);
         newcomers.add(each);
       }
     }
-    owed += newcomers.size();
+    unreadCount += newcomers.size();
     return newcomers;
   }
 
@@ -44,8 +44,8 @@ public final class OwedAnswers {
    * Notes that an application runs whose configuration was not captured. It stays unread for good:
    * reading a later application does not make up for it.
    */
-  public synchronized void expectFromUnseen() {
-    owed++;
+  public synchronized void addUncaptured() {
+    unreadCount++;
   }
 
   /**
@@ -54,26 +54,26 @@ public final class OwedAnswers {
    *
    * @param newcomers the applications that are tried for the first time; those that have already
    *     ended need no reading
-   * @param question returns the values of one application; empty if it has ended
+   * @param reader returns the values of one application; empty if it has ended
    * @return all values so far, including those of a round that failed or timed out
    * @throws ReadingFailed if an application fails, or has gone without ever being read
    */
-  public List<Map.Entry<String, String>> ask(
+  public List<Map.Entry<String, String>> readAll(
       List<Object> applications,
       List<Object> newcomers,
-      Function<Object, Optional<List<Map.Entry<String, String>>>> question) {
+      Function<Object, Optional<List<Map.Entry<String, String>>>> reader) {
     for (var each : newcomers) {
       if (SpringContexts.hasEnded(each)) {
-        answered(each, List.of());
+        markRead(each, List.of());
       }
     }
     @Nullable ReadingFailed failure = null;
     for (var each : applications) {
       ReadingFailed.throwIfCancelled();
       try {
-        var values = question.apply(each);
+        var values = reader.apply(each);
         if (values.isPresent()) {
-          answered(each, values.get());
+          markRead(each, values.get());
         }
       } catch (ReadingFailed unknown) {
         failure = unknown;
@@ -82,21 +82,21 @@ public final class OwedAnswers {
     if (failure != null) {
       throw failure;
     }
-    return allAnswers();
+    return allValues();
   }
 
-  private synchronized void answered(Object application, List<Map.Entry<String, String>> values) {
-    heard.addAll(values);
-    if (owing.contains(application)) {
-      owing.remove(application);
-      owed--;
+  private synchronized void markRead(Object application, List<Map.Entry<String, String>> values) {
+    found.addAll(values);
+    if (unread.contains(application)) {
+      unread.remove(application);
+      unreadCount--;
     }
   }
 
-  private synchronized List<Map.Entry<String, String>> allAnswers() {
-    if (owed > 0) {
+  private synchronized List<Map.Entry<String, String>> allValues() {
+    if (unreadCount > 0) {
       throw new ReadingFailed("an application has gone without an answer");
     }
-    return new ArrayList<>(heard);
+    return new ArrayList<>(found);
   }
 }

@@ -14,10 +14,10 @@ import java.util.List;
  * library marks it as the real object. The agent does not look for the target: getting it may
  * create a bean or query a database.
  */
-final class StandIns {
+final class Proxies {
 
   /** The marker interfaces that libraries give to a proxy which forwards to another object. */
-  private static final List<String> FORWARDING =
+  private static final List<String> PROXY_INTERFACES =
       List.of(
           "org.springframework.aop.SpringProxy",
           "org.hibernate.proxy.HibernateProxy",
@@ -28,7 +28,7 @@ final class StandIns {
    * Parts of type names which show that a generated subclass is the real object, and no forwarding
    * proxy.
    */
-  private static final List<String> ITSELF =
+  private static final List<String> REAL_OBJECT_MARKERS =
       List.of(
           "ConfigurationClassEnhancer$EnhancedConfiguration",
           "io.quarkus.arc.Subclass",
@@ -40,15 +40,15 @@ final class StandIns {
    * Caches whether a class is a proxy, since finding out may search a class path. The cache keeps
    * no class alive.
    */
-  private static final ClassValue<Boolean> IS_STAND_IN =
+  private static final ClassValue<Boolean> IS_PROXY =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-          return isStandIn(type);
+          return isProxy(type);
         }
       };
 
-  private StandIns() {}
+  private Proxies() {}
 
   /**
    * Refuses a field that a proxy has inherited, since it does not hold the target's value.
@@ -66,7 +66,7 @@ final class StandIns {
    * target may have it.
    */
   static void requireNoProxy(Class<?> type) {
-    if (IS_STAND_IN.get(type)) {
+    if (IS_PROXY.get(type)) {
       throw new ReadingFailed("is a field of a proxy: call a getter instead");
     }
   }
@@ -79,7 +79,7 @@ final class StandIns {
   static void requireForwarded(Method method, Class<?> type) {
     for (var at = type; at != null && !PureCalls.isJdk(at); at = at.getSuperclass()) {
       if (declares(at, method)) {
-        if (at != type && IS_STAND_IN.get(type)) {
+        if (at != type && IS_PROXY.get(type)) {
           throw new ReadingFailed("is a method that a proxy does not forward");
         }
         return;
@@ -96,13 +96,13 @@ final class StandIns {
     }
   }
 
-  private static boolean isStandIn(Class<?> type) {
+  private static boolean isProxy(Class<?> type) {
     var isItself = false;
     for (var each : Types.of(type)) {
-      if (FORWARDING.contains(each.getName())) {
+      if (PROXY_INTERFACES.contains(each.getName())) {
         return true;
       }
-      for (var mark : ITSELF) {
+      for (var mark : REAL_OBJECT_MARKERS) {
         isItself |= each.getName().contains(mark);
       }
     }

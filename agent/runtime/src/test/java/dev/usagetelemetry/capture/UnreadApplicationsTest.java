@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class OwedAnswersTest {
+class UnreadApplicationsTest {
 
   private static final String GONE = "an application has gone without an answer";
   private static final Map.Entry<String, String> NO = Map.entry("do.not.track", "1");
 
-  private enum Answer {
+  private enum Behavior {
     NOTHING,
     NO,
     FAILS,
@@ -21,10 +21,10 @@ class OwedAnswersTest {
   }
 
   private static final class Application {
-    Answer answer = Answer.NOTHING;
+    Behavior behavior = Behavior.NOTHING;
 
     Optional<List<Map.Entry<String, String>>> values() {
-      return switch (answer) {
+      return switch (behavior) {
         case NOTHING -> Optional.of(List.of());
         case NO -> Optional.of(List.of(NO));
         case FAILS -> throw new ReadingFailed("fails");
@@ -33,58 +33,58 @@ class OwedAnswersTest {
     }
   }
 
-  private final OwedAnswers answers = new OwedAnswers();
+  private final UnreadApplications answers = new UnreadApplications();
   private final Application shop = new Application();
   private final Application blog = new Application();
 
   @Test
   void an_application_that_has_gone_without_ever_answering_stays_in_doubt() {
     askWhileTheBlogFails();
-    blog.answer = Answer.HAS_ENDED;
+    blog.behavior = Behavior.HAS_ENDED;
 
-    assertThatThrownBy(() -> ask(shop, blog)).hasMessage(GONE);
-    assertThatThrownBy(() -> ask(shop, new Application())).hasMessage(GONE);
+    assertThatThrownBy(() -> readAll(shop, blog)).hasMessage(GONE);
+    assertThatThrownBy(() -> readAll(shop, new Application())).hasMessage(GONE);
   }
 
   @Test
   void one_answer_is_enough_whatever_fails_before_and_after_it() {
     askWhileTheBlogFails();
-    ask(shop, blog);
+    readAll(shop, blog);
     askWhileTheBlogFails();
 
-    assertThat(ask(shop)).isEmpty();
+    assertThat(readAll(shop)).isEmpty();
   }
 
   @Test
   void an_answer_counts_although_another_application_has_failed_in_that_round() {
-    shop.answer = Answer.NO;
+    shop.behavior = Behavior.NO;
     askWhileTheBlogFails();
 
-    assertThat(ask(blog)).containsExactly(NO);
+    assertThat(readAll(blog)).containsExactly(NO);
   }
 
   @Test
   void an_application_owes_an_answer_even_if_the_reader_was_stuck_in_another_one() {
-    answers.expectFrom(List.of(shop, blog));
+    answers.track(List.of(shop, blog));
 
-    assertThatThrownBy(() -> ask(shop)).hasMessage(GONE);
+    assertThatThrownBy(() -> readAll(shop)).hasMessage(GONE);
   }
 
   @Test
   void no_application_answers_for_one_that_was_never_seen() {
-    answers.expectFromUnseen();
+    answers.addUncaptured();
 
-    assertThatThrownBy(() -> ask(shop)).hasMessage(GONE);
+    assertThatThrownBy(() -> readAll(shop)).hasMessage(GONE);
   }
 
   private void askWhileTheBlogFails() {
-    blog.answer = Answer.FAILS;
-    assertThatThrownBy(() -> ask(blog, shop)).hasMessage("fails");
-    blog.answer = Answer.NOTHING;
+    blog.behavior = Behavior.FAILS;
+    assertThatThrownBy(() -> readAll(blog, shop)).hasMessage("fails");
+    blog.behavior = Behavior.NOTHING;
   }
 
-  private List<Map.Entry<String, String>> ask(Object... applications) {
+  private List<Map.Entry<String, String>> readAll(Object... applications) {
     var all = List.of(applications);
-    return answers.ask(all, answers.expectFrom(all), each -> ((Application) each).values());
+    return answers.readAll(all, answers.track(all), each -> ((Application) each).values());
   }
 }
