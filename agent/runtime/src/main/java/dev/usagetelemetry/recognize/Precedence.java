@@ -31,8 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Precedence {
 
+  /** How long a server that has started waits for a higher-ranking server, in nanoseconds. */
   private static final long GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
+
+  /** How long a container such as Netty waits if no class of a higher-ranking server is loaded. */
   private static final long FOUNDATION_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
+
+  /** How long a server that is only a guess waits if classes of a higher-ranking one are loaded. */
   private static final long GUESS_GRACE_PERIOD = Duration.ofMinutes(10).toNanos();
 
   /**
@@ -95,38 +100,80 @@ public final class Precedence {
     return true;
   }
 
-  /** Waits for the highest server that can be expected. */
+  /**
+   * Returns the server that reports for this JVM. Blocks until a server has started and no server
+   * that outranks it can be expected any more.
+   *
+   * <p>Each round takes the best server that has started so far, and either settles on it or parks
+   * until the next check. The wait counts from the first start, even if a better server takes over,
+   * so that a chain of embedded servers does not add up its grace periods.
+   */
   public Server choose(Ticker ticker) throws IOException {
-    var begin = Ticker.NEVER;
-    @Nullable Server guess = null;
+    var waitingSince = Ticker.NEVER;
+    @Nullable Server previousGuess = null;
     while (true) {
-      var started = candidate();
-      if (started != null && started.isWorker()) {
-        acceptPortlessFrameworks();
-        started = candidate();
+      var best = bestStartedServer();
+      if (previousGuess != null && previousGuess != best) {
+        // The previous best server was only a guess, so its successor gets a full grace period.
+        waitingSince = Ticker.NEVER;
       }
-      if (guess != null && guess != started) {
-        // The time of a guess is not taken from the wait of a server that is certain.
-        begin = Ticker.NEVER;
-      }
-      guess = started != null && isGuess(header(started)) ? started : null;
-      if (started == null) {
+      previousGuess = best != null && isGuess(header(best)) ? best : null;
+      if (best == null) {
         ticker.parkUntil(Ticker.NEVER);
         continue;
       }
-      // A worker has had its minute by the time that it counts as started.
-      begin = Math.min(begin, ticker.nanos() - (started.isWorker() ? GRACE_PERIOD : 0));
-      var end = begin + gracePeriod(header(started));
-      if (ticker.nanos() < end) {
-        ticker.parkUntil(Math.min(end, ticker.nanos() + POLL_INTERVAL));
-      } else if (end == begin) {
-        return started;
-      } else if (ticker.nanos() < begin + MAX_START_TIME && isHigherServerStarting(started)) {
-        ticker.parkUntil(ticker.nanos() + THREAD_POLL_INTERVAL);
-      } else if (started == candidate()) {
-        return started;
+      waitingSince = Math.min(waitingSince, ticker.nanos() - alreadyWaited(best));
+      if (!awaitHigherServer(best, waitingSince, ticker)) {
+        return best;
       }
     }
+  }
+
+  /**
+   * Returns the highest-ranking server that has started and may report, or null. In a worker
+   * process, a framework whose application has no port counts as started too.
+   */
+  private @Nullable Server bestStartedServer() throws IOException {
+    var best = candidate();
+    if (best == null || !best.isWorker()) {
+      return best;
+    }
+    acceptPortlessFrameworks();
+    return candidate();
+  }
+
+  /**
+   * Returns how many nanoseconds of its grace period a server has used up when it counts as
+   * started. A worker (a service without a port) is recognized only after it has run for a minute.
+   */
+  private static long alreadyWaited(Server server) {
+    return server.isWorker() ? GRACE_PERIOD : 0;
+  }
+
+  /**
+   * Parks until the next check if a server that outranks {@code best} may still start: during the
+   * grace period, and after it for as long as a thread is busy starting such a server.
+   *
+   * @param waitingSince when the wait began, in nanoseconds of the ticker
+   * @return true if the choice must be made again, and false if {@code best} reports
+   */
+  private boolean awaitHigherServer(Server best, long waitingSince, Ticker ticker)
+      throws IOException {
+    var gracePeriod = gracePeriod(header(best));
+    var endOfGrace = waitingSince + gracePeriod;
+    if (ticker.nanos() < endOfGrace) {
+      ticker.parkUntil(Math.min(endOfGrace, ticker.nanos() + POLL_INTERVAL));
+      return true;
+    }
+    if (gracePeriod == 0) {
+      return false;
+    }
+    if (ticker.nanos() < waitingSince + MAX_START_TIME && isHigherServerStarting(best)) {
+      ticker.parkUntil(ticker.nanos() + THREAD_POLL_INTERVAL);
+      return true;
+    }
+    // A higher-ranking server may have finished its start while the threads were inspected.
+    return best != candidate();
   }
 
   /**
