@@ -95,7 +95,7 @@ public record Processing(
 
   /** Returns whether the jar sends nothing until an operator opts in. */
   boolean requiresOptIn() {
-    return Consent.isAsked(settings.statements().all(Key.CONSENT), settings);
+    return Consent.isOptInRequired(settings.statements().all(Key.CONSENT), settings);
   }
 
   /** Returns the environment variable with which an operator opts in. */

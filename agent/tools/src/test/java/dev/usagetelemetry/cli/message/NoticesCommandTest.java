@@ -3,13 +3,13 @@ package dev.usagetelemetry.cli.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.cli.CommandRun;
-import dev.usagetelemetry.notice.Answer;
+import dev.usagetelemetry.notice.NoticeResponse;
 import dev.usagetelemetry.transmit.ScriptedServer;
 import org.junit.jupiter.api.Test;
 
 class NoticesCommandTest {
 
-  private static final String ANSWER = "HTTP/1.1 200 OK\r\n\r\n" + Answer.TEXT;
+  private static final String ANSWER = "HTTP/1.1 200 OK\r\n\r\n" + NoticeResponse.TEXT;
 
   @Test
   void lists_each_advisory_of_a_version_and_ends_with_1() throws Exception {
