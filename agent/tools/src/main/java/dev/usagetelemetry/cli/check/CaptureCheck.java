@@ -2,7 +2,7 @@ package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class CaptureCheck {
    * Returns the findings about captures that one or more versions of the server lack.
    *
    * @param causes collects the captures that no version has, so that the fields that depend on them
-   * are not reported one by one
+   *     are not reported one by one
    */
   static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
     var check = new CaptureCheck(versions, causes, new ArrayList<>());
@@ -98,17 +98,19 @@ final class CaptureCheck {
   private List<Finding> misled(String where, List<Hook> hooks) {
     return versions.all().stream()
         .flatMap(
-            paths ->
+            resolver ->
                 hooks.stream()
                     .flatMap(
                         hook ->
-                            SourceMethodCheck.finding(where, hook, hooks, paths.hooked()).stream()))
+                            SourceMethodCheck.finding(where, hook, hooks, resolver.hooked())
+                                .stream()))
         .distinct()
         .toList();
   }
 
   private List<String> lackingAll(List<Hook> hooks) {
-    return versions.matching(paths -> hooks.stream().allMatch(hook -> takesNothing(paths, hook)));
+    return versions.matching(
+        resolver -> hooks.stream().allMatch(hook -> takesNothing(resolver, hook)));
   }
 
   /**
@@ -116,7 +118,7 @@ final class CaptureCheck {
    * capture can replace it.
    */
   private void alternative(Hook hook, List<Hook> all) {
-    if (isNowhere(hook) && versions.matching(paths -> isRefused(paths, hook)).isEmpty()) {
+    if (isNowhere(hook) && versions.matching(resolver -> isRefused(resolver, hook)).isEmpty()) {
       var isReplaced = all.stream().anyMatch(other -> hasSameJob(hook, other) && !isNowhere(other));
       findings.add(Finding.of(!isReplaced, "capture." + hook.slot(), nowhere(hook)));
     }
@@ -172,12 +174,12 @@ final class CaptureCheck {
     return hook.effect() == Hook.Effect.DROP || hook.effect() == Hook.Effect.LOWER;
   }
 
-  private static boolean isRefused(Paths paths, Hook hook) {
-    return paths.hooked().placementOf(hook) instanceof Placement.Refused;
+  private static boolean isRefused(TypeResolver resolver, Hook hook) {
+    return resolver.hooked().placementOf(hook) instanceof Placement.Refused;
   }
 
   private boolean isNowhere(Hook hook) {
-    return versions.matching(paths -> takesNothing(paths, hook)).size() == versions.size();
+    return versions.matching(resolver -> takesNothing(resolver, hook)).size() == versions.size();
   }
 
   private String nowhere(Hook hook) {
@@ -185,7 +187,7 @@ final class CaptureCheck {
     return hook.describe() + " exists in no version: " + why;
   }
 
-  private static boolean takesNothing(Paths paths, Hook hook) {
-    return paths.hooked().capturedTypes(hook).isEmpty();
+  private static boolean takesNothing(TypeResolver resolver, Hook hook) {
+    return resolver.hooked().capturedTypes(hook).isEmpty();
   }
 }

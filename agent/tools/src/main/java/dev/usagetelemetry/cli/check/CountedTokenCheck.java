@@ -2,7 +2,7 @@ package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.classfile.JavaType;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
@@ -20,7 +20,7 @@ import java.util.Set;
 final class CountedTokenCheck {
 
   /** Limits the output, because one wrong {@code take} can make hundreds of texts wrong. */
-  private static final int MOST_FINDINGS = 10;
+  private static final int MAX_FINDINGS = 10;
 
   private CountedTokenCheck() {}
 
@@ -46,7 +46,8 @@ final class CountedTokenCheck {
       var reasons =
           versions.all().stream()
               .flatMap(
-                  paths -> hooks.stream().flatMap(hook -> paths.hooked().whyNeverTaken(hook, text)))
+                  resolver ->
+                      hooks.stream().flatMap(hook -> resolver.hooked().whyNeverTaken(hook, text)))
               .toList();
       if (!reasons.isEmpty() && !reasons.contains("")) {
         findings.add(Finding.error(where, reasons.get(0)));
@@ -57,12 +58,12 @@ final class CountedTokenCheck {
           .map(type -> "counts by the toString() of " + type + ", which class files do not show")
           .ifPresent(what -> findings.add(Finding.note(where, what)));
     }
-    return findings.stream().limit(MOST_FINDINGS).toList();
+    return findings.stream().limit(MAX_FINDINGS).toList();
   }
 
   private static Optional<JavaType> askedForItsText(List<Hook> hooks, Versions versions) {
     return versions.all().stream()
-        .map(Paths::hooked)
+        .map(TypeResolver::hooked)
         .flatMap(
             version ->
                 hooks.stream()

@@ -4,8 +4,8 @@ import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.ComparisonCheck;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.PathNotes;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.ResolutionNotes;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
@@ -47,39 +47,39 @@ final class ExpressionCheck {
    * Returns the findings about an expression's steps. The caller reports it if the whole expression
    * does not resolve.
    *
-   * @param following resolves the expression in one version
+   * @param resolving resolves the expression in one version
    */
-  List<Finding> findings(String where, Function<Paths, ResolvedType> following) {
-    var all = new ArrayList<PathNotes>();
-    Map<String, PathNotes> withValue = new LinkedHashMap<>();
+  List<Finding> findings(String where, Function<TypeResolver, ResolvedType> resolving) {
+    var all = new ArrayList<ResolutionNotes>();
+    Map<String, ResolutionNotes> withValue = new LinkedHashMap<>();
     versions
         .byName()
         .forEach(
-            (version, paths) -> {
-              var notes = paths.beginNotes();
+            (version, resolver) -> {
+              var notes = resolver.beginNotes();
               all.add(notes);
-              if (!(following.apply(paths) instanceof Missing)) {
+              if (!(resolving.apply(resolver) instanceof Missing)) {
                 withValue.put(version, notes);
               }
-              paths.beginNotes();
+              resolver.beginNotes();
             });
     var findings = new ArrayList<>(operands.findings(where, withValue));
     var compared = new ComparisonCheck();
-    all.forEach(each -> compared.addAll(each.compared));
+    all.forEach(each -> compared.addAll(each.comparisons));
     compared
         .mistakes()
         .forEach(what -> findings.add(Finding.of(!withValue.isEmpty(), where, what)));
     noted(all, each -> each.refused)
         .distinct()
         .forEach(what -> findings.add(Finding.error(where, "a profile can only read: " + what)));
-    noted(all, each -> each.acting)
+    noted(all, each -> each.sideEffects)
         .distinct()
         .forEach(
             what ->
                 findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
     // Each version lists a missing member once, so a member that is listed by all versions exists
     // in none.
-    var never = noted(all, each -> each.tested).toList();
+    var never = noted(all, each -> each.testedWithExists).toList();
     never.stream()
         .filter(each -> Collections.frequency(never, each) == versions.size())
         .filter(each -> !causes.isKnown(each))
@@ -89,14 +89,14 @@ final class ExpressionCheck {
                 findings.add(
                     Finding.note(
                         where, "exists in no version, so it is always false: " + each.why())));
-    var lost = noted(all, each -> each.lost).distinct().toList();
-    if (!lost.isEmpty()) {
+    var untyped = noted(all, each -> each.untyped).distinct().toList();
+    if (!untyped.isEmpty()) {
       partlyFollowed++;
       findings.add(
           Finding.note(
               where,
               "could be followed only to "
-                  + String.join(", ", lost)
+                  + String.join(", ", untyped)
                   + ": the class files do not give its type"));
     }
     return findings;
@@ -120,7 +120,8 @@ final class ExpressionCheck {
         .anyMatch(key -> (where + ".").startsWith("message." + key + "."));
   }
 
-  private static <T> Stream<T> noted(List<PathNotes> notes, Function<PathNotes, Set<T>> which) {
+  private static <T> Stream<T> noted(
+      List<ResolutionNotes> notes, Function<ResolutionNotes, Set<T>> which) {
     return notes.stream().flatMap(each -> which.apply(each).stream());
   }
 }

@@ -2,7 +2,7 @@ package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.PathNotes;
+import dev.usagetelemetry.cli.resolve.ResolutionNotes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class OperandCheck {
    *
    * @param byVersion the notes of each version in which the expression has a value
    */
-  List<Finding> findings(String where, Map<String, PathNotes> byVersion) {
+  List<Finding> findings(String where, Map<String, ResolutionNotes> byVersion) {
     var findings = new ArrayList<Finding>();
     var skipped = new LinkedHashMap<String, Map<String, Missing>>();
     byVersion.forEach((version, notes) -> skipped.put(version, notes.skippedOperands()));

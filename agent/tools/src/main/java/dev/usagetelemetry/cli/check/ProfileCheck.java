@@ -6,7 +6,7 @@ import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.MeaningfulText;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Alternatives;
@@ -42,7 +42,7 @@ public final class ProfileCheck {
   private final Versions versions;
   private final List<Finding> findings = new ArrayList<>();
   private final CommonCauses causes = new CommonCauses();
-  private final ResultTypeCheck endings;
+  private final ResultTypeCheck resultTypes;
 
   private final UncheckedNames unchecked = new UncheckedNames();
   private final ExpressionCheck expressions;
@@ -62,7 +62,7 @@ public final class ProfileCheck {
   private ProfileCheck(Profile profile, Versions versions) {
     this.profile = profile;
     this.versions = versions;
-    this.endings = new ResultTypeCheck(versions);
+    this.resultTypes = new ResultTypeCheck(versions);
     this.expressions = new ExpressionCheck(profile, versions, causes);
   }
 
@@ -141,8 +141,11 @@ public final class ProfileCheck {
       BiPredicate<MeaningfulText, JavaType> fits) {
     checkAlternatives(where, alternatives);
     findings.addAll(
-        endings.check(
-            where, wanted, alternatives, (paths, type) -> fits.test(paths.meaningful(), type)));
+        resultTypes.check(
+            where,
+            wanted,
+            alternatives,
+            (resolver, type) -> fits.test(resolver.meaningful(), type)));
   }
 
   /**
@@ -152,7 +155,7 @@ public final class ProfileCheck {
   private void checkOptOut(List<Expr> alternatives) {
     checkAlternatives("optOut", alternatives);
     alternatives.forEach(
-        each -> findings.addAll(endings.value("optOut", new FieldKind.Flag(), each)));
+        each -> findings.addAll(resultTypes.value("optOut", new FieldKind.Flag(), each)));
   }
 
   private void checkField(String where, Field field) {
@@ -162,11 +165,12 @@ public final class ProfileCheck {
       findings.addAll(CountedTokenCheck.findings(where, field, profile, versions));
     } else if (field.source() instanceof Alternatives) {
       checkAlternatives(where, written);
-      written.forEach(each -> findings.addAll(endings.value(where, field.kind(), each)));
+      written.forEach(each -> findings.addAll(resultTypes.value(where, field.kind(), each)));
       checkByKind(where, field.kind(), written);
     } else {
-      checkConditions(where, written, paths -> null);
-      written.forEach(each -> findings.addAll(endings.value(where, new FieldKind.Flag(), each)));
+      checkConditions(where, written, resolver -> null);
+      written.forEach(
+          each -> findings.addAll(resultTypes.value(where, new FieldKind.Flag(), each)));
     }
   }
 
@@ -175,25 +179,28 @@ public final class ProfileCheck {
    * from each element of a container.
    */
   private void checkByKind(String where, FieldKind kind, List<Expr> written) {
-    Element element = paths -> paths.elementsOf(written);
+    Element element = resolver -> resolver.elementsOf(written);
     if (kind instanceof FieldKind.Token token) {
-      checkTable(where, token.vocabulary(), written, Paths::follow);
+      checkTable(where, token.vocabulary(), written, TypeResolver::resolve);
     } else if (kind instanceof FieldKind.Tally tally) {
       checkTable(
-          where, tally.vocabulary(), written, (paths, each) -> paths.elementsOf(List.of(each)));
-    } else if (versions.matching(paths -> element.in(paths) instanceof Missing).size()
+          where,
+          tally.vocabulary(),
+          written,
+          (resolver, each) -> resolver.elementsOf(List.of(each)));
+    } else if (versions.matching(resolver -> element.in(resolver) instanceof Missing).size()
         == versions.size()) {
       return; // the missing container has its own finding
     } else if (kind instanceof FieldKind.Versions listed) {
       checkAlternatives(where + ".token", listed.name(), element);
       checkAlternatives(where + ".version", listed.version(), element);
-      checkTable(where, listed.vocabulary(), listed.name(), element::follow);
+      checkTable(where, listed.vocabulary(), listed.name(), element::resolve);
     } else if (kind instanceof FieldKind.Members members) {
       var states = members.state().expressions();
       checkAlternatives(where + ".id", members.id(), element);
       if (members.state() instanceof Alternatives) {
         checkAlternatives(where + ".state", states, element);
-        checkTable(where, members.vocabulary(), states, element::follow);
+        checkTable(where, members.vocabulary(), states, element::resolve);
       } else {
         checkConditions(where + ".state", states, element);
       }
@@ -204,7 +211,7 @@ public final class ProfileCheck {
       String where,
       Vocabulary table,
       List<Expr> written,
-      BiFunction<Paths, Expr, ResolvedType> values) {
+      BiFunction<TypeResolver, Expr, ResolvedType> values) {
     findings.addAll(TokenTableCheck.findings(where, table, written, values, versions));
   }
 
@@ -216,15 +223,17 @@ public final class ProfileCheck {
      * Returns the type of the current element, or null if the expression is not about a container's
      * elements.
      */
-    @Nullable ResolvedType in(Paths paths);
+    @Nullable ResolvedType in(TypeResolver resolver);
 
-    default ResolvedType follow(Paths paths, Expr expression) {
-      return in(paths) instanceof Missing missing ? missing : paths.follow(expression, in(paths));
+    default ResolvedType resolve(TypeResolver resolver, Expr expression) {
+      return in(resolver) instanceof Missing missing
+          ? missing
+          : resolver.resolve(expression, in(resolver));
     }
   }
 
   private void checkAlternatives(String where, List<Expr> alternatives) {
-    checkAlternatives(where, alternatives, paths -> null);
+    checkAlternatives(where, alternatives, resolver -> null);
   }
 
   /**
@@ -233,9 +242,11 @@ public final class ProfileCheck {
    */
   private void checkAlternatives(String where, List<Expr> alternatives, Element element) {
     for (var alternative : alternatives) {
-      findings.addAll(expressions.findings(where, paths -> element.follow(paths, alternative)));
+      findings.addAll(
+          expressions.findings(where, resolver -> element.resolve(resolver, alternative)));
       checkNames(where, alternative);
-      var found = versions.all().stream().map(paths -> element.follow(paths, alternative)).toList();
+      var found =
+          versions.all().stream().map(resolver -> element.resolve(resolver, alternative)).toList();
       if (alternatives.size() > 1 && found.stream().allMatch(Missing.class::isInstance)) {
         causes.excuse(alternative, profile.lets());
         findings.add(
@@ -243,7 +254,7 @@ public final class ProfileCheck {
       }
     }
     if (!alternatives.isEmpty()) {
-      checkValue(where, element, paths -> paths.firstOf(alternatives, element.in(paths)));
+      checkValue(where, element, resolver -> resolver.firstOf(alternatives, element.in(resolver)));
     }
   }
 
@@ -252,11 +263,13 @@ public final class ProfileCheck {
    * because the agent would otherwise skip it and send a wrong token.
    */
   private void checkConditions(String where, List<Expr> conditions, Element element) {
-    Function<Paths, ResolvedType> all = paths -> paths.anyOf(conditions, element.in(paths));
+    Function<TypeResolver, ResolvedType> all =
+        resolver -> resolver.anyOf(conditions, element.in(resolver));
     findings.addAll(
         expressions.findings(
             where,
-            paths -> element.in(paths) instanceof Missing missing ? missing : all.apply(paths)));
+            resolver ->
+                element.in(resolver) instanceof Missing missing ? missing : all.apply(resolver)));
     conditions.forEach(condition -> checkNames(where, condition));
     checkValue(where, element, all);
   }
@@ -272,15 +285,16 @@ public final class ProfileCheck {
   }
 
   /** Reports the versions of the server in which a field or a let has no value at all. */
-  private void checkValue(String where, Element element, Function<Paths, ResolvedType> following) {
+  private void checkValue(
+      String where, Element element, Function<TypeResolver, ResolvedType> resolving) {
     var without = new LinkedHashMap<String, Missing>();
-    var withElements = versions.matching(paths -> !(element.in(paths) instanceof Missing));
+    var withElements = versions.matching(resolver -> !(element.in(resolver) instanceof Missing));
     versions
         .byName()
         .forEach(
-            (version, paths) -> {
+            (version, resolver) -> {
               if (withElements.contains(version)
-                  && following.apply(paths) instanceof Missing missing) {
+                  && resolving.apply(resolver) instanceof Missing missing) {
                 without.put(version, missing);
               }
             });
@@ -324,12 +338,12 @@ public final class ProfileCheck {
    * name logging frameworks, which need no check.
    */
   private void checkLoggers() {
-    var paths =
+    var loggers =
         profile.header().log().stream()
             .filter(LogDeclaration.Logger.class::isInstance)
             .map(way -> ((LogDeclaration.Logger) way).path())
             .toList();
-    for (var path : paths) {
+    for (var path : loggers) {
       checked++;
       if (versions.without(path).size() == versions.size()) {
         var nowhere = "resolves in no version: " + versions.why(path);
@@ -337,6 +351,7 @@ public final class ProfileCheck {
       }
     }
     findings.addAll(
-        endings.check("log", "logger with a method info(String)", paths, Paths::isLogger));
+        resultTypes.check(
+            "log", "logger with a method info(String)", loggers, TypeResolver::isLogger));
   }
 }

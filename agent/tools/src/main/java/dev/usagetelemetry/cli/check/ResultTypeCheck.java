@@ -4,7 +4,7 @@ import dev.usagetelemetry.cli.classfile.JavaType;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.profile.ExprText;
@@ -31,8 +31,8 @@ final class ResultTypeCheck {
         where,
         kind.key(),
         List.of(expression),
-        kind.canRevealText() ? Paths::followAmount : Paths::follow,
-        (paths, type) -> paths.values().fits(kind, type));
+        kind.canRevealText() ? TypeResolver::resolveAmount : TypeResolver::resolve,
+        (resolver, type) -> resolver.values().fits(kind, type));
   }
 
   /**
@@ -41,22 +41,25 @@ final class ResultTypeCheck {
    * @param wanted describes that type in the finding, after the word "expected"
    */
   List<Finding> check(
-      String where, String wanted, List<Expr> expressions, BiPredicate<Paths, JavaType> fits) {
-    return check(where, wanted, expressions, Paths::follow, fits);
+      String where,
+      String wanted,
+      List<Expr> expressions,
+      BiPredicate<TypeResolver, JavaType> fits) {
+    return check(where, wanted, expressions, TypeResolver::resolve, fits);
   }
 
   private List<Finding> check(
       String where,
       String wanted,
       List<Expr> expressions,
-      BiFunction<Paths, Expr, ResolvedType> follow,
-      BiPredicate<Paths, JavaType> fits) {
+      BiFunction<TypeResolver, Expr, ResolvedType> resolve,
+      BiPredicate<TypeResolver, JavaType> fits) {
     var findings = new ArrayList<Finding>();
     for (var expression : expressions) {
       for (var version : versions.byName().entrySet()) {
-        var paths = version.getValue();
-        if (follow.apply(paths, expression) instanceof Types types
-            && types.types().stream().noneMatch(type -> fits.test(paths, type))) {
+        var resolver = version.getValue();
+        if (resolve.apply(resolver, expression) instanceof Types types
+            && types.types().stream().noneMatch(type -> fits.test(resolver, type))) {
           findings.add(
               Finding.error(
                   where,

@@ -21,7 +21,7 @@ final class SourceMethodCheck {
    * Returns the finding about a hook in one version of the server, if there is one.
    *
    * @param alternatives the other hooks of the same capture, which may already cover the suggested
-   * method
+   *     method
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {

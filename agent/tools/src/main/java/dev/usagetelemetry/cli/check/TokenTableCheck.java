@@ -3,7 +3,7 @@ package dev.usagetelemetry.cli.check;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import java.util.ArrayList;
@@ -29,18 +29,18 @@ final class TokenTableCheck {
       String where,
       Vocabulary table,
       List<Expr> alternatives,
-      BiFunction<Paths, Expr, ResolvedType> values,
+      BiFunction<TypeResolver, Expr, ResolvedType> values,
       Versions versions) {
     var whyNever = new LinkedHashMap<String, Optional<String>>();
     var knowsAllAlternatives = true;
     for (var alternative : alternatives) {
       var resolves = false;
-      for (var paths : versions.all()) {
-        if (values.apply(paths, alternative) instanceof Types types) {
+      for (var resolver : versions.all()) {
+        if (values.apply(resolver, alternative) instanceof Types types) {
           resolves = true;
           for (var text : table.tokens().keySet()) {
             whyNever.merge(
-                text, paths.whyNever(types, text), (one, other) -> one.isEmpty() ? one : other);
+                text, resolver.whyNever(types, text), (one, other) -> one.isEmpty() ? one : other);
           }
         }
       }

@@ -3,7 +3,7 @@ package dev.usagetelemetry.cli.check;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ExprText;
@@ -23,18 +23,18 @@ import java.util.function.Predicate;
  */
 final class Versions {
 
-  private final Map<String, Paths> byName;
+  private final Map<String, TypeResolver> byName;
   private final List<ClassFiles> classes;
 
-  private Versions(Map<String, Paths> byName, List<ClassFiles> classes) {
+  private Versions(Map<String, TypeResolver> byName, List<ClassFiles> classes) {
     this.classes = classes;
     this.byName = byName;
   }
 
   /** Creates a resolver of the profile's expressions for each version. */
   static Versions of(Profile profile, Map<String, ClassFiles> classes) {
-    var byName = new LinkedHashMap<String, Paths>();
-    classes.forEach((version, files) -> byName.put(version, new Paths(profile, files)));
+    var byName = new LinkedHashMap<String, TypeResolver>();
+    classes.forEach((version, files) -> byName.put(version, new TypeResolver(profile, files)));
     return new Versions(byName, List.copyOf(classes.values()));
   }
 
@@ -59,11 +59,11 @@ final class Versions {
     return classes;
   }
 
-  Map<String, Paths> byName() {
+  Map<String, TypeResolver> byName() {
     return Collections.unmodifiableMap(byName);
   }
 
-  Collection<Paths> all() {
+  Collection<TypeResolver> all() {
     return byName.values();
   }
 
@@ -72,7 +72,7 @@ final class Versions {
   }
 
   /** Returns the names of the versions that meet a condition. */
-  List<String> matching(Predicate<Paths> what) {
+  List<String> matching(Predicate<TypeResolver> what) {
     return byName.entrySet().stream()
         .filter(version -> what.test(version.getValue()))
         .map(Map.Entry::getKey)
@@ -81,11 +81,11 @@ final class Versions {
 
   /** Returns the names of the versions in which an expression does not resolve. */
   List<String> without(Expr expr) {
-    return matching(paths -> isMissing(paths, expr));
+    return matching(resolver -> isMissing(resolver, expr));
   }
 
-  static boolean isMissing(Paths paths, Expr expr) {
-    return paths.follow(expr) instanceof Missing;
+  static boolean isMissing(TypeResolver resolver, Expr expr) {
+    return resolver.resolve(expr) instanceof Missing;
   }
 
   /** Returns why an expression does not resolve in the first version. */
@@ -98,7 +98,7 @@ final class Versions {
     return why(Objects.requireNonNull(byName.get(version)), expr);
   }
 
-  private static String why(Paths paths, Expr expr) {
-    return paths.follow(expr) instanceof Missing missing ? missing.why() : ExprText.of(expr);
+  private static String why(TypeResolver resolver, Expr expr) {
+    return resolver.resolve(expr) instanceof Missing missing ? missing.why() : ExprText.of(expr);
   }
 }

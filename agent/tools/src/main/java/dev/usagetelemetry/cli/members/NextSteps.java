@@ -9,7 +9,7 @@ import dev.usagetelemetry.cli.classfile.MethodEffect;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
 import dev.usagetelemetry.cli.classfile.Signature;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -62,12 +62,13 @@ public record NextSteps(String from, Map<String, String> steps) {
    * Returns the members that a profile can read from the result of an expression.
    *
    * @throws Command.Failed if the expression does not resolve, or the class files do not give its
-   * type
+   *     type
    */
   public static List<NextSteps> from(Profile profile, String expression, List<Path> places)
       throws IOException, ProfileException {
     var classes = ClassFiles.in(places);
-    var found = new Paths(profile, classes).follow(ProfileReader.expression(expression, profile));
+    var found =
+        new TypeResolver(profile, classes).resolve(ProfileReader.expression(expression, profile));
     if (found instanceof Missing missing) {
       throw new Command.Failed(missing.why());
     }

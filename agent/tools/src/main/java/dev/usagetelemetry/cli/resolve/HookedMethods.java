@@ -66,7 +66,7 @@ public final class HookedMethods {
    * Explains why the value that a counting hook captures can never equal a text from the profile.
    *
    * @return one element, which is the reason or an empty string if the value can equal the text; no
-   * element if this version does not have the hooked method
+   *     element if this version does not have the hooked method
    */
   public Stream<String> whyNeverTaken(Hook hook, String text) {
     var types = capturedTypes(hook);

@@ -7,7 +7,7 @@ import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
 import java.nio.file.Path;
@@ -56,16 +56,16 @@ class KeepAllTest {
 
     assertThat(readings.first(List.of(ProfileReader.expression(expression, PROFILE)), null))
         .isEqualTo(value);
-    assertThat(follow(expression)).isInstanceOf(ResolvedType.Types.class);
+    assertThat(resolve(expression)).isInstanceOf(ResolvedType.Types.class);
   }
 
   @Test
   void check_still_finds_a_mistyped_member() throws Exception {
-    assertThat(follow("workers[*].lod()")).isInstanceOf(ResolvedType.Missing.NoMember.class);
+    assertThat(resolve("workers[*].lod()")).isInstanceOf(ResolvedType.Missing.NoMember.class);
   }
 
-  private static ResolvedType follow(String expression) throws Exception {
-    return new Paths(PROFILE, ClassFiles.in(List.of(Path.of("target/test-classes"))))
-        .follow(ProfileReader.expression(expression, PROFILE));
+  private static ResolvedType resolve(String expression) throws Exception {
+    return new TypeResolver(PROFILE, ClassFiles.in(List.of(Path.of("target/test-classes"))))
+        .resolve(ProfileReader.expression(expression, PROFILE));
   }
 }

@@ -6,7 +6,7 @@ import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
-import dev.usagetelemetry.cli.resolve.Paths;
+import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -132,8 +132,8 @@ class OneMeaningTest {
           "capture": { "server": { "on": "exit of %s.open()", "means": "started" } }
           """
               .formatted(KINDS));
-  private final Paths paths =
-      new Paths(profile, ClassFiles.in(List.of(Path.of("target/test-classes"))));
+  private final TypeResolver paths =
+      new TypeResolver(profile, ClassFiles.in(List.of(Path.of("target/test-classes"))));
 
   OneMeaningTest() throws Exception {}
 
@@ -210,7 +210,7 @@ class OneMeaningTest {
   }
 
   private boolean resolves(String expression) throws Exception {
-    return paths.follow(ProfileReader.expression(expression, profile))
+    return paths.resolve(ProfileReader.expression(expression, profile))
         instanceof ResolvedType.Types;
   }
 

@@ -11,13 +11,13 @@ import java.util.Set;
  * Collects the problems that are noticed while a profile's expressions are resolved against one
  * version of the server.
  */
-public final class PathNotes {
+public final class ResolutionNotes {
 
   /**
    * The expressions whose type the class files do not give, so that the steps after them could not
    * be checked.
    */
-  public final Set<String> lost = new LinkedHashSet<>();
+  public final Set<String> untyped = new LinkedHashSet<>();
 
   /** The steps that the agent would refuse at run time, each with the reason. */
   public final Set<String> refused = new LinkedHashSet<>();
@@ -25,13 +25,13 @@ public final class PathNotes {
   /**
    * The calls whose method body does more than read, each with a description of its side effect.
    */
-  public final Set<String> acting = new LinkedHashSet<>();
+  public final Set<String> sideEffects = new LinkedHashSet<>();
 
   /**
    * The members and classes that the profile tests with {@code exists}, and that this version
    * lacks.
    */
-  public final Set<Missing> tested = new LinkedHashSet<>();
+  public final Set<Missing> testedWithExists = new LinkedHashSet<>();
 
   /**
    * The type of each optional operand, by its text. An operand is optional if the expression around
@@ -40,7 +40,7 @@ public final class PathNotes {
    */
   public final Map<String, ResolvedType> operands = new LinkedHashMap<>();
 
-  public final ComparisonCheck compared = new ComparisonCheck();
+  public final ComparisonCheck comparisons = new ComparisonCheck();
 
   /**
    * Returns the operands that this version lacks, except those that the profile guards with {@code
@@ -64,7 +64,7 @@ public final class PathNotes {
 
   /** Returns whether the expression tests with {@code exists} for this missing member or class. */
   public boolean isTestedFor(Missing missing) {
-    return tested.contains(
+    return testedWithExists.contains(
         missing instanceof Missing.NoTestedClass type ? new Missing.NoClass(type.name()) : missing);
   }
 }

@@ -1,0 +1,151 @@
+package dev.usagetelemetry.cli.resolve;
+
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.DeclaredMembers;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.ListedValues;
+import dev.usagetelemetry.cli.classfile.ResolvedType;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
+import dev.usagetelemetry.cli.classfile.ValueTypes;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.profile.ExprText;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the steps and functions of a profile that work on containers, such as {@code [*]},
+ * {@code [where ...]} and {@code count(...)}, for {@link TypeResolver}.
+ */
+final class ContainerResolver {
+
+  private final TypeResolver resolver;
+  private final DeclaredMembers members;
+  private final ValueTypes values;
+  private final ListedValues listed;
+
+  ContainerResolver(
+      TypeResolver resolver, ClassFiles classes, DeclaredMembers members, ValueTypes values) {
+    this.resolver = resolver;
+    this.members = members;
+    this.values = values;
+    this.listed = new ListedValues(classes);
+  }
+
+  /**
+   * Returns the types of a container's elements, or a wrong-type result if it is not a container.
+   */
+  ResolvedType elements(ResolvedType container, Expr whole) {
+    if (!(container instanceof Types types)) {
+      return container;
+    }
+    var found = types.stepped(type -> members.element(type).map(Set::of).orElse(Set.of()));
+    return found.isEmpty()
+        ? new Missing.WrongType(ExprText.of(whole), types.first(), Missing.Needed.CONTAINER)
+        : new Types(found);
+  }
+
+  /** Resolves {@code a[*]}. */
+  ResolvedType each(Expr.Each expr, @Nullable ResolvedType it) {
+    var of = resolver.resolve(expr.of(), it);
+    // If "a" already stands for several containers, the result has the elements of all of them.
+    var inside = elements(of.map(JavaType::each), expr).map(JavaType::many);
+    // A capture with "keep": "all" already stands for its objects, so [*] may change nothing.
+    var isSet =
+        expr.of() instanceof Expr.Name && of instanceof Types types && types.first().isMany();
+    return isSet && inside instanceof Missing ? of : inside;
+  }
+
+  /**
+   * Resolves {@code a[0]} and {@code a['key']}, and notes a key that an enum map can never have.
+   */
+  ResolvedType at(Expr.At expr, @Nullable ResolvedType it) {
+    var of = resolver.resolve(expr.of(), it);
+    if (!(of instanceof Types types) || !(expr.key().value() instanceof String key)) {
+      return elements(of, expr);
+    }
+    var found = new LinkedHashSet<JavaType>();
+    for (var type : types.types()) {
+      members.keyed(type).ifPresent(found::add);
+      var map = type.each();
+      if (map.name().startsWith("java.util.") && map.arguments().size() == 2) {
+        resolver
+            .notes()
+            .comparisons
+            .add(
+                ExprText.of(expr),
+                listed.constants(map.arguments().get(0)).isEmpty()
+                    ? null
+                    : listed.whyNever(Set.of(map.arguments().get(0)), key));
+      }
+    }
+    return found.isEmpty()
+        ? new Missing.WrongType(ExprText.of(expr), types.first(), Missing.Needed.KEYS)
+        : new Types(found);
+  }
+
+  /** Resolves {@code a[where c]}, {@code any(a, c)}, {@code all(a, c)} and {@code none(a, c)}. */
+  ResolvedType quantified(Expr.Quantified expr, @Nullable ResolvedType it) {
+    var element = elementsWithCondition(expr, it);
+    return expr.quantifier() == Expr.Quantifier.WHERE
+        ? element.map(JavaType::many)
+        : ConditionResolver.flagUnlessMissing(element);
+  }
+
+  /** Returns the container's element types, unless the condition does not resolve for them. */
+  private ResolvedType elementsWithCondition(Expr.Quantified expr, @Nullable ResolvedType it) {
+    var element = elements(resolver.resolve(expr.of(), it), expr);
+    if (element instanceof Missing) {
+      return element;
+    }
+    return resolver.condition(expr.condition(), element) instanceof Missing missing
+        ? missing
+        : element;
+  }
+
+  /** Resolves a function such as {@code count(a, b)}. It is enough if one argument resolves. */
+  ResolvedType aggregate(Expr.Aggregate aggregate, @Nullable ResolvedType it) {
+    ResolvedType all = new Missing.Nothing();
+    for (var operand : aggregate.of()) {
+      var found = resolver.operand(operand, it);
+      if (found instanceof Types types
+          && takesNumbers(aggregate.function())
+          && values.number(operand, elementsOrSelf(types)) instanceof Missing missing) {
+        return missing;
+      }
+      all = all.or(found);
+    }
+    if (!(all instanceof Types types)) {
+      return all;
+    }
+    return switch (aggregate.function()) {
+      case COUNT -> counted(types, aggregate);
+      case SUM, MIN, MAX -> Types.of(JavaType.NUMBER);
+      case SIMPLENAME -> Types.of(JavaType.STRING);
+      case FIRST -> elementsOrSelf(types);
+      case UNION, DISTINCT -> elementsOrSelf(types).map(JavaType::many);
+    };
+  }
+
+  private static boolean takesNumbers(Expr.Function function) {
+    return switch (function) {
+      case SUM, MIN, MAX -> true;
+      case COUNT, FIRST, UNION, DISTINCT, SIMPLENAME -> false;
+    };
+  }
+
+  /**
+   * Resolves {@code count} to a number if one of the types has a size, and otherwise to an error.
+   */
+  private ResolvedType counted(Types types, Expr whole) {
+    return types.types().stream().anyMatch(values::hasSize)
+        ? Types.of(JavaType.NUMBER)
+        : elements(types, whole);
+  }
+
+  /** Replaces each container type with its element type, and keeps all other types. */
+  ResolvedType elementsOrSelf(Types types) {
+    return types.map(type -> members.element(type).orElse(type));
+  }
+}

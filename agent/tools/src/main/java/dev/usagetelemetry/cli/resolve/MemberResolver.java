@@ -1,0 +1,132 @@
+package dev.usagetelemetry.cli.resolve;
+
+import dev.usagetelemetry.cli.classfile.Argument;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.DeclaredMembers;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.MethodEffect;
+import dev.usagetelemetry.cli.classfile.ResolvedType;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
+import dev.usagetelemetry.cli.classfile.ValueTypes;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.profile.DerivedFromText;
+import dev.usagetelemetry.profile.ExprText;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the fields and method calls in a profile's expressions for {@link TypeResolver}. It
+ * notes the calls that have side effects, and the numbers that are computed from a text.
+ */
+final class MemberResolver {
+
+  private final TypeResolver resolver;
+  private final ClassFiles classes;
+  private final DeclaredMembers members;
+  private final MeaningfulText meaningful;
+  private final DerivedFromText derived;
+  private final MethodEffect effects;
+
+  MemberResolver(
+      TypeResolver resolver, ClassFiles classes, DeclaredMembers members, DerivedFromText derived) {
+    this.resolver = resolver;
+    this.classes = classes;
+    this.members = members;
+    this.meaningful = new MeaningfulText(classes, members);
+    this.derived = derived;
+    this.effects = new MethodEffect(classes);
+  }
+
+  ResolvedType field(Expr.Field expr, @Nullable ResolvedType it) {
+    var isStatic = expr.of() instanceof Expr.Static;
+    return step(
+        expr.of(),
+        it,
+        expr,
+        type -> {
+          var found = members.field(type, expr.name(), isStatic);
+          if (found.stream().anyMatch(members::isReadOnce)) {
+            resolver.notes().refused.add(ExprText.of(expr) + " can be read only once");
+          }
+          return found;
+        });
+  }
+
+  ResolvedType call(Expr.Call call, @Nullable ResolvedType it) {
+    var isStatic = call.of() instanceof Expr.Static;
+    var arguments = new ArrayList<Argument>();
+    for (var argument : call.arguments()) {
+      if (!(resolver.resolve(argument, it) instanceof Types types)) {
+        return resolver.resolve(argument, it);
+      }
+      var type = types.first();
+      if (!(argument instanceof Expr.Literal) && meaningful.mayHoldText(type, isStatic)) {
+        derived.note(call);
+      }
+      arguments.add(
+          new Argument(type, argument instanceof Expr.Literal literal ? literal.value() : null));
+    }
+    return step(
+        call.of(),
+        it,
+        call,
+        type -> {
+          var results = members.call(type, call.method(), arguments, isStatic);
+          if (members.mayHaveSideEffects(type, call.method(), arguments.size())
+              || results.stream().anyMatch(members::isOpened)) {
+            resolver
+                .notes()
+                .refused
+                .add(
+                    "%s: that method may do more than read %s, going by its name or its result. Read a field instead"
+                        .formatted(ExprText.of(call), type));
+          } else if (!classes.isJdk(type.each().name())) {
+            effects
+                .of(type, call.method(), arguments.size())
+                .ifPresent(
+                    effect -> resolver.notes().sideEffects.add(ExprText.of(call) + " " + effect));
+          }
+          if (isText(type) && results.stream().anyMatch(MemberResolver::isNumber)) {
+            derived.note(call);
+          }
+          return results;
+        });
+  }
+
+  private static boolean isText(JavaType type) {
+    return ValueTypes.isText(type.each());
+  }
+
+  private static boolean isNumber(JavaType type) {
+    return ValueTypes.isNumber(type.each());
+  }
+
+  /**
+   * Resolves one step such as {@code .size()}.
+   *
+   * @param of the expression before the step
+   * @param whole the expression including the step
+   * @param step gives the types of the member in one type
+   */
+  private ResolvedType step(
+      Expr of, @Nullable ResolvedType it, Expr whole, Function<JavaType, Set<JavaType>> step) {
+    var from = resolver.resolve(of, it);
+    if (!(from instanceof Types types)) {
+      return from;
+    }
+    var found = types.isOpen() ? types.types() : types.stepped(step);
+    if (found.isEmpty()) {
+      return new Missing.NoMember(
+          ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole));
+    } else if (new Types(found).isOpen() && !members.isDeclaredAnywhere(whole)) {
+      // The object's class is unknown, but no class at all has this member.
+      return new Missing.NoMember(ExprText.of(whole), "any class");
+    } else if (types.isOpen()) {
+      resolver.notes().untyped.add(ExprText.of(of));
+    }
+    return new Types(found);
+  }
+}

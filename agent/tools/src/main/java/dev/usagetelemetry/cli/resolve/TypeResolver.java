@@ -1,0 +1,341 @@
+package dev.usagetelemetry.cli.resolve;
+
+import dev.usagetelemetry.cli.classfile.Argument;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
+import dev.usagetelemetry.cli.classfile.DeclaredMembers;
+import dev.usagetelemetry.cli.classfile.JavaType;
+import dev.usagetelemetry.cli.classfile.ListedValues;
+import dev.usagetelemetry.cli.classfile.ResolvedType;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
+import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
+import dev.usagetelemetry.cli.classfile.ValueTypes;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.profile.DerivedFromText;
+import dev.usagetelemetry.profile.ExprText;
+import dev.usagetelemetry.profile.PerElementLets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the expressions of a profile against the class files of one version of a server. The
+ * result for an expression is either the types that its value can have, or the reason why it has no
+ * value. Problems that do not end the resolution are collected in {@link ResolutionNotes}.
+ *
+ * <p>This class resolves names and alternatives itself, and hands each other kind of expression to
+ * the resolver for that kind. In all methods, the parameter {@code it} is the type of the current
+ * element inside {@code [where ...]}, or null elsewhere.
+ */
+public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedType> {
+
+  private final Profile profile;
+  private final ClassFiles classes;
+  private final DeclaredMembers members;
+  private final ValueTypes values;
+  private final HookedMethods hooked;
+  private final DerivedFromText derived;
+  private final Set<String> letsThatUseIt;
+  private final Map<String, ResolvedType> resolvedNames = new HashMap<>();
+
+  private final MemberResolver fieldsAndCalls;
+  private final ContainerResolver containers;
+  private final ConditionResolver conditions;
+  private final ClassPathResolver classPath;
+
+  private ResolutionNotes notes = new ResolutionNotes();
+
+  public TypeResolver(Profile profile, ClassFiles classes) {
+    this.profile = profile;
+    this.classes = classes;
+    this.members = new DeclaredMembers(classes);
+    this.values = new ValueTypes(classes, members);
+    this.hooked = new HookedMethods(classes, members);
+    this.derived = new DerivedFromText(profile.lets());
+    this.letsThatUseIt = PerElementLets.in(profile.lets());
+    this.fieldsAndCalls = new MemberResolver(this, classes, members, derived);
+    this.containers = new ContainerResolver(this, classes, members, values);
+    this.conditions = new ConditionResolver(this, classes, values);
+    this.classPath = new ClassPathResolver(classes);
+  }
+
+  public HookedMethods hooked() {
+    return hooked;
+  }
+
+  /** Explains why a hook never fires in this version of the server. */
+  public String whyMissing(Hook hook) {
+    return new MissingHook(hook, hooked, classes).why();
+  }
+
+  public ValueTypes values() {
+    return values;
+  }
+
+  public MeaningfulText meaningful() {
+    return new MeaningfulText(classes, members);
+  }
+
+  /** Returns whether this type may have a method {@code info(String)}. */
+  public boolean isLogger(JavaType type) {
+    return !members.call(type, "info", List.of(new Argument(JavaType.STRING, "")), false).isEmpty();
+  }
+
+  /** Returns why no value of these types can equal a text, or empty if one can. */
+  public Optional<String> whyNever(Types types, String text) {
+    return Optional.ofNullable(new ListedValues(classes).whyNever(types.types(), text));
+  }
+
+  /** Starts new notes, which collect all problems until the next call of this method. */
+  public ResolutionNotes beginNotes() {
+    notes = new ResolutionNotes();
+    return notes;
+  }
+
+  ResolutionNotes notes() {
+    return notes;
+  }
+
+  public ResolvedType resolve(Expr expr) {
+    return resolve(expr, null);
+  }
+
+  public ResolvedType resolve(Expr expr, @Nullable ResolvedType it) {
+    return Objects.requireNonNull(visit(expr, it));
+  }
+
+  /**
+   * Resolves an expression whose value is sent as a number or a version. A value that is computed
+   * from a text gets a pseudo-type that no field accepts, because it could reveal that text.
+   */
+  public ResolvedType resolveAmount(Expr expr) {
+    var found = resolve(expr);
+    return found instanceof Types && derived.isDerived(expr)
+        ? Types.of(JavaType.MADE_OF_TEXT)
+        : found;
+  }
+
+  /** Resolves an array of alternatives to the types of all those that resolve. */
+  public ResolvedType firstOf(List<Expr> alternatives, @Nullable ResolvedType it) {
+    ResolvedType all = new Missing.Nothing();
+    for (var alternative : alternatives) {
+      all = all.or(alternative(alternative, it));
+    }
+    return all;
+  }
+
+  /**
+   * Resolves the conditions that choose a token. The agent skips a condition that does not resolve.
+   */
+  public ResolvedType anyOf(List<Expr> conditions, @Nullable ResolvedType it) {
+    ResolvedType all = new Missing.Nothing();
+    for (var condition : conditions) {
+      all = all.or(operand(condition, it));
+    }
+    return all;
+  }
+
+  /** Returns the element types of the containers that an array of alternatives gives. */
+  public ResolvedType elementsOf(List<Expr> alternatives) {
+    return withSeparateNotes(() -> firstOf(alternatives, null)) instanceof Types types
+        ? containers.elementsOrSelf(types)
+        : new Missing.Nothing();
+  }
+
+  /**
+   * Resolves one of several alternatives. If the alternative is missing as a whole, the notes on
+   * its operands are dropped, because the agent will never evaluate them.
+   */
+  ResolvedType alternative(Expr expr, @Nullable ResolvedType it) {
+    var before = new LinkedHashMap<>(notes.operands);
+    var found = resolve(expr, it);
+    if (found instanceof Missing) {
+      notes.operands.clear();
+      notes.operands.putAll(before);
+    }
+    return found;
+  }
+
+  /**
+   * Resolves an operand that the agent skips if it is absent, and notes the result for later
+   * checks.
+   */
+  ResolvedType operand(Expr expr, @Nullable ResolvedType it) {
+    var found = alternative(expr, it);
+    notes.operands.merge(ExprText.of(expr), found, ResolvedType::or);
+    return found;
+  }
+
+  /**
+   * Resolves a function that parses a text, such as {@code flag(...)}, for one or several texts.
+   */
+  ResolvedType parsedFromText(Expr text, @Nullable ResolvedType it, JavaType result) {
+    if (!(resolve(text, it) instanceof Types types)) {
+      return resolve(text, it);
+    }
+    return types.types().stream().anyMatch(JavaType::isMany)
+        ? Types.of(JavaType.many(result))
+        : Types.of(result);
+  }
+
+  ResolvedType elements(ResolvedType container, Expr whole) {
+    return containers.elements(container, whole);
+  }
+
+  ResolvedType condition(Expr expr, @Nullable ResolvedType it) {
+    return conditions.condition(expr, it);
+  }
+
+  /**
+   * Resolves without adding to the current notes. This is for a let or a container, whose problems
+   * are reported at its own place in the profile.
+   */
+  private ResolvedType withSeparateNotes(Supplier<ResolvedType> resolving) {
+    var outer = notes;
+    notes = new ResolutionNotes();
+    try {
+      return resolving.get();
+    } finally {
+      notes = outer;
+    }
+  }
+
+  /**
+   * Resolves the name of a capture or a let. The result is cached unless it depends on {@code it}.
+   */
+  @Override
+  public ResolvedType name(Expr.Name expr, @Nullable ResolvedType it) {
+    var name = expr.name();
+    if (letsThatUseIt.contains(name)) {
+      return firstOf(Objects.requireNonNull(profile.lets().get(name)), it);
+    }
+    var known = resolvedNames.get(name);
+    if (known == null) {
+      var let = profile.lets().get(name);
+      known =
+          let == null
+              ? hooked.captured(profile, name)
+              : withSeparateNotes(() -> firstOf(let, null));
+      resolvedNames.put(name, known);
+    }
+    return known;
+  }
+
+  @Override
+  public ResolvedType literal(Expr.Literal expr, @Nullable ResolvedType it) {
+    var value = expr.value();
+    return Types.of(
+        value instanceof String
+            ? JavaType.STRING
+            : value instanceof Boolean ? JavaType.BOOLEAN : JavaType.NUMBER);
+  }
+
+  @Override
+  public ResolvedType element(Expr.It expr, @Nullable ResolvedType it) {
+    return it == null ? Types.of(JavaType.UNKNOWN) : it;
+  }
+
+  @Override
+  public ResolvedType refused(Expr.Refused expr, @Nullable ResolvedType it) {
+    notes.refused.add(ExprText.of(expr) + " " + expr.why());
+    return Types.of(JavaType.UNKNOWN);
+  }
+
+  @Override
+  public ResolvedType setting(Expr.Setting expr, @Nullable ResolvedType it) {
+    return Types.of(JavaType.STRING);
+  }
+
+  @Override
+  public ResolvedType mbean(Expr.MBean expr, @Nullable ResolvedType it) {
+    return Types.of(JavaType.UNKNOWN);
+  }
+
+  @Override
+  public ResolvedType numberIn(Expr.NumberIn expr, @Nullable ResolvedType it) {
+    return parsedFromText(expr.of(), it, JavaType.NUMBER);
+  }
+
+  @Override
+  public ResolvedType versionAfter(Expr.VersionAfter expr, @Nullable ResolvedType it) {
+    return parsedFromText(expr.of(), it, JavaType.STRING);
+  }
+
+  @Override
+  public ResolvedType staticMembers(Expr.Static expr, @Nullable ResolvedType it) {
+    return classPath.classNamed(expr.className());
+  }
+
+  @Override
+  public ResolvedType classOf(Expr.ClassOf expr, @Nullable ResolvedType it) {
+    return classPath.classOf(expr);
+  }
+
+  @Override
+  public ResolvedType resource(Expr.Resource expr, @Nullable ResolvedType it) {
+    return classPath.resource(expr);
+  }
+
+  @Override
+  public ResolvedType manifest(Expr.Manifest expr, @Nullable ResolvedType it) {
+    var of = expr.of();
+    return classPath.manifest(expr, of == null ? hooked.started(profile) : resolve(of, it));
+  }
+
+  @Override
+  public ResolvedType field(Expr.Field expr, @Nullable ResolvedType it) {
+    return fieldsAndCalls.field(expr, it);
+  }
+
+  @Override
+  public ResolvedType call(Expr.Call expr, @Nullable ResolvedType it) {
+    return fieldsAndCalls.call(expr, it);
+  }
+
+  @Override
+  public ResolvedType each(Expr.Each expr, @Nullable ResolvedType it) {
+    return containers.each(expr, it);
+  }
+
+  @Override
+  public ResolvedType at(Expr.At expr, @Nullable ResolvedType it) {
+    return containers.at(expr, it);
+  }
+
+  @Override
+  public ResolvedType quantified(Expr.Quantified expr, @Nullable ResolvedType it) {
+    return containers.quantified(expr, it);
+  }
+
+  @Override
+  public ResolvedType aggregate(Expr.Aggregate expr, @Nullable ResolvedType it) {
+    return containers.aggregate(expr, it);
+  }
+
+  @Override
+  public ResolvedType binary(Expr.Binary expr, @Nullable ResolvedType it) {
+    return conditions.binary(expr, it);
+  }
+
+  @Override
+  public ResolvedType unary(Expr.Unary expr, @Nullable ResolvedType it) {
+    return conditions.unary(expr, it);
+  }
+
+  @Override
+  public ResolvedType is(Expr.Is expr, @Nullable ResolvedType it) {
+    return conditions.is(expr, it);
+  }
+
+  @Override
+  public ResolvedType choice(Expr.Choice expr, @Nullable ResolvedType it) {
+    return conditions.choice(expr, it);
+  }
+}
