@@ -31,7 +31,7 @@ public record NamedProfile(
     Profile profile, String text, Jsonc written, List<String> notes, boolean isBuiltIn) {
 
   /** The largest profile that is read. The largest built-in profile has 13 KiB. */
-  private static final int LONGEST = 1024 * 1024;
+  private static final int MAX_FILE_BYTES = 1024 * 1024;
 
   /**
    * Reads the profile with this built-in id or file name.
@@ -105,7 +105,7 @@ public record NamedProfile(
   private static String inFile(String name) {
     var file = new File(name);
     try {
-      return NamedFile.text(file, LONGEST);
+      return NamedFile.text(file, MAX_FILE_BYTES);
     } catch (UnusableFile unusable) {
       throw new Command.Failed(
           Presence.of(file) == Presence.NOT_THERE

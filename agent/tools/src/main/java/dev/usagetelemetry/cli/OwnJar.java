@@ -31,7 +31,7 @@ public final class OwnJar {
    * Returns the absolute path of the agent's jar, for use in {@code -javaagent}.
    *
    * @throws Command.Failed if the path contains {@code =}, because a JVM reads everything after
-   * that character as the agent's arguments
+   *     that character as the agent's arguments
    */
   public static Path loadable() throws IOException {
     var path = path().toAbsolutePath();

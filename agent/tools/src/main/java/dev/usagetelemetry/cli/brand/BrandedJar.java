@@ -52,7 +52,7 @@ final class BrandedJar {
    *
    * @param properties the vendor's settings, as a properties file
    * @param decidesWhatAServerIs whether the settings name a product without a profile. The agent
-   * must then read them in every JVM, because no hooked class would wake it.
+   *     must then read them in every JVM, because no hooked class would wake it.
    * @param files the entries to add or replace, by name
    */
   BrandedJar(

@@ -27,7 +27,7 @@ final class HookedNames {
    * modified UTF-8, which can be 1.5 times as long as UTF-8. With a longer list, the agent gets an
    * empty one, and starts fully in every JVM.
    */
-  private static final int LONGEST = 43_000;
+  private static final int MAX_LIST_BYTES = 43_000;
 
   private HookedNames() {}
 
@@ -35,11 +35,12 @@ final class HookedNames {
    * Returns the class file of {@code Dormant} with the names of the classes that this index hooks.
    *
    * @param index the lines of the hook index. An empty index makes the agent start fully in every
-   * JVM.
+   *     JVM.
    */
   static byte[] replaceIn(byte[] classFile, Collection<String> index) {
     var all = HookLineWriter.classNames(index);
-    var names = all.getBytes(UTF_8).length <= LONGEST ? all : HookLineWriter.classNames(List.of());
+    var names =
+        all.getBytes(UTF_8).length <= MAX_LIST_BYTES ? all : HookLineWriter.classNames(List.of());
     var writer = new ClassWriter(0);
     var eachMethod =
         new ClassVisitor(Opcodes.ASM9, writer) {

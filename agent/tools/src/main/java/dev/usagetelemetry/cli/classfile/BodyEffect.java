@@ -21,14 +21,14 @@ final class BodyEffect extends MethodVisitor {
   /**
    * The suffix of the method that initializes a Scala {@code lazy val}, which is a harmless cache.
    */
-  private static final String COMPUTED_ONCE = "$lzycompute";
+  private static final String SCALA_LAZY_SUFFIX = "$lzycompute";
 
   /**
    * Describes the chain of calls that has led to the scanned method.
    *
    * @param depth the number of calls in the chain
    * @param made the classes that these callers have instantiated. Changing such a new object is no
-   * side effect.
+   *     side effect.
    */
   record Caller(int depth, Set<String> made) {
     static final Caller NONE = new Caller(0, Set.of());
@@ -202,7 +202,7 @@ final class BodyEffect extends MethodVisitor {
       made.add("java/util/Collection");
     }
     if (!classes.isJdk(owner.replace('/', '.'))) {
-      if (effect == null && !called.equals("<init>") && !called.endsWith(COMPUTED_ONCE)) {
+      if (effect == null && !called.equals("<init>") && !called.endsWith(SCALA_LAZY_SUFFIX)) {
         var all = new TreeSet<>(caller.made());
         all.addAll(made);
         effect =
@@ -215,7 +215,7 @@ final class BodyEffect extends MethodVisitor {
     var changesCollection =
         JdkEffects.isCollection(owner) && opcode != Opcodes.INVOKESTATIC && !mayFillNewCollection();
     if ((changesCollection || JdkEffects.reachesOutside(owner))
-        && JdkEffects.acts(called, descriptor)) {
+        && JdkEffects.hasSideEffect(called, descriptor)) {
       note("calls " + owner.substring(owner.lastIndexOf('/') + 1) + "." + called);
     }
   }

@@ -52,7 +52,7 @@ public record ClassPath(
    * folder.
    *
    * @param remarks receives a line for each entry that does not exist. Such an entry is skipped, as
-   * {@code java} does.
+   *     {@code java} does.
    * @throws Command.Failed if no entry exists
    */
   public static List<Path> places(String classPath, PrintWriter remarks) {

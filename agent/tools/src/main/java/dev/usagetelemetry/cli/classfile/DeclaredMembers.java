@@ -22,7 +22,7 @@ public final class DeclaredMembers {
    * Scala's optional types. They are matched by name, because their class files may not be on the
    * class path.
    */
-  private static final Set<String> SCALAS_BOXES = Set.of("scala.Option", "scala.Some");
+  private static final Set<String> SCALA_OPTIONS = Set.of("scala.Option", "scala.Some");
 
   private static final String MAP = "java.util.Map";
 
@@ -47,7 +47,7 @@ public final class DeclaredMembers {
    * the agent unwraps these at run time. Returns any other type unchanged.
    */
   public JavaType unwrapped(JavaType type) {
-    if (SCALAS_BOXES.contains(type.name())) {
+    if (SCALA_OPTIONS.contains(type.name())) {
       return unwrapped(type.lastArgument());
     }
     for (var box : WrapperTypes.values()) {

@@ -6,7 +6,7 @@ import java.util.List;
  * A Java type as a class file declares it, or one of a few pseudo-types.
  *
  * @param name a class's binary name or a primitive. It is {@code []} for an array, {@code [*]} for
- * several values at once, and {@code ?} for an unknown type.
+ *     several values at once, and {@code ?} for an unknown type.
  * @param arguments the type arguments, or the element type of an array or of several values
  */
 public record JavaType(String name, List<JavaType> arguments) {

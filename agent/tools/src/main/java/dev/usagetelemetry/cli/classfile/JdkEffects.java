@@ -52,7 +52,7 @@ final class JdkEffects {
    * Returns whether a method's name suggests a side effect. The caller has already found that its
    * class is a collection, or can affect threads, files or the network.
    */
-  static boolean acts(String method, String descriptor) {
+  static boolean hasSideEffect(String method, String descriptor) {
     return !ALLOWED.contains(method)
         && MethodNames.hasSideEffects(method, Type.getArgumentTypes(descriptor).length);
   }

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 public final class MethodEffect {
 
   /** The number of nested calls that are followed. Side effects below that depth are not found. */
-  private static final int DEEPEST = 3;
+  private static final int MAX_CALL_DEPTH = 3;
 
   /**
    * The getters of built-in servers that are accepted although they write, as {@code CLASS#METHOD}.
    * Each server's {@code getters.txt} says why they are harmless.
    */
-  private static final Set<String> HOUSEKEEPING =
+  private static final Set<String> ACCEPTED_GETTERS =
       Objects.requireNonNull(OwnJar.text("/documents/getters.txt"))
           .lines()
           .collect(Collectors.toUnmodifiableSet());
@@ -106,7 +106,7 @@ public final class MethodEffect {
     // calls.
     var key = owner + "." + method + descriptor + caller;
     var before = known.get(key);
-    if (before != null || caller.depth() > DEEPEST) {
+    if (before != null || caller.depth() > MAX_CALL_DEPTH) {
       return before == null ? Optional.empty() : before;
     }
     var found = inBody(owner, method, descriptor, caller);
@@ -139,7 +139,7 @@ public final class MethodEffect {
   }
 
   private Optional<String> read(ClassShape shape, String method, String descriptor, Caller caller) {
-    if (HOUSEKEEPING.contains(shape.name() + "#" + method)) {
+    if (ACCEPTED_GETTERS.contains(shape.name() + "#" + method)) {
       return Optional.empty();
     }
     var body = new BodyEffect(classes, shape.name(), caller, this::find);

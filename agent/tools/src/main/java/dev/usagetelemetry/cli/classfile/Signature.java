@@ -31,7 +31,7 @@ public final class Signature extends SignatureVisitor {
    * Returns the type of a field.
    *
    * @param variables the types of the type variables. A variable that is not in the map becomes
-   * unknown.
+   *     unknown.
    */
   public static JavaType ofField(String signature, Map<String, JavaType> variables) {
     var types = new ArrayList<JavaType>();

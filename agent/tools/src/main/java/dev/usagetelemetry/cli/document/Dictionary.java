@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * agent adds to every message. The templates of the generated documents read from this record.
  *
  * @param components the fields that each component, such as a connection pool, adds if it runs
- * inside the server
+ *     inside the server
  */
 public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> components) {
 

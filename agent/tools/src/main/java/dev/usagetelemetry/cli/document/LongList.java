@@ -14,10 +14,10 @@ import java.util.TreeMap;
  */
 record LongList(String key, int size, List<String> lines, List<String> deprecations) {
 
-  private static final int MOST_IN_A_CELL = 20;
+  private static final int MAX_TOKENS_IN_A_CELL = 20;
 
   static boolean isNeededFor(FieldType type) {
-    return type instanceof FieldType.Listed listed && listed.tokens().size() > MOST_IN_A_CELL;
+    return type instanceof FieldType.Listed listed && listed.tokens().size() > MAX_TOKENS_IN_A_CELL;
   }
 
   static LongList of(String key, List<String> tokens, List<String> deprecations) {

@@ -48,7 +48,7 @@ public record Processing(
   private static final Pattern CREDENTIALS = Pattern.compile("(?i)auth|key|token|secret|password");
 
   /** A row in a document's table of the vendor's facts, such as who is responsible for the data. */
-  record Answer(String question, String answer) {}
+  record FactRow(String question, String answer) {}
 
   /** Describes the processing for a profile with the settings of the running jar. */
   public static Processing of(Profile profile, VendorFacts facts) throws BadSetting {
@@ -196,12 +196,12 @@ public record Processing(
     return vendorFacts.withGaps();
   }
 
-  List<Answer> answers() {
+  List<FactRow> answers() {
     return vendorFacts.values().entrySet().stream()
         .map(
             fact -> {
               var question = Objects.requireNonNull(VendorFacts.KEYS.get(fact.getKey()));
-              return new Answer(
+              return new FactRow(
                   question.substring(0, 1).toUpperCase(Locale.ROOT) + question.substring(1),
                   fact.getValue());
             })

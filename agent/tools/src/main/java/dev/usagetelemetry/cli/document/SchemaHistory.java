@@ -127,7 +127,7 @@ public final class SchemaHistory {
    * Returns the schema of a built-in profile, including the fields of the agent's earlier releases.
    *
    * @param released the earlier field sets, the oldest first. A set that is a subset of today's is
-   * skipped, because it would add nothing.
+   *     skipped, because it would add nothing.
    */
   public static String ofBuiltIn(Profile profile, List<FieldSet> released) {
     var today =

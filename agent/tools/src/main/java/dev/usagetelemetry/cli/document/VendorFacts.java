@@ -42,7 +42,7 @@ public record VendorFacts(Map<String, String> values, String text) {
   private static final List<String> REQUIRED =
       List.of("controller", "contact", "purpose", "retention");
 
-  private static final int LONGEST = 64 * 1024;
+  private static final int MAX_FILE_BYTES = 64 * 1024;
 
   public static final VendorFacts NONE = new VendorFacts(Map.of(), "");
 
@@ -64,7 +64,7 @@ public record VendorFacts(Map<String, String> values, String text) {
   /** Reads the facts from a JSON file, which may have comments. */
   public static VendorFacts of(File file) {
     try {
-      return of(NamedFile.text(file, LONGEST), file.getName());
+      return of(NamedFile.text(file, MAX_FILE_BYTES), file.getName());
     } catch (UnusableFile unusable) {
       throw new Command.Failed("the facts " + file + " " + unusable.problem(), unusable);
     }

@@ -23,7 +23,7 @@ final class ConfigurationDraft {
    * because they could identify a server. It is applied to lowercase words with spaces between
    * them.
    */
-  private static final Pattern NO_SIZE =
+  private static final Pattern IDENTIFYING_NUMBER =
       Pattern.compile(
           ".*\\b(\\w*(?<!re|sup|trans|ex|im)port\\w*|id|pid|uid|ip|address|timestamp)[0-9]*\\b.*"
               + "|.*(hash|code|state|status|timeout|time|millis|nanos|date)"
@@ -110,7 +110,7 @@ final class ConfigurationDraft {
   }
 
   private static Optional<DraftedField> number(ValueSource source, String member, String step) {
-    return NO_SIZE.matcher(ProfileNames.words(member).replace('_', ' ')).matches()
+    return IDENTIFYING_NUMBER.matcher(ProfileNames.words(member).replace('_', ' ')).matches()
         ? Optional.empty()
         : Optional.of(field(source, member, "number", step, ""));
   }

@@ -43,7 +43,7 @@ public final class ProfileDraft {
    * @param className the server's class, or a main class that starts the server
    * @param places the server's jars and folders
    * @throws Command.Failed if the class does not exist, or has no method that could start the
-   * server
+   *     server
    */
   public static String of(String className, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);

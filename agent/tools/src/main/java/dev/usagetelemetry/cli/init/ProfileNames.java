@@ -10,23 +10,23 @@ import java.util.regex.Pattern;
  */
 final class ProfileNames {
 
-  private static final int LONGEST = 40;
+  private static final int MAX_NAME_LENGTH = 40;
 
   /**
    * Matches the gap between two words in camel case, as in {@code tls|Mode} and {@code SSL|Mode}.
    * It does not split {@code HBase}.
    */
-  private static final String BEGIN = "(?<=[a-z])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z])";
+  private static final String WORD_BOUNDARY = "(?<=[a-z])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z])";
 
   /** Matches the leading capital or abbreviation of a name, which becomes lowercase in a key. */
   private static final Pattern CAPITALS =
       Pattern.compile("^[A-Z]+(?=[A-Z][a-z])|^[A-Z]+(?![a-z])|^[A-Z]");
 
-  private static final Set<String> ANY_SERVER =
+  private static final Set<String> GENERIC_CLASS_NAMES =
       Set.of("Server", "Broker", "Main", "Launcher", "Node", "Application", "Bootstrap");
 
   /** Parts of package names that many projects share, and that therefore name no product. */
-  private static final Set<String> OF_MANY =
+  private static final Set<String> GENERIC_PACKAGES =
       Set.of("com", "org", "net", "io", "dev", "de", "github", "apache", "eclipse");
 
   private ProfileNames() {}
@@ -45,7 +45,8 @@ final class ProfileNames {
    * {@code H2DatabaseEngine}.
    */
   static String id(String name) {
-    var id = name.replaceAll(BEGIN, "-").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    var id =
+        name.replaceAll(WORD_BOUNDARY, "-").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     var trimmed = cut(id.replaceAll("^[-0-9]+", "")).replaceAll("-+$", "");
     return trimmed.isEmpty() ? "server" : trimmed;
   }
@@ -57,11 +58,11 @@ final class ProfileNames {
    */
   static String product(String className) {
     var simple = className.replaceFirst(".*[.$]", "");
-    if (!ANY_SERVER.contains(simple)) {
+    if (!GENERIC_CLASS_NAMES.contains(simple)) {
       return simple;
     }
     for (var part : className.split("\\.", -1)) {
-      if (!OF_MANY.contains(part) && !part.equals(simple)) {
+      if (!GENERIC_PACKAGES.contains(part) && !part.equals(simple)) {
         return part.substring(0, 1).toUpperCase(Locale.ROOT) + part.substring(1);
       }
     }
@@ -95,7 +96,7 @@ final class ProfileNames {
    * Returns a member's name as plain words, such as {@code tls enabled} for {@code isTlsEnabled}.
    */
   static String words(String method) {
-    return withoutPrefix(method).replaceAll(BEGIN, " ").toLowerCase(Locale.ROOT);
+    return withoutPrefix(method).replaceAll(WORD_BOUNDARY, " ").toLowerCase(Locale.ROOT);
   }
 
   private static String withoutPrefix(String method) {
@@ -103,6 +104,6 @@ final class ProfileNames {
   }
 
   private static String cut(String text) {
-    return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
+    return text.length() > MAX_NAME_LENGTH ? text.substring(0, MAX_NAME_LENGTH) : text;
   }
 }

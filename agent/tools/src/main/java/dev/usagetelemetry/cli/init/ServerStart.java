@@ -19,7 +19,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * @param named the class that the user has named
  * @param starter the methods of the class that has the start method
  * @param starts the candidates for the start method, the most likely one first. It is empty if a
- * constructor starts the server.
+ *     constructor starts the server.
  * @param server the class of the object to capture
  * @param isReturned whether the start method returns that object, instead of being called on it
  */

@@ -50,8 +50,8 @@ public final class ListMaker {
    * Creates the expander.
    *
    * @param loader reads the classes of each version of the server, and is called only if the
-   * profile has a list. A list gets the entries of all versions. If there is no version, the
-   * phrases stay unexpanded.
+   *     profile has a list. A list gets the entries of all versions. If there is no version, the
+   *     phrases stay unexpanded.
    */
   public ListMaker(Supplier<List<ClassFiles>> loader) {
     this.loader = loader;

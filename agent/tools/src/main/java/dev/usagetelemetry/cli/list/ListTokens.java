@@ -16,8 +16,8 @@ import java.util.UUID;
  */
 final class ListTokens {
 
-  private static final int LONGEST = 40;
-  private static final int DIGITS = 6;
+  private static final int MAX_TOKEN_LENGTH = 40;
+  private static final int HASH_DIGITS = 6;
 
   private ListTokens() {}
 
@@ -34,7 +34,7 @@ final class ListTokens {
     var tokens = new LinkedHashMap<Listed, String>();
     for (var entry : entries) {
       var token = camelCase(entry.words());
-      var isClear = token.length() <= LONGEST && wanted.getOrDefault(token, 0) == 1;
+      var isClear = token.length() <= MAX_TOKEN_LENGTH && wanted.getOrDefault(token, 0) == 1;
       tokens.put(entry, isClear ? token : withDigits(token, entry.name()));
     }
     return tokens;
@@ -52,7 +52,7 @@ final class ListTokens {
 
   private static String withDigits(String token, String name) {
     var digest = UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
-    return token.substring(0, Math.min(token.length(), LONGEST - DIGITS))
-        + digest.substring(0, DIGITS);
+    return token.substring(0, Math.min(token.length(), MAX_TOKEN_LENGTH - HASH_DIGITS))
+        + digest.substring(0, HASH_DIGITS);
   }
 }

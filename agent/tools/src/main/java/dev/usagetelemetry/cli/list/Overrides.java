@@ -26,7 +26,7 @@ final class Overrides {
    *
    * @param methods the overrides. Each call reaches exactly one of them, or the method itself.
    * @param doubt the reason why some calls would be missed or counted twice, or null if the count
-   * is exact
+   *     is exact
    */
   record Found(List<MethodCode> methods, @Nullable String doubt) {}
 

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param outcome empty if the JVM ended before the outcome was known
  * @param fields the name of the message's set of fields, or empty in older ledgers
  * @param optOuts the opt-out variables of the product that made the message, or empty in older
- * ledgers
+ *     ledgers
  * @param contradiction how the message's lines contradict each other, or empty if they agree
  */
 record LedgerMessage(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problem why the ledger's hash chain is broken, or empty if it is intact
  * @param dictionaries the field descriptions of the built-in profiles. Other profiles are not
- * available here.
+ *     available here.
  */
 record LedgerPage(String problem, List<Day> days, List<Dictionary> dictionaries) {
 

@@ -23,7 +23,7 @@ import java.util.List;
 final class MessageHandler implements HttpHandler {
 
   /** The largest accepted body. A typical message has about 1,000 bytes. */
-  static final int LONGEST = 64 * 1024;
+  static final int MAX_BODY_BYTES = 64 * 1024;
 
   private final MessageSink sink;
 
@@ -40,7 +40,7 @@ final class MessageHandler implements HttpHandler {
       } else if (isFromAnotherSite(exchange)) {
         answer(exchange, HTTP_FORBIDDEN, "");
       } else {
-        receive(exchange.getRequestBody().readNBytes(LONGEST + 1), exchange);
+        receive(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1), exchange);
       }
     }
   }
@@ -56,7 +56,7 @@ final class MessageHandler implements HttpHandler {
   }
 
   private void receive(byte[] body, HttpExchange exchange) throws IOException {
-    if (body.length > LONGEST) {
+    if (body.length > MAX_BODY_BYTES) {
       answer(exchange, HTTP_ENTITY_TOO_LARGE, "");
       return;
     }

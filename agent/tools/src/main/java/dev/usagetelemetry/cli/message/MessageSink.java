@@ -29,7 +29,7 @@ public final class MessageSink {
    *
    * @param file the file to append to, or null to print only
    * @throws IOException if the file cannot be written, so that the user learns of it before the
-   * first message
+   *     first message
    */
   MessageSink(PrintWriter out, @Nullable Path file) throws IOException {
     this.out = out;

@@ -22,7 +22,7 @@ import java.util.Set;
 final class SentMessages {
 
   /** The largest file that is read, which is enough for a million ids. */
-  private static final int LONGEST = 64 * 1024 * 1024;
+  private static final int MAX_FILE_BYTES = 64 * 1024 * 1024;
 
   private final Path file;
   private final Set<String> ids;
@@ -45,7 +45,8 @@ final class SentMessages {
     var file = ledger.resolveSibling(ledger.getFileName() + ".sent");
     try {
       var isThere = Presence.of(file.toFile()) != Presence.NOT_THERE;
-      var sent = new SentMessages(file, isThere ? NamedFile.text(file.toFile(), LONGEST) : "");
+      var sent =
+          new SentMessages(file, isThere ? NamedFile.text(file.toFile(), MAX_FILE_BYTES) : "");
       if (!sent.ids.stream().allMatch(StringShape.UUID::fits)) {
         throw new UnusableFile("contains something other than message ids");
       }

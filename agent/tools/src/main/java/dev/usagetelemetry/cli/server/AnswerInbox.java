@@ -21,7 +21,7 @@ final class AnswerInbox implements AutoCloseable {
    */
   private static final String PREFIX = "usage-telemetry-answer";
 
-  private static final int LONGEST = 8 * 1024 * 1024;
+  private static final int MAX_ANSWER_BYTES = 8 * 1024 * 1024;
 
   private final Path localPath;
   private final Path remotePath;
@@ -67,7 +67,7 @@ final class AnswerInbox implements AutoCloseable {
    */
   String answer() throws IOException {
     try (var in = Files.newInputStream(localPath, NOFOLLOW_LINKS)) {
-      return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8);
+      return new String(in.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
     }
   }
 

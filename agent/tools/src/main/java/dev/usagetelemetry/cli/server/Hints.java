@@ -21,7 +21,7 @@ final class Hints {
   private static final String PICKED_UP = "Picked up JAVA_TOOL_OPTIONS";
 
   /** A command's output is quoted in the error only if it has at most this many bytes. */
-  private static final int SHORT_OUTPUT = 1_500;
+  private static final int MAX_QUOTED_BYTES = 1_500;
 
   private Hints() {}
 
@@ -50,7 +50,7 @@ final class Hints {
    * error itself. Returns an empty string for long output.
    */
   private static String shortOutput(Path output) throws IOException {
-    if (Files.size(output) > SHORT_OUTPUT) {
+    if (Files.size(output) > MAX_QUOTED_BYTES) {
       return "";
     }
     return new String(Files.readAllBytes(output), UTF_8)

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 final class OverwrittenJar {
 
   /** A margin for comparing with a process's start time, which Linux gives only to the second. */
-  private static final Duration UNSURE = Duration.ofSeconds(2);
+  private static final Duration START_TIME_MARGIN = Duration.ofSeconds(2);
 
   private OverwrittenJar() {}
 
@@ -34,7 +34,9 @@ final class OverwrittenJar {
         // A jar that was safely replaced with mv does not match here, because its link ends in
         // "(deleted)".
         if (Files.readSymbolicLink(file).toString().endsWith(".jar")
-            && Files.getLastModifiedTime(file).toInstant().isAfter(started.get().plus(UNSURE))
+            && Files.getLastModifiedTime(file)
+                .toInstant()
+                .isAfter(started.get().plus(START_TIME_MARGIN))
             && isAgent(file)) {
           return true;
         }

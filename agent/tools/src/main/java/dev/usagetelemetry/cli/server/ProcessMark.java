@@ -44,7 +44,7 @@ final class ProcessMark implements AutoCloseable {
    * Three bits of the filter that HotSpot does not change. Their seven nonzero combinations
    * distinguish runs of {@code preview} and {@code verify} at the same time.
    */
-  private static final int NUMBER = 0x32;
+  private static final int RUN_NUMBER_BITS = 0x32;
 
   private static final int SHARED = TrialMark.SET;
 
@@ -86,8 +86,8 @@ final class ProcessMark implements AutoCloseable {
 
   private static List<Integer> candidates() {
     var filters = new ArrayList<Integer>();
-    for (var number = 1; number <= NUMBER; number++) {
-      if ((number & ~NUMBER) == 0) {
+    for (var number = 1; number <= RUN_NUMBER_BITS; number++) {
+      if ((number & ~RUN_NUMBER_BITS) == 0) {
         filters.add(TrialMark.SET | number);
       }
     }
@@ -106,7 +106,7 @@ final class ProcessMark implements AutoCloseable {
         .text(FILTER)
         .filter(digits -> !digits.isBlank())
         .map(digits -> Integer.parseUnsignedInt(digits.strip(), 16))
-        .map(bits -> bits & (TrialMark.SET | TrialMark.CLEARED | NUMBER))
+        .map(bits -> bits & (TrialMark.SET | TrialMark.CLEARED | RUN_NUMBER_BITS))
         .equals(Optional.of(filter));
   }
 

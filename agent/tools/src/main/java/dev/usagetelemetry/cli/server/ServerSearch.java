@@ -30,12 +30,12 @@ final class ServerSearch {
    * A JVM counts as the server only after it has run this long. Before that, it may be a tool that
    * the script runs first.
    */
-  private static final Duration OF_A_SERVER = Duration.ofSeconds(5);
+  private static final Duration MIN_SERVER_AGE = Duration.ofSeconds(5);
 
   /**
    * How long we wait for a background process to start a JVM, after the command itself has ended.
    */
-  private static final Duration TO_START_A_JVM = Duration.ofSeconds(10);
+  private static final Duration JVM_START_TIMEOUT = Duration.ofSeconds(10);
 
   private final StartedCommand command;
   private final TrialSettings settings;
@@ -52,8 +52,8 @@ final class ServerSearch {
   /**
    * Records any new JVMs among the command's processes, and polls their agents if that is allowed.
    */
-  void look() {
-    command.processes().forEach(this::lookAt);
+  void poll() {
+    command.processes().forEach(this::inspect);
     if (!command.isInBackground() || !running().isEmpty()) {
       lastCandidateNanos = System.nanoTime();
     }
@@ -66,7 +66,7 @@ final class ServerSearch {
    * Inspects a process if it is new, or if it has executed another program since the last poll. A
    * script named {@code java} may do that.
    */
-  private void lookAt(ProcessHandle process) {
+  private void inspect(ProcessHandle process) {
     var files = ProcessFiles.of(process);
     var program = files.program();
     var known = jvms.get(process);
@@ -120,7 +120,7 @@ final class ServerSearch {
                   + Trial.OPT_OUT,
               "Give the command that starts the JVM, or let the script attach this jar."));
     }
-    return System.nanoTime() - lastCandidateNanos < TO_START_A_JVM.toNanos()
+    return System.nanoTime() - lastCandidateNanos < JVM_START_TIMEOUT.toNanos()
         ? Optional.empty()
         : lackOfJvms();
   }
@@ -136,7 +136,7 @@ final class ServerSearch {
   }
 
   private boolean isOutOfSight(WatchedJvm jvm) {
-    return jvm.age().compareTo(OF_A_SERVER) >= 0 && jvm.obstacle(way == Way.LEDGER).isPresent();
+    return jvm.age().compareTo(MIN_SERVER_AGE) >= 0 && jvm.obstacle(way == Way.LEDGER).isPresent();
   }
 
   /**

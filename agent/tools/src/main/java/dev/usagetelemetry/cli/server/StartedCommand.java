@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  */
 final class StartedCommand {
 
-  private static final Duration TO_END = Duration.ofSeconds(30);
+  private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(30);
 
   private final Process process;
   private final Trial trial;
@@ -84,12 +84,12 @@ final class StartedCommand {
 
   private Ended end(Predicate<ProcessHandle> endsByItself) throws InterruptedException {
     var begin = System.nanoTime();
-    trial.stop(endsByItself, TO_END);
+    trial.stop(endsByItself, STOP_GRACE_PERIOD);
     // Java learns of a process's end a moment after the operating system does.
     if (!process.waitFor(1, TimeUnit.SECONDS)) {
-      return new Ended(-1, TO_END);
+      return new Ended(-1, STOP_GRACE_PERIOD);
     }
     var took = Duration.ofNanos(Math.max(0, endedAt.join() - begin));
-    return new Ended(took.compareTo(TO_END) < 0 ? process.exitValue() : -1, took);
+    return new Ended(took.compareTo(STOP_GRACE_PERIOD) < 0 ? process.exitValue() : -1, took);
   }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param change how the command has changed the settings that we gave it
  * @param agents the kinds of jars that the JVM's options attach
  * @param mayWriteLedger false if the JVM has lost our setting {@code ledger}, or runs as another
- * user
+ *     user
  * @param hasLostProfiles whether the JVM has lost the variable that names the user's profile
  * @param hasOptOutVariable whether the JVM still has our opt-out variable
  */

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
  */
 final class StartedProcesses {
 
-  private static final long PAUSE_MILLIS = 50;
+  private static final long POLL_INTERVAL_MILLIS = 50;
 
   /**
    * How long we wait after SIGKILL. The system needs a moment to free the memory of a large
    * process.
    */
-  private static final Duration TO_DIE = Duration.ofSeconds(10);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
   private final ProcessMark mark;
   private final Set<ProcessHandle> older = ProcessHandle.allProcesses().collect(Collectors.toSet());
@@ -41,16 +41,16 @@ final class StartedProcesses {
 
   /** Returns the command's processes that are running now, sorted by process id. */
   List<ProcessHandle> running() throws InterruptedException {
-    var running = look();
+    var running = scan();
     if (!running.isEmpty()) {
       return running;
     }
     // Scan once more, because one scan misses a daemon that is forked while we list the processes.
-    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    return look();
+    TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
+    return scan();
   }
 
-  private synchronized List<ProcessHandle> look() {
+  private synchronized List<ProcessHandle> scan() {
     var others =
         ProcessHandle.allProcesses()
             .filter(each -> !older.contains(each) && !known.contains(each))
@@ -80,7 +80,7 @@ final class StartedProcesses {
   List<ProcessHandle> stop(Predicate<ProcessHandle> endsByItself, Duration grace)
       throws InterruptedException {
     signal(each -> endsByItself.test(each) || each.destroy(), grace);
-    signal(ProcessHandle::destroyForcibly, TO_DIE);
+    signal(ProcessHandle::destroyForcibly, KILL_TIMEOUT);
     return running();
   }
 
@@ -103,7 +103,7 @@ final class StartedProcesses {
       var reached = round.stream().filter(signal).toList();
       while (reached.stream().anyMatch(StartedProcesses::isRunning)
           && System.nanoTime() - deadline < 0) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
       }
     }
   }

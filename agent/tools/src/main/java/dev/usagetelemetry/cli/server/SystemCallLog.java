@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
  *
  * @param all all calls that were seen
  * @param agentCalls the calls of the agent's threads, except {@code socket}. The JDK opens an
- * unused socket to test for IPv6 when a JVM first uses a {@code FileChannel}, as the ledger's lock
- * does.
+ *     unused socket to test for IPv6 when a JVM first uses a {@code FileChannel}, as the ledger's
+ *     lock does.
  * @param contacted each {@code ADDRESS:PORT} and host name that any thread has contacted or looked
- * up, except the process's own ports
+ *     up, except the process's own ports
  */
 record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> contacted) {
 
-  private static final Pattern OURS =
+  private static final Pattern AGENT_THREAD_CALL =
       Pattern.compile(
           "^\\d+<usage-t(elemetry|\\.\\.\\w+)> (?!socket\\(|<\\.\\.\\. socket resumed).*");
 
@@ -44,7 +44,7 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
    * Matches {@code bind} and {@code getsockname}, which reveal the process's own ports. If another
    * thread's call interrupts such a call, strace prints its result on a second line.
    */
-  private static final Pattern OF_ITSELF =
+  private static final Pattern OWN_ADDRESS_CALL =
       Pattern.compile("^\\d+(<.*>)? +(<\\.\\.\\. )?(bind|getsockname)(\\(| resumed>).*");
 
   private static final Pattern ADDRESS =
@@ -55,7 +55,7 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
    * Matches a buffer that strace has printed in hexadecimal, and that may be a DNS query. Such a
    * query has a header of 12 bytes, followed by the labels of the host name.
    */
-  private static final Pattern QUESTION = Pattern.compile("\"((?:\\\\x[0-9a-f]{2}){13,})\"");
+  private static final Pattern DNS_QUERY = Pattern.compile("\"((?:\\\\x[0-9a-f]{2}){13,})\"");
 
   private static final int HEADER = 12;
 
@@ -105,7 +105,7 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
     var own = new HashSet<String>();
     // Read as ISO-8859-1, because the server's thread names may be in any encoding.
     for (var line : Files.readAllLines(log, StandardCharsets.ISO_8859_1)) {
-      if (OF_ITSELF.matcher(line).matches()) {
+      if (OWN_ADDRESS_CALL.matcher(line).matches()) {
         own.add(port(line));
       } else if (!NO_CALL.matcher(line).matches()) {
         all.add(line);
@@ -119,13 +119,15 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
           contacted.add(address.group(2) + ":" + address.group(1));
         }
       }
-      var question = QUESTION.matcher(line);
+      var question = DNS_QUERY.matcher(line);
       while (question.find()) {
         contacted.addAll(nameIn(question.group(1)));
       }
     }
     return new SystemCallLog(
-        all, all.stream().filter(line -> OURS.matcher(line).matches()).toList(), contacted);
+        all,
+        all.stream().filter(line -> AGENT_THREAD_CALL.matcher(line).matches()).toList(),
+        contacted);
   }
 
   private static String port(String line) {

@@ -26,7 +26,7 @@ final class Trial implements AutoCloseable {
    * The grace period for the server if we are interrupted ourselves. It is short because we may
    * soon be killed, as Docker does after ten seconds.
    */
-  private static final Duration IN_A_HURRY = Duration.ofSeconds(5);
+  private static final Duration INTERRUPTED_GRACE_PERIOD = Duration.ofSeconds(5);
 
   private final TypedCommand command;
   private final ProcessMark mark;
@@ -47,7 +47,7 @@ final class Trial implements AutoCloseable {
    * Prepares to run a command, and warns if its processes might not be opted out or stopped.
    *
    * @throws Command.Failed if the program does not exist, or is one such as {@code systemctl} that
-   * has another process start the server
+   *     has another process start the server
    */
   static Trial of(List<String> command, PrintWriter remarks) {
     var typed = new TypedCommand(command);
@@ -133,7 +133,7 @@ final class Trial implements AutoCloseable {
       isAborted = true;
     }
     try {
-      stop(each -> false, IN_A_HURRY);
+      stop(each -> false, INTERRUPTED_GRACE_PERIOD);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -160,7 +160,7 @@ final class TrialProfiles {
   }
 
   private boolean isDecided(StartedCommand process, ServerSearch search) {
-    search.look();
+    search.poll();
     var classPath =
         process.processes().stream()
             .filter(StartedJvm::isJvm)

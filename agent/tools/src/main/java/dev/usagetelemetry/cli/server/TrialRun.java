@@ -24,13 +24,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class TrialRun {
 
-  private static final Duration TO_START = Duration.ofMinutes(3);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
   /**
    * The number of output lines that are searched for an error of the agent. The agent prints before
    * the server does, and the whole output may be too long to read at each poll.
    */
-  private static final int FIRST_LINES = 1_000;
+  private static final int MAX_SEARCHED_LINES = 1_000;
 
   private final Trial trial;
   private final TrialSettings settings;
@@ -62,7 +62,7 @@ final class TrialRun {
     try {
       var search = new ServerSearch(process, settings, ServerSearch.Way.LEDGER_OR_QUESTION);
       Progress.show("Waiting for the server to start");
-      process.letRunUntil(() -> isDecided(search), TO_START);
+      process.letRunUntil(() -> isDecided(search), START_TIMEOUT);
       Progress.done();
       return result(process, search);
     } finally {
@@ -83,7 +83,7 @@ final class TrialRun {
   }
 
   private boolean isDecided(ServerSearch search) {
-    search.look();
+    search.poll();
     return settings.hasMessage()
         || isRefused()
         || search.hasStartedServer()
@@ -112,7 +112,7 @@ final class TrialRun {
           Hints.ofEarlyEnd(trial.command(), output()));
     }
     throw failed(
-        "no server that matches a profile started in " + TO_START.toMinutes() + " minutes",
+        "no server that matches a profile started in " + START_TIMEOUT.toMinutes() + " minutes",
         whyUnseen(search.answers("explain")));
   }
 
@@ -123,7 +123,7 @@ final class TrialRun {
    */
   private boolean isRefused() {
     try (var lines = Files.lines(output(), ISO_8859_1)) {
-      return lines.limit(FIRST_LINES).anyMatch(BadSetting::isPrintedLine);
+      return lines.limit(MAX_SEARCHED_LINES).anyMatch(BadSetting::isPrintedLine);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -39,7 +39,7 @@ record TypedCommand(List<String> words) {
               + HANDOVER
               + ")[ \\t]+[^\\s=:]");
 
-  private static final int LONGEST_SCRIPT = 256 * 1024;
+  private static final int MAX_SCRIPT_BYTES = 256 * 1024;
 
   /** Returns whether the command is {@code java} itself, and not a script. */
   boolean isJava() {
@@ -138,7 +138,7 @@ record TypedCommand(List<String> words) {
   /** Returns the text of a script, or an empty string for a binary or missing file. */
   private static String scriptIn(File file) {
     try {
-      var text = new String(NamedFile.firstBytes(file, LONGEST_SCRIPT), ISO_8859_1);
+      var text = new String(NamedFile.firstBytes(file, MAX_SCRIPT_BYTES), ISO_8859_1);
       return text.contains("\0") ? "" : text;
     } catch (UnusableFile noScript) {
       return "";

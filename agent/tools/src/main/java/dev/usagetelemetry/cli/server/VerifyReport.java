@@ -20,35 +20,35 @@ final class VerifyReport {
   /**
    * The result of one check. The constants' names appear in the output of {@code verify --json}.
    */
-  private enum Verdict {
+  private enum CheckResult {
     SEEN("ok       "),
     NOT_SO("FAILED   "),
     NOT_SEEN("skipped  ");
 
     private final String word;
 
-    Verdict(String word) {
+    CheckResult(String word) {
       this.word = word;
     }
   }
 
-  private record Point(Verdict verdict, String what) {}
+  private record Point(CheckResult verdict, String what) {}
 
   private final Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   private final List<Point> points = new ArrayList<>();
 
   /** Records a check that has passed or failed. */
   void addCheck(boolean holds, String what) {
-    points.add(new Point(holds ? Verdict.SEEN : Verdict.NOT_SO, what));
+    points.add(new Point(holds ? CheckResult.SEEN : CheckResult.NOT_SO, what));
   }
 
   /** Records a check that could not be made. */
   void addSkipped(String what) {
-    points.add(new Point(Verdict.NOT_SEEN, what));
+    points.add(new Point(CheckResult.NOT_SEEN, what));
   }
 
   boolean hasFailures() {
-    return points.stream().anyMatch(point -> point.verdict() == Verdict.NOT_SO);
+    return points.stream().anyMatch(point -> point.verdict() == CheckResult.NOT_SO);
   }
 
   /**
@@ -65,7 +65,7 @@ final class VerifyReport {
     for (var point : points) {
       text.append(point.verdict().word).append(point.what()).append('\n');
     }
-    var seen = points.stream().filter(point -> point.verdict() == Verdict.SEEN).count();
+    var seen = points.stream().filter(point -> point.verdict() == CheckResult.SEEN).count();
     var rest = seen < points.size() && !hasFailures() ? " None failed; the rest was skipped." : "";
     text.append("\n%d of %d checks passed.%s%n".formatted(seen, points.size(), rest));
     return text + "Report   SHA-256 " + Entry.hash(text.toString());

@@ -63,7 +63,7 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
   }
 
   private boolean isDecided(ServerSearch search) {
-    search.look();
+    search.poll();
     return settings.hasMessage() || search.isExhausted();
   }
 
@@ -71,7 +71,7 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
       throws InterruptedException {
     process.letRunUntil(
         () -> {
-          search.look();
+          search.poll();
           return search.reasonToEnd().isPresent();
         },
         time);

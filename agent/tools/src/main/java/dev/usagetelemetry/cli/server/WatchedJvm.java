@@ -18,16 +18,16 @@ final class WatchedJvm {
    * The poll interval for a JVM that has lost our settings. It will not write our ledger, so
    * polling is the only way to learn its state.
    */
-  private static final Duration OFTEN = Duration.ofSeconds(1);
+  private static final Duration FAST_POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * The poll interval for a JVM that should write our ledger. We still poll it, because a
    * configuration file may override our settings.
    */
-  private static final Duration SELDOM = Duration.ofSeconds(10);
+  private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(10);
 
   /** How long a new JVM may need on a busy machine before it allows attaching. */
-  private static final Duration TO_START = Duration.ofSeconds(10);
+  private static final Duration ATTACH_GRACE_PERIOD = Duration.ofSeconds(10);
 
   private final ProcessHandle process;
   private final String program;
@@ -66,7 +66,7 @@ final class WatchedJvm {
 
   /** Asks the JVM's agent for its status, if the poll interval has passed. */
   void askIfDue() {
-    var pause = seen.change() == StartedJvm.Change.NONE ? SELDOM : OFTEN;
+    var pause = seen.change() == StartedJvm.Change.NONE ? SLOW_POLL_INTERVAL : FAST_POLL_INTERVAL;
     if (System.nanoTime() - lastAsked >= pause.toNanos()) {
       askForState();
     }
@@ -101,7 +101,7 @@ final class WatchedJvm {
    * failed attempt may take ten seconds.
    */
   private void noteFailure(String why) {
-    if (age().compareTo(TO_START) >= 0) {
+    if (age().compareTo(ATTACH_GRACE_PERIOD) >= 0) {
       unreachable = why;
     }
   }
