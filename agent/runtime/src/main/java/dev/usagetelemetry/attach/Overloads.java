@@ -17,11 +17,6 @@ final class Overloads {
 
   private final List<Class<?>> loaded;
 
-  /**
-   * Creates the search.
-   *
-   * @param loaded all classes of the JVM
-   */
   Overloads(List<Class<?>> loaded) {
     this.loaded = loaded;
   }

@@ -40,7 +40,6 @@ public final class ClassCode extends ClassVisitor {
     return code;
   }
 
-  /** Returns whether the class has any of these access flags. */
   public boolean is(int flags) {
     return (access & flags) != 0;
   }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Forwarders {
 
-  /** The suffix of the method that Kotlin generates to fill in default arguments. */
   private static final String DEFAULTS_SUFFIX = "$default";
 
   /**

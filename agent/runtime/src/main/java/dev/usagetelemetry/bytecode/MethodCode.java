@@ -61,7 +61,6 @@ public final class MethodCode extends MethodVisitor {
     return name;
   }
 
-  /** Returns whether the method has any of these access flags. */
   public boolean is(int flags) {
     return (access & flags) != 0;
   }

@@ -13,7 +13,6 @@ public record MethodName(String owner, String name, String descriptor) {
 
   static final String CONSTRUCTOR = "<init>";
 
-  /** Returns the fully qualified name of the method's class. */
   public String className() {
     return owner.replace('/', '.');
   }
@@ -30,7 +29,6 @@ public record MethodName(String owner, String name, String descriptor) {
     return descriptor.substring(0, descriptor.indexOf(')') + 1);
   }
 
-  /** Returns whether this method matches a hook's class, method name and parameters. */
   public boolean isNamedBy(Hook hook) {
     return hook.matches(name, descriptor) && hook.className().equals(className());
   }

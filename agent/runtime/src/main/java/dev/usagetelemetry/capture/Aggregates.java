@@ -83,7 +83,6 @@ final class Aggregates {
     return items;
   }
 
-  /** Removes duplicates, keeping the first of all items with the same text. */
   private static List<Object> distinct(List<Object> items) {
     var byText = new LinkedHashMap<String, Object>();
     for (var item : items) {

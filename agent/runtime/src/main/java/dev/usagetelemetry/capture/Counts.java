@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** A snapshot of a profile's counters for one report. All are read at the same moment. */
 public final class Counts {
 
-  /** The counts of a profile without counters. */
   static final Counts NONE = new Counts(Map.of(), null, name -> false);
 
   private final Map<String, Counted> byName;

@@ -30,7 +30,6 @@ final class Elements {
 
   private final Members members;
 
-  /** Caches whether a class is a Scala collection. */
   private final Map<Class<?>, Boolean> scala = new ConcurrentHashMap<>();
 
   Elements(Members members) {

@@ -35,11 +35,6 @@ final class Members {
 
   private final Map<Class<?>, Map<String, Optional<Field>>> fields = new ConcurrentHashMap<>();
 
-  /**
-   * Creates the reader.
-   *
-   * @param opener opens the package of a class to this code
-   */
   Members(Consumer<Class<?>> opener) {
     this.opener = opener;
   }

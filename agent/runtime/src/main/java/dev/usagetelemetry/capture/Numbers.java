@@ -47,7 +47,6 @@ final class Numbers {
         : number.longValue() == number.doubleValue();
   }
 
-  /** Compares two numbers by value, whatever their types. */
   static int compare(Number left, Number right) {
     return isWhole(left) && isWhole(right)
         ? Long.compare(left.longValue(), right.longValue())

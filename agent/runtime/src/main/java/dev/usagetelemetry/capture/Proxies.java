@@ -16,7 +16,6 @@ import java.util.List;
  */
 final class Proxies {
 
-  /** The marker interfaces that libraries give to a proxy which forwards to another object. */
   private static final List<String> PROXY_INTERFACES =
       List.of(
           "org.springframework.aop.SpringProxy",

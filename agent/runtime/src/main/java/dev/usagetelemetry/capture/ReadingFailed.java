@@ -33,7 +33,6 @@ public final class ReadingFailed extends RuntimeException {
     setStackTrace(new StackTraceElement[0]);
   }
 
-  /** Creates the exception for a value of a different type than the profile expects. */
   public static ReadingFailed wrongType(Object value, String wanted) {
     // The name of a server's class helps a profile's author, but the agent's own class ManyValues
     // would mean nothing to them.

@@ -44,7 +44,6 @@ public final class Readings {
   private final SkippedOperands skipped = new SkippedOperands();
   private @Nullable Field upstreamVersion;
 
-  /** Creates the readings for a profile without counters. */
   public Readings(
       Map<String, List<Expr>> lets,
       CapturedObjects captured,
@@ -183,7 +182,6 @@ public final class Readings {
     return value;
   }
 
-  /** Returns the absent operands that the readings so far have skipped. */
   List<Expr> skippedOperands() {
     return skipped.all();
   }
@@ -287,7 +285,6 @@ public final class Readings {
     return lets.get(name);
   }
 
-  /** Returns why a capture or a counter has no value. */
   String whyAbsent(String capture) {
     if (counts.has(capture)) {
       return "this version does not have what " + capture + " counts";

@@ -26,7 +26,6 @@ public final class Retention {
 
   private final JvmClasses jvm;
 
-  /** The captured objects of each profile, by the profile's id. */
   private final Map<String, CapturedObjects> captured = new HashMap<>();
 
   private final Set<String> stopped = new HashSet<>();

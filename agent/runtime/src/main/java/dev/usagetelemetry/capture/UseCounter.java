@@ -53,7 +53,6 @@ final class UseCounter {
     return requireNonNull(listed.get(label));
   }
 
-  /** Returns the adder for all calls whose text the profile does not list. */
   LongAdder unlisted() {
     return unlisted;
   }

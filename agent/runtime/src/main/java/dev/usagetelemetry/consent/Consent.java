@@ -113,7 +113,6 @@ public sealed interface Consent {
       return this;
     }
 
-    /** Returns whether the endpoint comes from the organization's policy file. */
     public boolean hasPolicyEndpoint() {
       return policy != null && policy.endpoint().isPresent();
     }

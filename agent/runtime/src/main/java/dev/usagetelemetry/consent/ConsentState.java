@@ -153,8 +153,8 @@ public final class ConsentState {
     return forNow;
   }
 
-  private void keepLasting(List<Statement> read, List<Statement> others) {
-    for (var each : read) {
+  private void keepLasting(List<Statement> incoming, List<Statement> others) {
+    for (var each : incoming) {
       if (each.isLasting()) {
         add(List.of(each));
       } else {
@@ -278,8 +278,8 @@ public final class ConsentState {
     }
   }
 
-  private void addSettings(List<Statement> read, boolean isOfAnotherCopy) {
-    for (var each : read) {
+  private void addSettings(List<Statement> incoming, boolean isOfAnotherCopy) {
+    for (var each : incoming) {
       if (late == null) {
         late = new LateSettings(settings);
       }

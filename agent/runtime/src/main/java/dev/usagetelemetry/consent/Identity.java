@@ -158,7 +158,6 @@ public record Identity(
     return !optOutSetting.isEmpty();
   }
 
-  /** Returns the variable with which an operator opts in, if an opt-in is required. */
   public String optInVariable(String id) {
     return ProductVariables.optInOf(optOutVariable, product, id);
   }

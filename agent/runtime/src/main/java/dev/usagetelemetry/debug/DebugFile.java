@@ -66,7 +66,6 @@ public final class DebugFile {
     return new DebugFile(file);
   }
 
-  /** Appends an error to the file; see {@link SwallowedErrors#note}. */
   void note(String where, Throwable failure) {
     try {
       write(entry(where, failure));

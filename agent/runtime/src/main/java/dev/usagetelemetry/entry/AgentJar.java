@@ -45,7 +45,6 @@ final class AgentJar {
     return premain.toString();
   }
 
-  /** Returns whether a vendor has built settings or profiles into this jar. */
   boolean isBranded() {
     return !brand.isEmpty();
   }

@@ -40,7 +40,6 @@ final class BrandedCopy {
     call("premain", arguments);
   }
 
-  /** Passes the arguments of a dynamic attach to the branded jar's agent. */
   void agentmain(String arguments) throws ReflectiveOperationException {
     call("agentmain", arguments);
   }

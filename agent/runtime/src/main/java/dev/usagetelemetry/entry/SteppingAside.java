@@ -71,7 +71,6 @@ enum SteppingAside {
     System.err.println(with(value));
   }
 
-  /** Returns this line with its placeholder replaced by the value. */
   String with(String value) {
     return template.substring(0, template.indexOf('{'))
         + value

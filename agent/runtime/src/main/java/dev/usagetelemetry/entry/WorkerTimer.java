@@ -6,7 +6,10 @@ package dev.usagetelemetry.entry;
  */
 final class WorkerTimer implements Runnable {
 
-  /** A process that ends sooner is a tool or a short job. */
+  /**
+   * How long a process without a port must run to count as a service. A process that ends sooner is
+   * a tool or a short job.
+   */
   private static final long MIN_WORKER_AGE_NANOS = 60_000_000_000L;
 
   private final Dormant dormant;

@@ -68,7 +68,6 @@ public final class NamedFile {
     }
   }
 
-  /** Reads the whole file, and refuses a file that is larger than the limit. */
   public static byte[] bytes(File file, int maxBytes) throws UnusableFile {
     long length = usableLength(file);
     if (length > maxBytes) {

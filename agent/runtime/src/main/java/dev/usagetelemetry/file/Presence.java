@@ -13,7 +13,6 @@ import java.io.File;
  * folder can be searched and listed, and does not contain the next name of the path.
  */
 public enum Presence {
-  /** A file, a folder or something else exists at the path. */
   THERE("exists"),
   /**
    * The path is proven not to exist: its nearest existing parent does not contain the next name.

@@ -13,7 +13,6 @@ public final class SystemFile {
 
   private SystemFile() {}
 
-  /** Reads the whole file as ISO-8859-1. */
   public static String text(File file) throws IOException {
     try (var in = new FileInputStream(file)) {
       return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -98,7 +98,6 @@ public final class DispatcherBridge
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** Returns whether a copy of the agent has already defined a dispatcher with this name. */
   static boolean isDefined(String className) {
     try {
       Class.forName(className, false, null);

@@ -25,7 +25,6 @@ public final class HookSite {
     }
   }
 
-  /** Returns whether the hook can be placed in this class file. */
   public static boolean isIn(byte[] classFile, Hook hook) {
     var weaver = new Weaver(DispatcherBridge.INTERNAL_NAME, any -> 0, new SignalReceiver() {});
     return weaver.weave(classFile, List.of(hook)) != null;

@@ -109,7 +109,6 @@ public interface SignalReceiver {
     return false;
   }
 
-  /** Returns whether this copy of the agent runs from a jar that a vendor has branded. */
   default boolean isBranded() {
     return false;
   }

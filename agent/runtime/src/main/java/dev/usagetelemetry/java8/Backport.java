@@ -14,9 +14,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @interface Backport {
 
-  /** Returns the JDK type whose methods are replaced. */
+  /** The JDK type whose methods are replaced. */
   Class<?> of();
 
-  /** Returns the type that replaces the JDK type, if Java 8 lacks that type altogether. */
+  /** The type that replaces the JDK type, if Java 8 lacks that type altogether. */
   Class<?> as() default void.class;
 }

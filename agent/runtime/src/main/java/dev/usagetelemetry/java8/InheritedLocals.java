@@ -20,7 +20,6 @@ public final class InheritedLocals implements AutoCloseable {
     field.set(Thread.currentThread(), null);
   }
 
-  /** Hides the inheritable thread locals of the current thread until the result is closed. */
   public static InheritedLocals hide() throws ReflectiveOperationException {
     return new InheritedLocals();
   }

@@ -67,7 +67,6 @@ public final class IoBackports {
   public static final class OfFiles {
     private OfFiles() {}
 
-    /** Reads a file as UTF-8. Like the JDK's method, it refuses bytes that are not UTF-8. */
     public static String readString(Path file) throws IOException {
       return StandardCharsets.UTF_8
           .newDecoder()

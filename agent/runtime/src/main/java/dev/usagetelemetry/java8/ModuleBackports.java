@@ -24,7 +24,6 @@ public final class ModuleBackports {
   private static final ModuleSystem SYSTEM =
       Runtime.version().feature() == 8 ? new ImitatedModules() : new RealModules();
 
-  /** The packages that the agent has opened to itself. */
   private static final Set<String> OPENED = Collections.synchronizedSet(new HashSet<>());
 
   /** Replaces {@link InaccessibleObjectException}, which Java 8 lacks. */

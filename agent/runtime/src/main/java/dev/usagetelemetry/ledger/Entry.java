@@ -125,7 +125,6 @@ public record Entry(
     return text.toString();
   }
 
-  /** Returns a text as a JSON string, as it appears in a ledger line. */
   static String quoted(String value) {
     var text = new StringWriter();
     try (var json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {

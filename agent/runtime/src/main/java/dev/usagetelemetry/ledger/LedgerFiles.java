@@ -58,7 +58,6 @@ public final class LedgerFiles {
     }
   }
 
-  /** Creates the files of a ledger that rotates at the size that the agent uses. */
   public LedgerFiles(Path file) {
     this(file, ROTATION_BYTES);
   }

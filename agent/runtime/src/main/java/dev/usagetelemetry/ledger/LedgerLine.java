@@ -48,7 +48,6 @@ public record LedgerLine(
     }
   }
 
-  /** The prefix of every entry's line. */
   private static final String ENTRY_PREFIX = "{\"n\":";
 
   private static final Pattern ENTRY =

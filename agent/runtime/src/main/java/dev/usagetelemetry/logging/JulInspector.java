@@ -31,7 +31,6 @@ final class JulInspector {
           "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter$KeycloakConsoleLogFilter",
           "org.keycloak.quarkus.runtime.logging.KeycloakLogFilter$KeycloakFileLogFilter");
 
-  /** Handlers that pass each record on to nested handlers. */
   private static final List<String> FORWARDING =
       List.of(
           "org.jboss.logmanager.handlers.AsyncHandler",

@@ -108,7 +108,6 @@ final class KnownCode {
     return type.getName().startsWith("java.") || isOfAFramework(type.getName());
   }
 
-  /** Returns whether the name of a class or a module belongs to a known logging framework. */
   static boolean isOfAFramework(String name) {
     for (var framework : FRAMEWORKS) {
       if (name.contains(framework)) {

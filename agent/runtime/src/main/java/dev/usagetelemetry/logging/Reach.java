@@ -23,7 +23,6 @@ public enum Reach {
   LOG,
   /** A file gets the whole text, and another output, which may be a console, is not understood. */
   LOG_AND_UNKNOWN,
-  /** A console of this process gets the whole text. */
   CONSOLE;
 
   /**
@@ -61,7 +60,6 @@ public enum Reach {
     return isShown() && other.isShown() ? LOG_AND_UNKNOWN : and(other).or(UNKNOWN);
   }
 
-  /** Returns the better of the two results. */
   Reach or(Reach other) {
     return compareTo(other) >= 0 ? this : other;
   }

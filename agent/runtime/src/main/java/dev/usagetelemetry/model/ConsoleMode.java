@@ -4,7 +4,6 @@ package dev.usagetelemetry.model;
 public enum ConsoleMode {
   /** Writes to the console only what the server's own log does not already print there. */
   AUTO,
-  /** Writes every line to the console too. */
   ALWAYS,
   /** Writes a line to the console only if the server's log does not accept it. */
   NEVER

@@ -69,7 +69,6 @@ public record Endpoint(URI uri) {
     return parts().host();
   }
 
-  /** Returns the port, or the scheme's default (443 or 80) if the URI has none. */
   public int port() {
     if (parts().port() != -1) {
       return parts().port();
@@ -100,7 +99,6 @@ public record Endpoint(URI uri) {
         && pathAndQuery().equals(other.pathAndQuery());
   }
 
-  /** Returns the path and the query as a request names them. */
   public String pathAndQuery() {
     String path = uri.getRawPath() == null || uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
     return uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery();

@@ -20,7 +20,6 @@ public sealed interface Expr {
    */
   interface Visitor<I, R> {
 
-    /** Calls the visitor's method for the type of this expression. */
     default @Nullable R visit(Expr expr, @Nullable I it) {
       if (expr instanceof Literal literal) {
         return literal(literal, it);
@@ -187,7 +186,6 @@ public sealed interface Expr {
   /** An expression with exactly one operand. */
   sealed interface Step extends Expr {
 
-    /** Returns the operand that this expression is applied to. */
     Expr of();
 
     @Override
@@ -334,7 +332,6 @@ public sealed interface Expr {
       this.sign = sign;
     }
 
-    /** Returns the operator as it is written in a profile. */
     public String sign() {
       return sign;
     }

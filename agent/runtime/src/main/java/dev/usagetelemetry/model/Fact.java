@@ -22,7 +22,6 @@ public enum Fact {
     this.key = key;
   }
 
-  /** Returns the fact's key in a profile and in a message. */
   public String key() {
     return key;
   }

@@ -24,7 +24,6 @@ public record Field(
     List<Deprecation> deprecations)
     implements Profile.Entry {
 
-  /** Creates a field that describes the current state and has no unit. */
   public Field(FieldKind kind, Source source, String about) {
     this(kind, source, about, Span.NOW, Unit.NONE, List.of());
   }

@@ -60,7 +60,6 @@ public sealed interface FieldKind {
   /** A kind of field that is read from a collection of elements, and is sent as a JSON object. */
   sealed interface OfElements extends FieldKind {
 
-    /** Returns the expressions that are evaluated for each element. */
     List<ElementValue> readFromEach();
   }
 

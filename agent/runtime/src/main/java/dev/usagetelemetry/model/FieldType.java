@@ -18,7 +18,6 @@ public sealed interface FieldType {
     USES,
     /** The highest value of a gauge since the previous message. */
     PEAK,
-    /** The value has a count for each version. */
     VERSION_TALLY,
     FLAG,
     VERSION,
@@ -61,7 +60,6 @@ public sealed interface FieldType {
       };
     }
 
-    /** Returns the field type of this kind with the given tokens, in their order. */
     public Listed of(Collection<String> tokens) {
       return new Listed(this, List.copyOf(tokens));
     }

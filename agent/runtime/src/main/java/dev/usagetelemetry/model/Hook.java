@@ -104,7 +104,6 @@ public record Hook(
 
     private static final String CLASS = ".class";
 
-    /** Refers to the argument itself, without a path of fields. */
     public Taken(int argument) {
       this(argument, "");
     }
@@ -121,7 +120,6 @@ public record Hook(
       return ("." + fields).endsWith(CLASS);
     }
 
-    /** Returns this path without a final {@code class}. */
     public Taken withoutClass() {
       var end = Math.max(fields.length() - CLASS.length(), 0);
       return isClass() ? new Taken(argument, fields.substring(0, end)) : this;
@@ -189,7 +187,6 @@ public record Hook(
     return method.equals(name) && descriptor.startsWith(parameters);
   }
 
-  /** Returns a readable name for the log and {@code explain}. */
   public String describe() {
     return point.name().toLowerCase(java.util.Locale.ROOT) + " of " + className + "." + method;
   }

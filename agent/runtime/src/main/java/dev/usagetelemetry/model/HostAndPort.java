@@ -25,7 +25,6 @@ public record HostAndPort(String host, int port, @Nullable String userInfo) {
     return authority == null ? null : withUnderscore(authority);
   }
 
-  /** Returns whether a text is the URL of a page that people can open in a browser. */
   public static boolean isWebPage(String text) {
     try {
       URI uri = new URI(text);

@@ -23,7 +23,6 @@ public final class LogText {
     return body;
   }
 
-  /** Returns a copy of this line with more text, such as a message or a hint, at its end. */
   public LogText followedBy(String more) {
     return new LogText(prefix, body, suffix + more);
   }
@@ -33,7 +32,6 @@ public final class LogText {
     System.err.println(this);
   }
 
-  /** Returns the whole text, without a final line end. */
   @Override
   public String toString() {
     return prefix + body + suffix;

@@ -56,12 +56,10 @@ public record Policy(
     headers = List.copyOf(headers);
   }
 
-  /** Creates a policy that lists no products, endpoints or sections. */
   public Policy(Mode mode, @Nullable Endpoint endpointOrNull) {
     this(mode, endpointOrNull, Format.JSON, Set.of(), Set.of(), Set.of(), false, List.of(), "");
   }
 
-  /** Creates a policy that redirects all messages to the organization's own collector. */
   public static Policy redirect(
       Endpoint endpoint, Format format, List<HeaderField> headers, String serviceFrom) {
     return new Policy(

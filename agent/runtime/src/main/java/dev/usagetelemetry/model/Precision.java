@@ -1,7 +1,6 @@
 package dev.usagetelemetry.model;
 
 public enum Precision {
-  /** Values are sent as they were read from the server. */
   EXACT,
   /** Values are rounded, so that few messages are unique. */
   COARSE,

@@ -125,7 +125,6 @@ public record Profile(
     return additions;
   }
 
-  /** Returns whether any field of the message, in a section or not, matches the predicate. */
   public boolean hasField(Predicate<Field> sort) {
     return message.values().stream().flatMap(entry -> entry.all().stream()).anyMatch(sort);
   }

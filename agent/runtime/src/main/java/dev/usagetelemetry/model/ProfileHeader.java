@@ -55,7 +55,6 @@ public record ProfileHeader(
     return rank == Rank.FRAMEWORK || rank == Rank.CONTAINER;
   }
 
-  /** Returns whether a class, by its binary name, is in the product's {@link #ownCode}. */
   public boolean owns(String className) {
     for (var code : ownCode) {
       if (className.startsWith(code)

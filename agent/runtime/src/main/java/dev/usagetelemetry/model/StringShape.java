@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
  * format, which keeps names, addresses, paths and free text out of messages.
  */
 public enum StringShape {
-  /** The format of a key in a message. */
   KEY("[a-z][A-Za-z0-9]{0,39}"),
 
   /** A word from a profile's list, such as {@code Leader}. */

@@ -22,10 +22,7 @@ public sealed interface Exposure {
   enum NoFinding implements Exposure {
     /** The version was checked against all advisories of its product, and none affects it. */
     CLEAR,
-    /**
-     * Returns the version is unknown, or the endpoint's response lacks advisories that may affect
-     * it.
-     */
+    /** The version is unknown, or the endpoint's response lacks advisories that may affect it. */
     NOT_CHECKED
   }
 

@@ -79,7 +79,6 @@ public record Notices(
     return isTooOld ? Support.Undated.ENDED : Support.Undated.NOT_CHECKED;
   }
 
-  /** Returns whether these notices say anything about the support of any version. */
   boolean hasDates() {
     return endedBefore != null
         || lines.stream().anyMatch(line -> line.support() != Support.Undated.NOT_CHECKED);

@@ -10,7 +10,6 @@ public enum Severity {
   LOW,
   UNKNOWN;
 
-  /** Returns the severity in lower case, as notices and log lines write it. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -22,7 +22,6 @@ public sealed interface Support {
     NOT_CHECKED
   }
 
-  /** Returns whether support is known to have ended by this day. */
   default boolean hasEnded(LocalDate today) {
     return this instanceof Ends ends ? !ends.day().isAfter(today) : this == Undated.ENDED;
   }

@@ -92,7 +92,6 @@ final class ExprParser {
     return chain(Set.of(Operator.PLUS, Operator.MINUS), this::path);
   }
 
-  /** Parses operands that these left-associative operators join. */
   private Expr chain(Set<Operator> operators, FunctionReader.Operand operand)
       throws ProfileException {
     var left = operand.read();

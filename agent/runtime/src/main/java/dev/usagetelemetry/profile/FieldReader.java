@@ -78,11 +78,6 @@ final class FieldReader {
 
   private final Set<String> names;
 
-  /**
-   * Creates the reader.
-   *
-   * @param names the captures and lets that expressions may use
-   */
   FieldReader(Set<String> names) {
     this.names = names;
   }

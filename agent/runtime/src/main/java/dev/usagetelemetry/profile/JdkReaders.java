@@ -97,7 +97,10 @@ public final class JdkReaders {
           .map(line -> line.split(" ", 2))
           .collect(Collectors.toMap(line -> line[0], line -> " " + line[line.length - 1] + " "));
 
-  /** Return types of methods that open or start something. */
+  /**
+   * The return types which show that a method opens or starts something, so that a profile may not
+   * call it.
+   */
   private static final String FORBIDDEN_RESULT_TYPES =
       " void java.lang.Void java.io.InputStream java.io.OutputStream java.io.Reader java.io.Writer"
           + " java.nio.channels.Channel java.net.Socket java.net.ServerSocket"

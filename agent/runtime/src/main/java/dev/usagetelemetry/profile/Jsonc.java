@@ -15,7 +15,6 @@ public sealed interface Jsonc {
   /** Returns the line of the value's first character, from 1. */
   int line();
 
-  /** Returns an exception that reports a problem at this value's line. */
   default ProfileException error(String problem) {
     return new ProfileException(line(), problem);
   }

@@ -121,7 +121,6 @@ final class Lexer {
     }
   }
 
-  /** Consumes a constant: a string, a number, true or false. */
   Literal literal() throws ProfileException {
     if (kind == Kind.STRING) {
       return new Literal(take(Kind.STRING));

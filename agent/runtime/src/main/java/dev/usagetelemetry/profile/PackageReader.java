@@ -15,7 +15,6 @@ final class PackageReader {
 
   private PackageReader() {}
 
-  /** Parses the package URLs of a product or of a version field. */
   static List<String> urls(Jsonc json) throws ProfileException {
     var urls = new ArrayList<String>();
     for (var url : Keys.strings(json)) {
@@ -28,7 +27,6 @@ final class PackageReader {
     return urls;
   }
 
-  /** Parses the package URLs of each token in a list of versions. */
   static Map<String, List<String>> byToken(Jsonc json, Vocabulary listed) throws ProfileException {
     if (!(json instanceof Jsonc.Obj object)) {
       throw json.error(

@@ -17,7 +17,6 @@ public final class ProfileException extends Exception {
     this.line = line;
   }
 
-  /** Returns the message, with the file and the line number in front of it. */
   public String messageIn(String file) {
     return ShownText.printable(file) + (line == 0 ? ": " : ":" + line + ": ") + getMessage();
   }

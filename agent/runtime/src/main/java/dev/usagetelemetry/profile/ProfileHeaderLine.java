@@ -56,7 +56,6 @@ public final class ProfileHeaderLine {
     return headers;
   }
 
-  /** Returns the ids of the profiles in the index whose rank is component. */
   public static List<String> components(String index) {
     var ids = new ArrayList<String>();
     for (var line : index.lines().toList()) {

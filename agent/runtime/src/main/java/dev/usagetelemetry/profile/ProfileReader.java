@@ -320,7 +320,6 @@ public final class ProfileReader {
     return names;
   }
 
-  /** Refuses a name that is too long, with an error that states the limit. */
   static void requireShort(String name, int line) throws ProfileException {
     if (name.length() > MAX_NAME_LENGTH) {
       throw new ProfileException(

@@ -46,7 +46,6 @@ public final class ShownText {
     return null;
   }
 
-  /** Returns whether a text is free of control characters, however long it is. */
   public static boolean isPrintable(String text) {
     return unprintable(text) == null;
   }

@@ -16,11 +16,6 @@ public final class CountedPlaces {
   private final Server server;
   private final JvmClasses jvm;
 
-  /**
-   * Creates the check for one server.
-   *
-   * @param hooks all hooks of the server's profile
-   */
   public CountedPlaces(List<Hook> hooks, Server server, JvmClasses jvm) {
     this.hooks = hooks;
     this.server = server;

@@ -20,7 +20,7 @@ import java.util.Map;
 /** Reads an operator's profiles in premain, so that mistakes are reported at once. */
 public final class OperatorsProfiles {
 
-  /** The largest built-in profile has 13 KiB. */
+  /** The size limit for a profile. The largest built-in profile has 13 KiB. */
   private static final int MAX_FILE_BYTES = 1024 * 1024;
 
   private OperatorsProfiles() {}

@@ -40,7 +40,6 @@ public final class Profiles {
   /** The setting {@code version}, used for a product whose profile reads no version. */
   private final Optional<String> version;
 
-  /** A cache of the profile headers that were requested so far, by id. */
   private final Map<String, ProfileHeader> headers = new ConcurrentHashMap<>();
 
   private volatile @Nullable List<ProfileHeader> known;

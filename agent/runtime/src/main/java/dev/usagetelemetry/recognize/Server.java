@@ -39,7 +39,6 @@ public final class Server {
   /** The thread that loaded the first of the server's hooked classes. */
   private volatile @Nullable WeakReference<Thread> firstThread;
 
-  /** The thread that signaled the server's first start. */
   private volatile @Nullable WeakReference<Thread> startingThread;
 
   private volatile List<String> starters = List.of();
@@ -52,7 +51,6 @@ public final class Server {
   private @Nullable Counters counters;
   private volatile @Nullable TelemetryLoop loop;
 
-  /** Creates the state of a server that has not started yet. */
   public Server(String profile) {
     this.profile = profile;
   }
@@ -87,7 +85,6 @@ public final class Server {
     return haveSlot(placed, slot);
   }
 
-  /** Records that a hook was woven into its method. */
   public void recordPlaced(Hook hook) {
     if (firstThread == null && isOfThisProduct(hook)) {
       firstThread = new WeakReference<>(Thread.currentThread());
@@ -103,7 +100,6 @@ public final class Server {
     add(hook, missed);
   }
 
-  /** Records why a hook was not placed although its method exists. */
   public void recordRefusal(Hook hook, String why) {
     refusals.put(hook.slot(), why);
   }
@@ -301,7 +297,6 @@ public final class Server {
     return everStarted && !stopped;
   }
 
-  /** Returns whether this server has started, and the other server later or never. */
   boolean startedBefore(Server other) {
     return everStarted && (!other.everStarted || startedAt - other.startedAt < 0);
   }

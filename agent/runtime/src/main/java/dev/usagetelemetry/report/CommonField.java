@@ -27,7 +27,6 @@ public record CommonField(String key, FieldType type, Precision upTo) {
     this(key, type, Precision.STRICT);
   }
 
-  /** The key prefix of the section that describes the machine. */
   public static final String ENVIRONMENT = "environment.";
 
   /**

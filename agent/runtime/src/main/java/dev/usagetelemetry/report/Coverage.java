@@ -34,7 +34,6 @@ public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
     return covers(field) && (listed == null || listed.contains(token));
   }
 
-  /** Returns the intersection of both coverages. */
   public Coverage and(Coverage other) {
     var listed = new HashMap<>(tokens);
     other.tokens.forEach((field, others) -> listed.merge(field, others, Coverage::common));

@@ -30,7 +30,6 @@ final class DeprecatedFeatures {
     return found;
   }
 
-  /** Filters a profile's entries down to the fields that have a deprecation mark. */
   static Map<String, Profile.Entry> marked(Map<String, Profile.Entry> entries) {
     var marked = new LinkedHashMap<String, Profile.Entry>();
     entries.forEach(

@@ -23,7 +23,6 @@ final class FieldSetFormat {
 
   private FieldSetFormat() {}
 
-  /** Writes the fields in the order of the map. */
   static String write(Map<String, SentType> fields, String separator) {
     return fields.entrySet().stream()
         .map(

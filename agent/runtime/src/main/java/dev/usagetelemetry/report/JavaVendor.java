@@ -33,7 +33,6 @@ final class JavaVendor {
 
   private JavaVendor() {}
 
-  /** Returns the token for a value of the system property {@code java.vendor}. */
   static Optional<String> of(String vendor) {
     // "Private Build" is the vendor of Ubuntu's packages of Java 8, and of its older packages of 11
     // and 17.

@@ -61,7 +61,6 @@ public record Message(Map<String, MessagePart> parts) {
     @Nullable MessagePart of(String key, MessagePart value);
   }
 
-  /** Returns a copy of this message with the change applied to each value. */
   Message with(Change change) {
     var changed = new LinkedHashMap<String, MessagePart>();
     parts.forEach(

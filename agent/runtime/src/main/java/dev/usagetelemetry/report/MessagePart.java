@@ -134,7 +134,6 @@ public sealed interface MessagePart
    */
   record VersionTally(Map<String, Long> counts) implements MessagePart {
 
-    /** The most versions that one tally of a message may have. */
     public static final int MAX_SIZE = 32;
 
     /**

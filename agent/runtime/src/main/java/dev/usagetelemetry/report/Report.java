@@ -34,7 +34,6 @@ public record Report(
     absent = Collections.unmodifiableMap(new LinkedHashMap<>(absent));
   }
 
-  /** Creates a report whose whole message may be sent. */
   public Report(Message message, Map<String, String> leftOut, Map<String, String> absent) {
     this(message, new Message(Map.of()), leftOut, absent, List.of(), List.of());
   }
@@ -62,7 +61,6 @@ public record Report(
         lost);
   }
 
-  /** Returns a copy of this report with further entries in {@link #leftOut}. */
   public Report alsoLeavingOut(Map<String, String> more) {
     var all = new LinkedHashMap<>(leftOut);
     all.putAll(more);

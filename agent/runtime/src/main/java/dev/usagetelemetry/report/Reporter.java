@@ -219,7 +219,6 @@ public final class Reporter {
         && detail.ids() == Ids.PERIOD;
   }
 
-  /** Returns the server's own version in the last report. */
   public RunningVersion version() {
     return RunningVersion.of(profile, version);
   }

@@ -46,7 +46,6 @@ public record RunningVersion(String id, String name, String version, List<String
     return running;
   }
 
-  /** Returns the name with the version, for log lines. */
   public String describe() {
     return name
         + (version.equals(Value.Version.UNKNOWN.text()) ? " (version unknown)" : " " + version);

@@ -8,9 +8,8 @@ public record SentType(FieldType type, Reduction reduction) {
   /** How the settings make a value reveal less. */
   public enum Reduction {
     NONE,
-    /** The value is rounded. */
     COARSE,
-    /** Returns the value's ids change at each start of the server. */
+    /** The value's ids change at each start of the server. */
     OF_ONE_RUN
   }
 

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
  */
 final class TokenTable {
 
-  /** The token for a text that contains none of the known words. */
   static final String OTHER = "Other";
 
   private record Row(String token, Pattern words) {}
@@ -36,7 +35,6 @@ final class TokenTable {
     return text.isBlank() ? Optional.empty() : find(text).or(() -> Optional.of(OTHER));
   }
 
-  /** Returns all tokens of this table, followed by the given extra tokens. */
   List<String> tokensAnd(String... more) {
     var tokens = new ArrayList<>(rows.stream().map(Row::token).toList());
     tokens.addAll(List.of(more));

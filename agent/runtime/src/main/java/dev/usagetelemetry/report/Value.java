@@ -64,7 +64,6 @@ public sealed interface Value extends MessagePart {
      */
     static final Version UNKNOWN = new Version("0.0.0");
 
-    /** Returns the version that was read, or else the placeholder for an unknown version. */
     static Version orUnknown(@Nullable MessagePart read) {
       return read instanceof Version version ? version : UNKNOWN;
     }

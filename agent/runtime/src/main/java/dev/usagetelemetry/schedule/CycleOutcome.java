@@ -18,12 +18,10 @@ public record CycleOutcome(Kind kind, String reason) {
   public enum Kind {
     SENT("sent"),
     FAILED("failed"),
-    /** The server stopped before the message could be sent. */
     STOPPED("not sent: the server stopped"),
     /** The disclosure or the message could not be shown, in a log or on standard error. */
     NOT_SHOWN("not sent: it could not be shown"),
     OPTED_OUT("not sent: opted out"),
-    /** An opt-in is required, and nobody has clearly opted in. */
     NOT_OPTED_IN("not sent: not opted in"),
     /** The end date in the setting {@code until} has come. */
     OVER("not sent: the collection is over"),

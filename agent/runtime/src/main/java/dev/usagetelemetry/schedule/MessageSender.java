@@ -43,7 +43,6 @@ public interface MessageSender {
     return Optional.empty();
   }
 
-  /** Reads the server's values and creates the next message. */
   Report report() throws Exception;
 
   /**
@@ -83,7 +82,6 @@ public interface MessageSender {
    */
   Payload payload(Consent.Granted consent, Report report);
 
-  /** Makes one attempt to post the payload. */
   Outcome send(Consent.Granted consent, Payload payload);
 
   /**

@@ -15,7 +15,6 @@ public record RetryPlan(Duration window) {
   private static final int MAX_ATTEMPTS = 3;
   private static final Duration MAX_WINDOW = Duration.ofMinutes(15);
 
-  /** Returns the retry plan for messages that are sent at this interval. */
   public static RetryPlan within(Duration interval) {
     Duration quarter = interval.dividedBy(4);
     return new RetryPlan(quarter.compareTo(MAX_WINDOW) < 0 ? quarter : MAX_WINDOW);

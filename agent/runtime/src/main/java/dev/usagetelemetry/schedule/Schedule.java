@@ -20,7 +20,6 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
 
   public static final Duration INTERVAL = Duration.ofHours(24);
 
-  /** The shortest time between two checks for deprecated features in use. */
   private static final long MIN_CHECK_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final long MAX_CHECK_INTERVAL_NANOS = Duration.ofHours(1).toNanos();

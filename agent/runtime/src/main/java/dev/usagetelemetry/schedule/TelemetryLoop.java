@@ -55,7 +55,6 @@ public final class TelemetryLoop implements Runnable {
   /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
   private boolean disclosed;
 
-  /** How many of the warnings about ignored settings have been logged. */
   private int loggedIgnoredSettings;
 
   /** When the loop last checked for deprecated features, in nanoseconds of the ticker. */

@@ -54,7 +54,6 @@ public final class BadSetting extends Exception {
     return (key.isEmpty() ? line : printable(LogLine.BAD_SETTING, key, source, problem)).body();
   }
 
-  /** Returns the line that the agent prints for this bad setting. */
   public LogText line() {
     return line;
   }

@@ -60,7 +60,6 @@ public final class Key {
     return key;
   }
 
-  /** Returns the keys of all settings, for the command line. */
   public static List<String> all() {
     return List.of(ALL);
   }

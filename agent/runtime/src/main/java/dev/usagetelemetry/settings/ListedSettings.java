@@ -36,7 +36,6 @@ final class ListedSettings {
     return statement;
   }
 
-  /** Reads the settings in the file that the setting {@code config} names. */
   static List<Statement> inFile(Statement config) throws BadSetting {
     List<Statement> statement = SettingsFile.read(config, Origin.Kind.CONFIGURATION_FILE, Key.ALL);
     for (Statement each : statement) {

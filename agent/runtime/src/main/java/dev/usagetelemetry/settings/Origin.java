@@ -68,7 +68,6 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     return named(kind, "");
   }
 
-  /** Returns the origin for one named variable or property. */
   public static Origin named(Kind kind, String name) {
     return new Origin(kind, name, 0, false);
   }

@@ -159,17 +159,15 @@ public final class Settings {
     return Optional.ofNullable(company);
   }
 
-  /** Returns an {@code http} or {@code https} URL with more information. */
   public Optional<String> moreInformation() {
     return Optional.ofNullable(moreInformation);
   }
 
-  /** Returns the environment variable with which the operator opts out. */
   public Optional<String> optOutVariable() {
     return Optional.ofNullable(optOutVariable);
   }
 
-  /** Files or folders with additional profiles, not yet read. */
+  /** Returns the files or folders with the operator's own profiles, which are not read yet. */
   public List<File> profiles() {
     return profiles;
   }
@@ -200,7 +198,6 @@ public final class Settings {
     return Optional.ofNullable(rotation);
   }
 
-  /** Returns the ledger file, in which the agent records every message. */
   public Optional<File> ledger() {
     return Optional.ofNullable(ledger);
   }
@@ -243,7 +240,6 @@ public final class Settings {
     return service == null || hasUntrustedPolicy() ? Optional.empty() : ServiceLabel.in(service);
   }
 
-  /** Returns when the agent's log lines also go to the console. */
   public ConsoleMode console() {
     return console;
   }

@@ -88,7 +88,6 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return origin.kind() == Origin.Kind.VARIABLE;
   }
 
-  /** Returns whether the other statement has the same key, value and source. */
   public boolean repeats(Statement other) {
     return key.equals(other.key) && value.equals(other.value) && origin.isSameAs(other.origin);
   }

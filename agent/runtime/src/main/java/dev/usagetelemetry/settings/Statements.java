@@ -129,7 +129,6 @@ public final class Statements {
     throw statement.isNot(words.toString());
   }
 
-  /** Returns the statements about a key from all sources. */
   public List<Statement> all(String key) {
     List<Statement> about = new ArrayList<>(0);
     for (Statement each : all) {

@@ -58,7 +58,6 @@ final class Connector {
     void keep(Socket socket) throws IOException;
   }
 
-  /** Returns a socket that is ready for the request. */
   Socket connect(SocketOwner owner) throws IOException {
     if (!endpoint.isEncrypted()) {
       return reach(owner);

@@ -9,7 +9,6 @@ package dev.usagetelemetry.transmit;
  * @param missingFeature the missing TLS feature that probably made the endpoint refuse or hang up
  */
 public record Failure(Kind kind, int status, String exception, MissingFeature missingFeature) {
-  /** Creates a failure that no missing TLS feature explains. */
   public Failure(Kind kind, int status, String exception) {
     this(kind, status, exception, MissingFeature.NOTHING);
   }
@@ -27,7 +26,6 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
       this.words = words;
     }
 
-    /** Returns the explanation that is appended to a failure's description. */
     public String words() {
       return words;
     }
@@ -73,12 +71,10 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
     return new Failure(kind, 0, "");
   }
 
-  /** Creates a failure with an HTTP status. */
   public static Failure of(Kind kind, int status) {
     return new Failure(kind, status, "");
   }
 
-  /** Returns a copy of this failure with its likely cause. */
   Failure lacking(MissingFeature cause) {
     return new Failure(kind, status, exception, cause);
   }
@@ -90,7 +86,6 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
         || kind == Kind.RESPONSE_CUT_OFF;
   }
 
-  /** Returns whether the endpoint has answered with status 429, Too Many Requests. */
   public boolean isThrottling() {
     return kind == Kind.STATUS && status == TOO_MANY_REQUESTS;
   }
@@ -114,7 +109,6 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
     };
   }
 
-  /** Describes the failure in a few words, such as {@code status 500}. */
   @Override
   public String toString() {
     return what() + missingFeature.words;

@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
  */
 final class OtlpResponse {
 
-  /** The response to a single record needs far less. */
+  /**
+   * The most bytes of a response that are read. The response to a single log record needs far less.
+   */
   static final int MAX_BODY_BYTES = 4096;
 
   /**

@@ -31,7 +31,6 @@ public sealed interface Outcome {
       this(failure, OptionalLong.empty(), false);
     }
 
-    /** Describes the failure in a few words, for the log. */
     public String reason() {
       return failure.toString();
     }

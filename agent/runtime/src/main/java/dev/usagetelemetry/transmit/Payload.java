@@ -88,7 +88,6 @@ public record Payload(
     return new Payload(format, profile, json, headers, key, false, null);
   }
 
-  /** Returns a copy of this payload that asks the endpoint for notices in its response. */
   public Payload askingForNotices() {
     return new Payload(format, product, json, headers, key, true, service);
   }

@@ -8,7 +8,6 @@ sealed interface Request permits Payload, NoticeRequest {
   /** The header field that asks for notices, with its line end. */
   String FOR_NOTICES = "Usage-Telemetry-Notices: true\r\n";
 
-  /** Returns the bytes of the complete HTTP/1.1 request. */
   byte[] request(Endpoint endpoint);
 
   /** Returns the message format, whose protocol decides how the response is interpreted. */

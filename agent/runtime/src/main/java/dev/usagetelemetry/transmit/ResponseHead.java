@@ -16,7 +16,10 @@ import java.util.Optional;
  */
 record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
-  /** The status line comes first, so a longer response head loses only header fields. */
+  /**
+   * The most bytes of a response head that are kept. The status line comes first, so a longer head
+   * loses only header fields.
+   */
   private static final int MAX_HEAD_BYTES = 4096;
 
   /**

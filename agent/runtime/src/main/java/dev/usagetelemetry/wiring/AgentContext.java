@@ -104,7 +104,6 @@ public final class AgentContext {
             || profiles.customIds().contains(profile.id()));
   }
 
-  /** Returns the rules that decide which of the servers reports for this JVM. */
   public Precedence precedence() {
     return new Precedence(
         profiles, servers, settings.brandedFor(), settings.countsUnknownServers(), process);
@@ -131,7 +130,6 @@ public final class AgentContext {
     return consent().ignoredSettings();
   }
 
-  /** Decides whether the messages of a product may be sent now. */
   public Consent consentFor(ProfileHeader reporting) {
     return consent().decide(reporting, askedFields(reporting));
   }

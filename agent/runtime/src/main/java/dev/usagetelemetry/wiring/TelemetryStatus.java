@@ -56,7 +56,6 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     return reporting;
   }
 
-  /** Sets the reporting loop, which knows the time of the next report. */
   void setLoop(TelemetryLoop loop) {
     this.loop = loop;
   }
